@@ -65,6 +65,19 @@ internal sealed class MeetingMove
         };
     }
 
+    /// <summary>Returns the moved link, with a pending email if its invitation changes.</summary>
+    public StoredLink Apply(StoredLink link, DateTimeOffset now)
+    {
+        if (link.Revoked is not null)
+        {
+            return link;
+        }
+
+        var content = Apply(link.Content);
+        var moved = ChangesStart ? link.Move(content) : link.Extend(content.NotAfter);
+        return ChangesInvitation ? moved.AnnounceChange(now) : moved;
+    }
+
     private static string UpdateMetadata(string json, DateTimeOffset? start, RescheduleMeeting command)
     {
         var metadata = JsonNode.Parse(json)!.AsObject();

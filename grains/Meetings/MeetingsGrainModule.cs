@@ -17,6 +17,23 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddHostedService<RecordingDeletionJob>()
             .AddHostedService<ServerWatch>()
             .AddHostedService<ConferenceEndPoller>();
+
+        // The collaborators of MeetingGrain. Each activation has its own scope.
+        services
+            .AddScoped<SavedMeeting>()
+            .AddScoped<MeetingLifecycle>()
+            .AddScoped<MeetingAdmission>()
+            .AddScoped<PersonalLinks>()
+            .AddScoped<BbbServerSelector>()
+            .AddScoped<ConferenceManager>()
+            .AddScoped<ConferenceTracker>()
+            .AddScoped<AttendanceRecorder>()
+            .AddScoped<InvitationOutbox>()
+            .AddScoped<PushReminders>()
+            .AddScoped<MeetingIndexer>()
+            .AddScoped<RecordingRemover>()
+            .AddScoped<MeetingEraser>()
+            .AddScoped<MeetingExpiry>();
     }
 
     public void AddServices(IServiceCollection services) =>

@@ -78,4 +78,6 @@ internal sealed record StoredLink(
     /// <summary>Returns a copy with a pending updated invitation, if the link's holder was invited by email.</summary>
     public StoredLink AnnounceChange(DateTimeOffset now) =>
         Invited is null ? this : this with { Sequence = Sequence + 1, Rescheduled = now };
+
+    public LinkInfo ToInfo(string key) => new(Content, key, Created, FirstUsed, Revoked, Invited, Joined);
 }

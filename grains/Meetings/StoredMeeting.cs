@@ -31,4 +31,13 @@ internal sealed record StoredMeeting(
             Server = server,
             UsedServers = UsedServers.Contains(server) ? UsedServers : UsedServers.Add(server),
         };
+
+    /// <summary>
+    /// Returns the meeting's start, or the link's opening time if that is later. Returns null if neither is set.
+    /// </summary>
+    public DateTimeOffset? GetStartTime(TimeZoneInfo zone, StoredLink? link = null)
+    {
+        var plan = MeetingPlan.Parse(Content.Metadata, zone);
+        return new[] { plan.Start ?? Content.NotBefore, link?.Content.NotBefore }.Max();
+    }
 }

@@ -1,43 +1,50 @@
 namespace Actors.Meetings;
 
-// Records who attended and for how long. BigBlueButton's API reports only the current attendees, so the durations come
-// from comparing successive polls.
-internal sealed partial class MeetingGrain
+/// <summary>
+/// Records who attended and for how long. BigBlueButton's API reports only the current attendees, so the durations come
+/// from comparing successive polls.
+/// </summary>
+internal sealed class AttendanceRecorder(
+    MeetingIndexer indexer,
+    SavedMeeting saved,
+    IGrainFactory grains,
+    IOptions<MeetingOptions> options,
+    TimeProvider time
+)
 {
     private const int MaxAttendeeNameLength = 250;
 
-    private ImmutableArray<AttendanceEntry> _attendance = [];
+    private static readonly TimeSpan s_serverTimeout = TimeSpan.FromSeconds(1);
 
-    private TimeSpan MaxObservationGap => (AttendanceLog.ReportInterval + _options.PollInterval) * 3;
+    private TimeSpan MaxObservationGap => (AttendanceLog.ReportInterval + options.Value.PollInterval) * 3;
 
-    public Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync()
+    public Task<ImmutableArray<AttendanceEntry>> ListAsync()
     {
         // If the end of a conference was missed, its attendees are still stored as present.
         var oldest = time.GetUtcNow() - MaxObservationGap;
-        var entries = _attendance.Select(entry => entry.LastSeen < oldest ? entry with { IsPresent = false } : entry);
+        var entries = saved.Attendance.Select(entry =>
+            entry.LastSeen < oldest ? entry with { IsPresent = false } : entry
+        );
         return Task.FromResult(entries.ToImmutableArray());
     }
 
     /// <summary>Returns the attendance to store after a poll, and adds the new attendees to the record index.</summary>
-    private async Task<ImmutableArray<AttendanceEntry>> ObserveAttendanceAsync(
-        StoredMeeting meeting,
-        MeetingPresence presence
-    )
+    public async Task<ImmutableArray<AttendanceEntry>> ObserveAsync(StoredMeeting meeting, MeetingPresence presence)
     {
         if (await TryGetAttendeesAsync(meeting, presence) is not { } attendees)
         {
-            return _attendance;
+            return saved.Attendance;
         }
 
         var present = await IdentifyAsync(meeting, attendees, presence.At);
-        var next = AttendanceLog.Update(_attendance, present, presence.At, MaxObservationGap);
-        var newRecords = next.Skip(_attendance.Length)
+        var next = AttendanceLog.Update(saved.Attendance, present, presence.At, MaxObservationGap);
+        var newRecords = next.Skip(saved.Attendance.Length)
             .Where(entry => entry.LinkId is null)
-            .Select(entry => MeetingRecord.ForAttendee(Id, entry))
+            .Select(entry => MeetingRecord.ForAttendee(saved.Id, entry))
             .ToList();
         if (newRecords.Count > 0)
         {
-            await records.AddAsync(newRecords, CancellationToken.None);
+            await indexer.AddRecordsAsync(newRecords);
         }
 
         return next;
@@ -56,8 +63,8 @@ internal sealed partial class MeetingGrain
 
         try
         {
-            var server = GrainFactory.GetBbbServerGrain(meeting.Server);
-            return await server.GetAttendeesAsync(Id).WaitAsync(s_presenceRefreshTimeout, time);
+            var server = grains.GetBbbServerGrain(meeting.Server);
+            return await server.GetAttendeesAsync(saved.Id).WaitAsync(s_serverTimeout, time);
         }
         catch (Exception exception) when (exception is TimeoutException or OrleansException)
         {
@@ -73,20 +80,20 @@ internal sealed partial class MeetingGrain
     )
     {
         var linksByUserId = new Dictionary<string, StoredLink>();
-        foreach (var used in _links.Where(candidate => candidate.Joined > 0))
+        foreach (var used in saved.Links.Where(candidate => candidate.Joined > 0))
         {
-            linksByUserId[await DeriveUserIdAsync(used)] = used;
+            linksByUserId[await saved.Keys.DeriveUserIdAsync(used)] = used;
         }
 
-        var erased = (state.State.ErasedAttendees ?? []).ToHashSet();
+        var erased = (saved.State.ErasedAttendees ?? []).ToHashSet();
         var present = new List<AttendanceEntry>();
         foreach (var attendee in attendees)
         {
             var userId = attendee.UserId ?? "";
             var link = linksByUserId.GetValueOrDefault(userId);
             var id = link is null
-                ? MeetingRecord.GetAttendeeId(Id, meeting.Created, attendee)
-                : MeetingRecord.GetId(Id, link.Number, link.Created);
+                ? MeetingRecord.GetAttendeeId(saved.Id, meeting.Created, attendee)
+                : MeetingRecord.GetId(saved.Id, link.Number, link.Created);
             if (erased.Contains(userId) || erased.Contains($"{id}"))
             {
                 continue;

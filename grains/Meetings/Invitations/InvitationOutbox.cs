@@ -1,0 +1,63 @@
+namespace Actors.Meetings;
+
+/// <summary>Moves the pending emails of a meeting's links to the mail queue.</summary>
+/// <remarks>
+/// An email is first saved as pending in its link, and then added to the mail queue. After a crash between the two
+/// steps, a retry or the next Orleans reminder queues it. The mail queue ignores duplicates.
+/// </remarks>
+internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invitations, SkippedItemTracker skipped)
+{
+    /// <summary>Queues the link's pending invitation or cancellation, if any, and returns the link.</summary>
+    public async Task<LinkOutcome> SendPendingAsync(StoredMeeting meeting, StoredLink link)
+    {
+        if (link.HasToNotify)
+        {
+            await EnqueueInvitationAsync(meeting, link);
+            await saved.StoreLinkAsync(link with { Mailed = link.Sequence + 1 });
+        }
+
+        return new(LinkStatus.Done, link.ToInfo(await saved.Keys.DeriveLinkKeyAsync(link)));
+    }
+
+    /// <summary>Queues all pending emails, and records that in one write however many links there are.</summary>
+    public async Task SendAllPendingAsync(StoredMeeting meeting)
+    {
+        var queued = new HashSet<int>();
+        foreach (var link in saved.Links.Where(link => link.HasToNotify))
+        {
+            var item = $"the invitation of link {link.Number} of meeting {new MaskedUuid(saved.Id)}";
+            await skipped.RunOrSkipAsync(nameof(MeetingGrain), item, async () =>
+            {
+                await EnqueueInvitationAsync(meeting, link);
+                queued.Add(link.Number);
+            });
+        }
+
+        if (queued.Count > 0)
+        {
+            var links = saved.Links.Select(link =>
+                queued.Contains(link.Number) ? link with { Mailed = link.Sequence + 1 } : link
+            );
+            await saved.StoreAsync(saved.State with { Links = [.. links] });
+        }
+    }
+
+    private async Task EnqueueInvitationAsync(StoredMeeting meeting, StoredLink link)
+    {
+        var url =
+            $"{meeting.Content.GetUrl(link.Address!, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
+        var invitation = new Invitation(
+            saved.Id,
+            link.Number,
+            link.Sequence,
+            link.Revoked is not null,
+            meeting.Content,
+            link.Content,
+            link.Created,
+            link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
+            url,
+            IsUpdate: link.Rescheduled is not null
+        );
+        await invitations.EnqueueAsync(invitation, CancellationToken.None);
+    }
+}

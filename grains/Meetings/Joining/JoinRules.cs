@@ -1,0 +1,69 @@
+namespace Actors.Meetings;
+
+/// <summary>Decides whether a link can be used at a given time.</summary>
+internal static class JoinRules
+{
+    /// <summary>How long the same browser can reuse a single-use link, in case the first response was lost.</summary>
+    private static readonly TimeSpan s_rejoinGracePeriod = TimeSpan.FromMinutes(2);
+
+    /// <summary>Returns a Cancelled, Revoked or Used outcome if the link no longer works, otherwise null.</summary>
+    public static JoinOutcome? RejectIfUnusable(
+        StoredMeeting meeting,
+        StoredLink link,
+        string? visitor,
+        DateTimeOffset now
+    )
+    {
+        if (meeting.IsCancelled)
+        {
+            return new(MeetingStatus.Cancelled);
+        }
+
+        if (link.Revoked is not null)
+        {
+            return new(MeetingStatus.Revoked);
+        }
+
+        var isRejoin =
+            link.FirstUsed is { } first
+            && link.UsedBy is { } browser
+            && browser == visitor
+            && now - first <= s_rejoinGracePeriod;
+        if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin)
+        {
+            return new(MeetingStatus.Used);
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Checks that joining is allowed at this time. Returns null if it is, or a TooEarly or TooLate outcome.
+    /// </summary>
+    /// <remarks>
+    /// Agents can join before the meeting's opening time. So can users, if the conference is already running.
+    /// </remarks>
+    public static JoinOutcome? RejectIfOutsideJoinWindow(
+        StoredMeeting meeting,
+        MeetingRole role,
+        LinkDefinition? link,
+        bool isRunning,
+        DateTimeOffset now
+    )
+    {
+        if (meeting.Closed is { } closed)
+        {
+            return new(MeetingStatus.TooLate, At: closed);
+        }
+
+        var mustWaitForOpening = role is MeetingRole.User && !isRunning;
+        var opens = new[] { mustWaitForOpening ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
+        if (now < opens)
+        {
+            return new(MeetingStatus.TooEarly, At: opens);
+        }
+
+        var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
+        return now > closes ? new(MeetingStatus.TooLate, At: closes) : null;
+    }
+}

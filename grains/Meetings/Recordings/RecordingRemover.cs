@@ -1,0 +1,36 @@
+namespace Actors.Meetings;
+
+/// <summary>Queues the deletion of a meeting's recordings on the BigBlueButton servers that it has used.</summary>
+internal sealed class RecordingRemover(
+    ConferenceTracker tracker,
+    SavedMeeting saved,
+    BbbServerProvider servers,
+    RecordingDeletionQueue recordingDeletions,
+    TimeProvider time
+)
+{
+    /// <remarks>Call it before the write that removes the reason, so that a crash cannot lose the deletion.</remarks>
+    public async Task QueueDeletionAsync(StoredMeeting meeting, DateTimeOffset startedBefore, bool isErasure)
+    {
+        var pool = await servers.ReadOrUseCacheAsync();
+
+        // A deletion for a removed server needs an administrator's attention, so queue it only if there is a reason.
+        var hosts = meeting.UsedServers.Where(server =>
+            pool.All.ContainsKey(server) || AllowsRecording(meeting.Content)
+        );
+        var lastUsed = tracker.LastTimeRunning is { } seen && seen > meeting.Updated ? seen : meeting.Updated;
+        var lastCovered = lastUsed < startedBefore ? lastUsed : startedBefore;
+        var watchUntil = lastCovered + RecordingDeletion.MaxProcessingTime;
+        await recordingDeletions.AddAsync(
+            hosts.Select(server => new RecordingDeletion(saved.Id, server, startedBefore, watchUntil)),
+            isErasure,
+            time.GetUtcNow(),
+            CancellationToken.None
+        );
+    }
+
+    private static bool AllowsRecording(MeetingDefinition content) =>
+        content.CreateParameters.Any(parameter =>
+            parameter.Name == "record" && string.Equals(parameter.Value, "true", StringComparison.OrdinalIgnoreCase)
+        );
+}

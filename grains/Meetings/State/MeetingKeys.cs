@@ -1,0 +1,65 @@
+namespace Actors.Meetings;
+
+/// <summary>Derives and checks the keys, passwords and opaque IDs of one meeting.</summary>
+internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
+{
+    /// <summary>Derives the key of the link that all participants with this role share.</summary>
+    public ValueTask<string> DeriveJoinKeyAsync(MeetingRole role) =>
+        DeriveAsync(role is MeetingRole.Agent ? "join-agent" : "join-user");
+
+    public async Task<bool> IsJoinKeyAsync(MeetingRole role, string key) =>
+        Matches(await DeriveJoinKeyAsync(role), key);
+
+    public ValueTask<string> DerivePasswordAsync(MeetingRole role) =>
+        DeriveAsync(role is MeetingRole.Agent ? "password-moderator" : "password-attendee");
+
+    /// <summary>Derives the token in the URL that BigBlueButton calls when the conference ends.</summary>
+    public ValueTask<string> DeriveEndedTokenAsync() => DeriveAsync("ended");
+
+    public async Task<bool> IsEndedTokenAsync(string token) => Matches(await DeriveEndedTokenAsync(), token);
+
+    public async Task<StoredLink?> FindLinkAsync(ImmutableArray<StoredLink> links, string key)
+    {
+        var isNumber = int.TryParse(key.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        var link = isNumber ? links.FirstOrDefault(link => link.Number == number) : null;
+
+        // Derive a key even if the link does not exist, so that timing does not reveal which links exist.
+        var expected = await DeriveLinkKeyAsync(number, link?.Created ?? default);
+        return Matches(expected, key) ? link : null;
+    }
+
+    /// <summary>Derives the <c>userID</c> under which BigBlueButton reports a link's holder.</summary>
+    public ValueTask<string> DeriveUserIdAsync(StoredLink link) => DeriveAsync($"link-user-{link.Number}");
+
+    /// <remarks>
+    /// The message ID is the same on every attempt, so a retry sends no duplicate. It must also be unguessable, because
+    /// the message contains the personal link.
+    /// </remarks>
+    public async Task<string> DerivePushReminderIdAsync(StoredLink link)
+    {
+        var suffix = link.Moves == 0 ? "" : $"-{link.Moves}";
+        var purpose = $"reminder-{link.Number}-{link.Created.UtcTicks}{suffix}";
+        return "meeting-" + await DeriveAsync(purpose);
+    }
+
+    /// <summary>Returns a hash that recognizes a repeated request for the same person's link.</summary>
+    public ValueTask<string> HashLinkAsync(LinkDefinition link) => DeriveAsync($"erased-link\n{link.Id}\n{link.Name}");
+
+    public Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
+
+    /// <summary>
+    /// Derives the secret key in a link's URL. A meeting that is deleted and recreated reuses its link numbers. The key
+    /// therefore also depends on the link's creation time, so that old URLs stay invalid.
+    /// </summary>
+    private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
+    {
+        var purpose = $"link-{number}-{created.UtcTicks}";
+        return $"{number}-{await DeriveAsync(purpose)}";
+    }
+
+    private static bool Matches(string expected, string actual) =>
+        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(expected), Encoding.UTF8.GetBytes(actual));
+
+    private ValueTask<string> DeriveAsync(string purpose) =>
+        secrets.DeriveAsync(purpose, meetingId, CancellationToken.None);
+}
