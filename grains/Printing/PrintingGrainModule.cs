@@ -13,9 +13,18 @@ public sealed class PrintingGrainModule : IGrainModule
         services
             .AddSingleton<PrintingInstruments>()
             .AddSingleton<MemberCleanUp>()
+            .AddSingleton<FormerMemberCleanUp>()
+            .AddSingleton<ExpiredFileCleanUp>()
+            .AddSingleton<LeftoverCleanUp>()
             .AddHostedService<FileCleanUp>()
             .AddHostedService<BadgeDispatcherActivator>()
-            .AddHostedService<PrintFileListRepair>();
+            .AddHostedService<PrintFileListRepair>()
+            // The collaborators of TerminalGrain. Each activation has its own scope.
+            .AddScoped<SavedTerminal>()
+            .AddScoped<TerminalLease>()
+            .AddScoped<QrTokenRotator>()
+            .AddScoped<TerminalQueue>()
+            .AddScoped<PrintProgressRecorder>();
 
     public void AddStores(IServiceCollection services)
     {

@@ -1,387 +1,206 @@
 namespace Actors.Printing;
 
 /// <inheritdoc cref="ITerminalGrain"/>
+/// <remarks>
+/// The collaborators are scoped services. Orleans creates one scope per activation, so they share one
+/// <see cref="SavedTerminal"/>, run in this grain's turns and need no locks.
+/// </remarks>
 internal sealed partial class TerminalGrain(
     [PersistentState(TerminalState.Name)] IPersistentState<TerminalState> state,
-    PrintLog printLog,
-    PrintingInstruments instruments,
-    PrintFileList fileList,
-    TerminalIndex index,
+    SavedTerminal saved,
+    TerminalLease lease,
+    QrTokenRotator qrTokens,
+    TerminalQueue queue,
+    PrintProgressRecorder recorder,
     TerminalPrinterList printerList,
-    IOptions<PrintingOptions> options,
     TimeProvider time,
     ILogger<TerminalGrain> logger
 ) : Grain, ITerminalGrain
 {
-    private readonly PrintingOptions _options = options.Value;
-
-    /// <summary>The current state. Read-only calls use this copy, so they never see a write in progress.</summary>
-    private TerminalState _state = TerminalState.Empty;
-
-    /// <summary>
-    /// The terminal's state when the help desk's file list was last updated. Comparing it with the current state shows
-    /// which jobs have changed since.
-    /// </summary>
-    private TerminalState _stateAtLastFileListUpdate = TerminalState.Empty;
-
-    private string Id => this.GetId();
+    /// <summary>The interval at which jobs and commands are resent until the terminal confirms receipt.</summary>
+    private static readonly TimeSpan s_redeliveryInterval = TimeSpan.FromSeconds(30);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _state = state.RecordExists ? state.State.WithInitializedArrays() : TerminalState.Empty;
+        saved.Attach(this, state);
         return Task.CompletedTask;
-    }
-
-    public Task<QueueStatus> QueueJobAsync(QueuePrintJob command) =>
-        QueueAsync(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token);
-
-    public Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command) =>
-        QueueAsync(new TerminalQueueItem(id, Files: [], command), token: null);
-
-    public Task<PrintJobInfo?> GetJobAsync(Guid job) =>
-        Task.FromResult(
-            _state.FindQueuedItem(job)?.ToJobInfo() ?? _state.Ended.FirstOrDefault(ended => ended.Id == job)
-        );
-
-    public async Task<CancelStatus> CancelJobAsync(Guid job)
-    {
-        if (_state.FindQueuedItem(job) is not { } found)
-        {
-            return _state.Ended.FirstOrDefault(ended => ended.Id == job) switch
-            {
-                null => CancelStatus.Unknown,
-                { Progress.State: PrintState.Cancelled } => CancelStatus.Cancelled,
-                _ => CancelStatus.Taken,
-            };
-        }
-
-        // It is too late to cancel once the terminal has the job.
-        if (found.IsTaken || MayBeAtPrintApiTerminal(found))
-        {
-            return CancelStatus.Taken;
-        }
-
-        await ForceCancelJobAsync(job);
-        return CancelStatus.Cancelled;
-    }
-
-    public async Task<bool> ForceCancelJobAsync(Guid job)
-    {
-        if (_state.FindQueuedItem(job) is not { } found)
-        {
-            await UpdateFileListAsync();
-            return await GetJobAsync(job) is { Progress.State: PrintState.Cancelled };
-        }
-
-        await SaveStateAndPropagateAsync(
-            _state.FinishItem(
-                found with
-                {
-                    Progress = found.Progress with { State = PrintState.Cancelled, Reason = null },
-                }
-            )
-        );
-        if (IsConnected)
-        {
-            await _connection!.Observer.OnPushAsync(new JobCancelledPush(job));
-        }
-
-        return true;
-    }
-
-    public async Task RemoveAsync()
-    {
-        foreach (var item in _state.Items)
-        {
-            await ForceCancelJobAsync(item.Item.Id);
-        }
-
-        await SaveStateAndPropagateAsync(_state with { IsRemoved = true });
-        await printerList.DeleteAsync(Id, CancellationToken.None);
-    }
-
-    public Task CancelJobsOfAsync(ImmutableArray<long> members) =>
-        CancelJobsAsync(job => job.Item.Files.Any(file => file.Owner is { } owner && members.Contains(owner)));
-
-    public async Task CleanUpAsync(DateTimeOffset queuedBefore)
-    {
-        await CancelJobsAsync(job => job.QueuedAt < queuedBefore);
-        if (IsConnected)
-        {
-            return;
-        }
-
-        var withoutSpare = _state.Spare is { } spare
-            ? _state with
-            {
-                Tokens = [spare.Invalidate(), .. _state.Tokens],
-                Spare = null,
-            }
-            : _state;
-        var next = await ReleaseExpiredQrTokensAsync(withoutSpare);
-        if (next.Tokens.Length < withoutSpare.Tokens.Length)
-        {
-            await SaveStateAndPropagateAsync(next);
-        }
-    }
-
-    public async Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items)
-    {
-        if (_connection?.Id == connection && _state.Items.Any(item => items.Contains(item.Item.Id)))
-        {
-            // Save the state now. Otherwise, a reboot command could be sent again when the terminal reconnects.
-            await SaveStateAndPropagateAsync(_state.MarkSentInPrintApiFormat(items));
-        }
-    }
-
-    public async Task<bool> AcknowledgeAsync(Guid connection, Guid item)
-    {
-        await WithdrawExpiredFilesAsync();
-        if (_connection?.Id != connection || _state.FindQueuedItem(item) is not { } found)
-        {
-            return false;
-        }
-
-        if (!found.IsTaken && found.IsOverdueBadge(time.GetUtcNow()))
-        {
-            await ForceCancelJobAsync(item);
-            return false;
-        }
-
-        if (!found.IsTaken)
-        {
-            await SaveStateAndPropagateAsync(_state.Acknowledge(found, time.GetUtcNow()));
-        }
-
-        return true;
-    }
-
-    public async Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress)
-    {
-        if (HasOtherConnection(connection) || progress.State < PrintState.Printing)
-        {
-            return;
-        }
-
-        // The job may no longer be in the queue, for example if staff cancelled it. The report still updates the
-        // printer's status.
-        var reported = _state.WithPrinterStatus(progress, time.GetUtcNow());
-        var hasPrinterChanged = reported.Printer?.Problem != _state.Printer?.Problem;
-        if (_state.FindQueuedItem(item) is not { IsTaken: true } found)
-        {
-            if (hasPrinterChanged && _state.IsQueuedOrEnded(item))
-            {
-                await SaveStateAndPropagateAsync(reported);
-            }
-
-            return;
-        }
-
-        var next = found.WithProgress(progress);
-        if (progress.State is PrintState.Done or PrintState.Failed)
-        {
-            // Charge before saving. After a crash in between, the terminal repeats its report, and the log ignores the
-            // prints that it already has. Finishing the job releases its reservations, which refunds the other sheets.
-            foreach (var file in next.GetPrintedFiles())
-            {
-                await AddToPrintLogAsync(file);
-            }
-
-            await SaveStateAndPropagateAsync(reported.FinishItem(next));
-        }
-        else if (progress.State != found.Progress.State || hasPrinterChanged)
-        {
-            await SaveStateAndPropagateAsync(reported.ReplaceItem(next));
-        }
-        else
-        {
-            // Only the sheet counter changed. Keep it in memory to avoid a database write per sheet.
-            _state = reported.ReplaceItem(next);
-        }
     }
 
     public Task<TerminalInfo> GetAsync() =>
         Task.FromResult(
             new TerminalInfo(
-                Id,
-                IsConnected,
-                IsConnected ? time.GetUtcNow() : _state.SeenAt,
-                _state.Items.Count(item => !item.IsTaken),
-                [.. _state.GetJobs()],
-                _state.Printer,
-                _state.Items.Count(item => item.Item.Command is null),
-                _state.Abilities
+                saved.Id,
+                lease.IsConnected,
+                lease.IsConnected ? time.GetUtcNow() : saved.State.SeenAt,
+                saved.State.Items.Count(item => !item.IsTaken),
+                [.. saved.State.GetJobs()],
+                saved.State.Printer,
+                saved.State.Items.Count(item => item.Item.Command is null),
+                saved.State.Abilities
             )
         );
 
-    /// <summary>
-    /// Queues a job or command, unless its ID is already known. If a QR token is given, checks that it is valid and
-    /// then invalidates it.
-    /// </summary>
-    private async Task<QueueStatus> QueueAsync(TerminalQueueItem item, string? token)
+    public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer)
     {
-        if (_state.IsQueuedOrEnded(item.Id))
+        if (lease.IsConnected && lease.Connection!.Id != command.Connection)
         {
-            return QueueStatus.Queued;
+            if (!command.IsRepeated || lease.Connection.CompetingConnectionId != command.Connection)
+            {
+                lease.Connection.CompetingConnectionId = command.Connection;
+                lease.Connection.HasAnsweredPing = false;
+                await lease.Connection.Observer.OnPushAsync(new PingRequestPush());
+                return new(ConnectStatus.Asked, Token: null);
+            }
+
+            if (lease.Connection.HasAnsweredPing)
+            {
+                return new(ConnectStatus.Taken, Token: null);
+            }
+
+            LogReplaced(saved.Id);
+            await lease.Connection.Observer.OnPushAsync(new ConnectionReplacedPush());
         }
 
-        var now = time.GetUtcNow();
-        var isAuthorized = token is null || _state.Tokens.Any(shown => shown.Text == token && shown.GoodUntil > now);
-        if (_state.IsRemoved || !isAuthorized)
+        await queue.CancelJobsAsync(job => !job.IsTaken && job.IsOverdueBadge(time.GetUtcNow()));
+        var next = await qrTokens.WithNextQrTokenAsync(saved.State.Disconnect(time.GetUtcNow()));
+        if (!command.Abilities.Reports)
         {
-            return QueueStatus.UnknownToken;
+            // A print-api terminal may have taken over the API token of a kiosk, and would never correct its reports.
+            next = next.WithoutPrinterReport();
         }
 
-        if (_state.Items.Length >= _options.MaxWaiting || (BadgeJob.IsBadge(item) && !HasRoomForBadge()))
-        {
-            return QueueStatus.Full;
-        }
+        await saved.SaveAndPropagateAsync(next with { SeenAt = time.GetUtcNow() });
+        SetConnection(command.Connection, observer, command.Abilities);
+        await queue.PushPendingItemsAsync();
+        return new(ConnectStatus.Connected, qrTokens.GetDisplayed());
+    }
 
-        var next = _state.Enqueue(item, now) with
+    public async Task<bool> RenewConnectionAsync(RenewTerminalConnection command, IPushObserver observer)
+    {
+        if (lease.IsConnected)
         {
-            Tokens = [.. _state.Tokens.Select(shown => shown.Text == token ? shown.Invalidate() : shown)],
-        };
+            if (lease.Connection!.Id != command.Connection)
+            {
+                return false;
+            }
 
-        // A badge must not replace the QR token that a visitor may be scanning.
-        if (IsConnected && !BadgeJob.IsBadge(item))
-        {
-            next = await WithNextQrTokenAsync(next);
-        }
-
-        await SaveStateAsync(next);
-        if (item.Command is { } command)
-        {
-            LogCommand(Id, command);
+            lease.Connection.RenewedAt = time.GetUtcNow();
         }
         else
         {
-            LogQueued(Id, item.Files.Length);
-        }
-
-        await PushPendingItemsAsync(GetDisplayedQrToken());
-        await UpdateFileListAsync();
-        return QueueStatus.Queued;
-    }
-
-    /// <summary>
-    /// Badges get at most half of the queue. The dispatcher refills it at once, so a busy door would otherwise leave no
-    /// room for members' documents and for commands.
-    /// </summary>
-    private bool HasRoomForBadge() => _state.Items.Count(item => BadgeJob.IsBadge(item.Item)) * 2 < _options.MaxWaiting;
-
-    private async Task CancelJobsAsync(Func<StoredQueueItem, bool> shouldCancel)
-    {
-        foreach (var job in _state.Items.Where(item => item.Item.Command is null && shouldCancel(item)))
-        {
-            await ForceCancelJobAsync(job.Item.Id);
-        }
-    }
-
-    private async Task AddToPrintLogAsync(QueuedFile file)
-    {
-        if (BadgeJob.IsBadge(file))
-        {
-            // Quotas, statistics and webhooks are about members' documents.
-            return;
-        }
-
-        await printLog.AddAsync(
-            new PrintLogEntry(file.Print, file.File, file.Owner, Id, time.GetUtcNow(), file.Sheets),
-            CancellationToken.None
-        );
-        instruments.Sheets.Add(file.Sheets);
-    }
-
-    /// <summary>
-    /// Saves the state. Then removes the quota reservations of finished prints and updates the lists of files and
-    /// printers.
-    /// </summary>
-    private async Task SaveStateAndPropagateAsync(TerminalState next)
-    {
-        await SaveStateAsync(next);
-        await ReleaseQuotaReservationsAsync();
-        await UpdateFileListAsync();
-        await UpdatePrinterListAsync();
-    }
-
-    private async Task SaveStateAsync(TerminalState next)
-    {
-        if (!state.RecordExists)
-        {
-            await index.AddAsync(Id, CancellationToken.None);
-        }
-
-        next = next.RemoveOldWithdrawn(time.GetUtcNow());
-        await this.StoreAsync(state, next);
-        if (instruments.Jobs.Enabled)
-        {
-            foreach (var (_, reached) in GetJobStates(next).Except(GetJobStates(_state)))
+            // This activation does not know the connection: the grain was reactivated, or the lease ran out. Register
+            // the connection again.
+            SetConnection(command.Connection, observer, command.Abilities);
+            if (qrTokens.GetDisplayed() is not { } token || token.ShownUntil <= time.GetUtcNow())
             {
-                instruments.Jobs.Increment(reached.ToString());
+                await qrTokens.RotateAsync();
             }
         }
 
-        _state = next;
+        if (time.GetUtcNow() - lease.Connection!.ItemsSentAt >= s_redeliveryInterval)
+        {
+            await queue.PushPendingItemsAsync();
+        }
 
-        static IEnumerable<(Guid, PrintState)> GetJobStates(TerminalState terminal) =>
-            terminal.GetJobs().Select(job => (job.Id, job.Progress.State));
+        return true;
     }
 
-    private async Task ReleaseQuotaReservationsAsync()
+    public Task MarkPingAnsweredAsync(Guid connection)
     {
-        var releases = _state.Releases ?? [];
-        foreach (var member in releases.GroupBy(release => release.Member))
+        if (lease.Connection?.Id == connection)
         {
-            try
-            {
-                await GrainFactory
-                    .GetPrintQuotaGrain(member.Key)
-                    .ReleaseAsync([.. member.Select(release => release.Print)]);
+            lease.Connection.HasAnsweredPing = true;
+        }
 
-                // Update only the in-memory state. After a crash, the same reservations are released again, which is
-                // harmless.
-                _state = _state.RemovePendingReleases(member.Key);
-            }
-            catch (Exception exception) when (exception is not OutOfMemoryException)
-            {
-                // The next state change, such as a QR token rotation, tries again to remove the reservations.
-                LogReleaseFailed(exception, Id);
-            }
+        return Task.CompletedTask;
+    }
+
+    public async Task SetAbilitiesAsync(Guid connection, TerminalAbilities abilities)
+    {
+        if (lease.Connection?.Id == connection)
+        {
+            lease.Connection.Abilities = abilities;
+            await queue.PushPendingItemsAsync();
         }
     }
 
-    private async Task UpdateFileListAsync()
+    public async Task DisconnectAsync(Guid connection)
     {
-        try
+        if (lease.Connection?.Id == connection)
         {
-            await fileList.SetProgressAsync(
-                GetProgress(_state).Except(GetProgress(_stateAtLastFileListUpdate)),
-                CancellationToken.None
-            );
-            _stateAtLastFileListUpdate = _state;
+            lease.Connection = null;
+            qrTokens.StopTimers();
+            var now = time.GetUtcNow();
+            await saved.SaveAndPropagateAsync(saved.State.Disconnect(now) with { SeenAt = now });
         }
-        catch (IOException exception)
+    }
+
+    public async Task RemoveAsync()
+    {
+        foreach (var item in saved.State.Items)
         {
-            // Do not fail the print. The next state change, such as a QR token rotation, retries the update.
-            LogListUpdateFailed(exception, Id);
+            await queue.ForceCancelJobAsync(item.Item.Id);
         }
 
-        IEnumerable<FileProgress> GetProgress(TerminalState terminal) =>
-            terminal.GetJobs().SelectMany(job => (job.FileIds ?? []).Select(file => FileProgress.From(file, Id, job)));
+        await saved.SaveAndPropagateAsync(saved.State with { IsRemoved = true });
+        await printerList.DeleteAsync(saved.Id, CancellationToken.None);
+    }
+
+    public async Task CleanUpAsync(DateTimeOffset queuedBefore)
+    {
+        await queue.CancelJobsAsync(job => job.QueuedAt < queuedBefore);
+        if (!lease.IsConnected)
+        {
+            await qrTokens.ReleaseUnusedAsync();
+        }
+    }
+
+    public Task<QueueStatus> QueueJobAsync(QueuePrintJob command) =>
+        queue.AddAsync(new TerminalQueueItem(command.Id, command.Files, Command: null), command.Token);
+
+    public Task<QueueStatus> QueueCommandAsync(Guid id, TerminalCommand command) =>
+        queue.AddAsync(new TerminalQueueItem(id, Files: [], command), token: null);
+
+    public Task CancelJobsOfAsync(ImmutableArray<long> members) =>
+        queue.CancelJobsAsync(job => job.Item.Files.Any(file => file.Owner is { } owner && members.Contains(owner)));
+
+    public Task WithdrawFileAsync(Guid file) => queue.WithdrawFilesAsync([file]);
+
+    public Task<bool> ExchangeQrTokenForClaimAsync(string token, string claim, TimeSpan lifetime) =>
+        qrTokens.ExchangeForClaimAsync(token, claim, lifetime);
+
+    public Task<PrintJobInfo?> GetJobAsync(Guid job) => queue.GetJobAsync(job);
+
+    public Task MarkSentInPrintApiFormatAsync(Guid connection, ImmutableArray<Guid> items) =>
+        queue.MarkSentInPrintApiFormatAsync(connection, items);
+
+    public Task<bool> AcknowledgeAsync(Guid connection, Guid item) => queue.AcknowledgeAsync(connection, item);
+
+    public Task<CancelStatus> CancelJobAsync(Guid job) => queue.CancelJobAsync(job);
+
+    public Task<bool> ForceCancelJobAsync(Guid job) => queue.ForceCancelJobAsync(job);
+
+    public Task ReportProgressAsync(Guid connection, Guid item, PrintProgress progress) =>
+        recorder.ReportProgressAsync(connection, item, progress);
+
+    public Task<bool> TryMarkFileDownloadedAsync(string storedName) => recorder.TryMarkFileDownloadedAsync(storedName);
+
+    public Task ReportPrinterAsync(Guid connection, PrinterReport report) =>
+        recorder.ReportPrinterAsync(connection, report);
+
+    private void SetConnection(Guid connection, IPushObserver observer, TerminalAbilities abilities)
+    {
+        lease.Connection = new TerminalConnection(connection, observer)
+        {
+            Abilities = abilities,
+            RenewedAt = time.GetUtcNow(),
+        };
+        qrTokens.StartTimers();
     }
 
     [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Failed to write the job progress of terminal {Terminal} to the file list."
+        Level = LogLevel.Information,
+        Message = "Terminal {Terminal} did not respond on its old connection, which was replaced by a new one."
     )]
-    private partial void LogListUpdateFailed(Exception exception, string terminal);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to release the sheets of a job at terminal {Terminal}.")]
-    private partial void LogReleaseFailed(Exception exception, string terminal);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "Queued a job of {Files} files for terminal {Terminal}.")]
-    private partial void LogQueued(string terminal, int files);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "Queued command {Command} for terminal {Terminal}.")]
-    private partial void LogCommand(string terminal, TerminalCommand command);
+    private partial void LogReplaced(string terminal);
 }
