@@ -7,9 +7,8 @@ namespace Actors.Notifications;
 /// registered to more than one user.
 /// </summary>
 internal sealed class NotificationCleanUp(
+    MessageCleanUp oldMessages,
     IGrainFactory grains,
-    NotificationStore notifications,
-    MessageStore messages,
     DeliveryStore deliveries,
     GroupStore groups,
     PushUserStore users,
@@ -23,7 +22,7 @@ internal sealed class NotificationCleanUp(
         FanOut.RunStepsAsync(
             [
                 () => RemoveSharedDevicesAsync(cancellationToken),
-                () => DeleteOldMessagesAsync(cancellationToken),
+                () => oldMessages.RunAsync(cancellationToken),
                 () => DeleteInactiveUsersAndMembersAsync(cancellationToken),
             ],
             cancellationToken
@@ -43,17 +42,6 @@ internal sealed class NotificationCleanUp(
             },
             cancellationToken
         );
-
-    private async Task DeleteOldMessagesAsync(CancellationToken cancellationToken)
-    {
-        // Delete deliveries first, then notifications, and last the messages that hold their content.
-        var queued = await periods.GetCutoffAsync(NotificationRetention.Deliveries, cancellationToken);
-        await Tables.DeleteInBatchesAsync(limit => deliveries.DeleteOldAsync(queued, limit, cancellationToken));
-
-        var sent = await periods.GetCutoffAsync(NotificationRetention.Notifications, cancellationToken);
-        await Tables.DeleteInBatchesAsync(limit => notifications.DeleteOldAsync(sent, limit, cancellationToken));
-        await Tables.DeleteInBatchesAsync(limit => messages.DeleteOldAsync(sent, limit, cancellationToken));
-    }
 
     private async Task DeleteInactiveUsersAndMembersAsync(CancellationToken cancellationToken)
     {

@@ -24,6 +24,7 @@ public sealed class NotificationsGrainModule : IGrainModule
             .AddSingleton<PushInstruments>()
             .AddHostedService<PushMetricsPublisher>()
             .AddHostedService<NotificationSweep>()
+            .AddSingleton<MessageCleanUp>()
             .AddHostedService<NotificationCleanUp>();
 
     public void AddServices(IServiceCollection services)

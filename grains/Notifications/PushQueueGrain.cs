@@ -31,7 +31,6 @@ internal sealed partial class PushQueueGrain(
 
     private static readonly TimeSpan s_maxTimerDelay = TimeSpan.FromHours(1);
 
-    private readonly PushOptions _options = options.Value;
     private readonly PushServiceCircuitBreaker _circuitBreaker = new();
     private readonly List<DueDelivery> _buffer = [];
     private readonly HashSet<DeliveryKey> _loadedDeliveryKeys = [];
@@ -45,6 +44,9 @@ internal sealed partial class PushQueueGrain(
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
+
+    private DeliveryAttempts Attempts =>
+        field ??= new(Key, _circuitBreaker, deliveries, sender, instruments, GrainFactory, options, time, logger);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -128,7 +130,7 @@ internal sealed partial class PushQueueGrain(
             // The database is unavailable, so retry later. A delivery whose result was not stored may be sent twice.
             LogDatabaseFailure(exception, Key.Origin, Key.Part);
             ClearBuffer();
-            ScheduleSendLoop(_options.SweepInterval);
+            ScheduleSendLoop(options.Value.SweepInterval);
         }
     }
 
@@ -139,7 +141,7 @@ internal sealed partial class PushQueueGrain(
     /// <returns>False if the queue is idle, paused or stopping.</returns>
     private async Task<bool> RunSendIterationAsync()
     {
-        await StoreResultsAsync();
+        await Attempts.StoreResultsAsync(onStored: due => _loadedDeliveryKeys.Remove(GetDeliveryKey(due)));
         var pause = _circuitBreaker.PausedUntil - time.GetUtcNow();
         if (_isStopping || pause > TimeSpan.Zero)
         {
@@ -151,7 +153,7 @@ internal sealed partial class PushQueueGrain(
             SendBufferedDeliveries();
         }
 
-        if (_inFlightRequestCount == 0 && _unsavedResults.Count == 0)
+        if (_inFlightRequestCount == 0 && !Attempts.HasUnsavedResults)
         {
             if (_isStopping || pause > TimeSpan.Zero)
             {
@@ -171,7 +173,7 @@ internal sealed partial class PushQueueGrain(
         }
 
         var canReadMore = _shouldCheckDatabase && !_isStopping && _circuitBreaker.PausedUntil <= time.GetUtcNow();
-        if (_unsavedResults.Count == 0 && !canReadMore && _inFlightRequestCount > 0)
+        if (!Attempts.HasUnsavedResults && !canReadMore && _inFlightRequestCount > 0)
         {
             await _wakeSignal.Task;
         }
@@ -233,7 +235,7 @@ internal sealed partial class PushQueueGrain(
         {
             _buffer.RemoveAt(0);
             _inFlightRequestCount++;
-            _ = SendAsync(due);
+            _ = SendAndWakeAsync(due);
         }
     }
 
@@ -264,6 +266,19 @@ internal sealed partial class PushQueueGrain(
                 TimeSpan.FromTicks(Math.Clamp(wait.Ticks, 0, s_maxTimerDelay.Ticks)),
                 Timeout.InfiniteTimeSpan
             );
+        }
+    }
+
+    private async Task SendAndWakeAsync(DueDelivery due)
+    {
+        try
+        {
+            await Attempts.SendAsync(due);
+        }
+        finally
+        {
+            _inFlightRequestCount--;
+            _wakeSignal.TrySetResult();
         }
     }
 

@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <inheritdoc cref="IUserGrain"/>
-internal sealed partial class UserGrain(
+internal sealed class UserGrain(
     [PersistentState(UserState.Name)] IPersistentState<UserState> state,
     NotificationStore notifications,
     DeliveryStore deliveries,
@@ -13,11 +13,20 @@ internal sealed partial class UserGrain(
     ILogger<UserGrain> logger
 ) : Grain, IUserGrain
 {
-    private const int MaxUnreadCount = 1_000;
-
-    private readonly Watchers _watchers = new(time, logger);
+    /// <summary>
+    /// When this activation last erased the user. It is not stored, because it only has to outlast the batches of
+    /// recipients that message grains had in memory at that time.
+    /// </summary>
+    private DateTimeOffset _erasedAt = DateTimeOffset.MinValue;
 
     private string UserId => this.GetPortalId();
+
+    private UserRegistration Registration => field ??= new(state, this, UserId, users, time);
+
+    private UserDevices Devices => field ??= new(state, this, UserId, Registration, deliveries, time);
+
+    private UserInbox Inbox =>
+        field ??= new(state, UserId, Registration, notifications, deliveries, messages, GrainFactory, time, logger);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -30,7 +39,7 @@ internal sealed partial class UserGrain(
 
     public async Task SetPreferencesAsync(PushPreferences preferences)
     {
-        await RecordActivityAsync();
+        await Registration.RecordActivityAsync();
         await this.StoreAsync(state, state.State with { Preferences = preferences });
     }
 
@@ -42,199 +51,85 @@ internal sealed partial class UserGrain(
             return [];
         }
 
-        return await AddNotificationAsync(command, replacementKey: null);
+        return await Inbox.AddAsync(command, replacementKey: null);
     }
 
-    public async Task<bool> ReplaceNotificationAsync(string key, NotificationContent content)
+    public Task<bool> HasDeviceAsync(string device) => Task.FromResult(Devices.Find(device) is not null);
+
+    public Task<TestNotificationOutcome> SendTestNotificationAsync(string device, NotificationContent content) =>
+        Inbox.SendTestAsync(Devices.Find(device), content);
+
+    public async Task<bool> EraseAsync()
     {
-        var encoded = NotificationContentCodec.Encode(content);
-        var earlier = await notifications.FindByReplacementKeyAsync(UserId, key, CancellationToken.None);
-        if (earlier is not null && earlier.Content.Span.SequenceEqual(encoded.Span))
+        _erasedAt = time.GetUtcNow();
+        activations.Renew(GrainContext);
+
+        // A second activation of this grain may have created the state.
+        await state.ReadStateAsync();
+        await Registration.DeleteStateAsync();
+
+        // Keep the delivery rows until the queues have dropped them. They tell a repeated call which queues to ask.
+        await userData.CancelDeliveriesAsync(UserId, CancellationToken.None);
+        var queues = await userData.ListQueuesAsync(UserId, CancellationToken.None);
+        var dropped = await Task.WhenAll(
+            queues.Select(queue => GrainFactory.GetPushQueueGrain(queue).TryDropDeliveriesAsync(UserId))
+        );
+        if (!Array.TrueForAll(dropped, isDropped => isDropped))
         {
             return false;
         }
 
-        // Every version has its own ID, so that a late acknowledgement of the earlier one does not mark it as read.
-        var id = Guid.NewGuid().ToString("n");
-        var now = time.GetUtcNow();
-        await AddFinishedMessageAsync(id, content, now);
-        var queues = await AddNotificationAsync(new NotifyUser(id, id, content, now, IsBulk: false), key);
-        GrainFactory.WakeQueues(queues);
-        if (earlier is not null)
+        return await userData.DeleteNotificationBatchAsync(UserId, CancellationToken.None);
+    }
+
+    public async Task ExpireAsync(DateTimeOffset cutoff)
+    {
+        // Some devices never report that they have shown a notification, so a delivery counts as activity too.
+        var successes = await deliveries.ListLastSuccessesAsync(UserId, CancellationToken.None);
+        if (successes.Max(success => (DateTimeOffset?)success.At) is { } deliveredAt && deliveredAt >= cutoff)
         {
-            await NotifyOpenPagesAsync(new NotificationRemovedPush(earlier.Notification.Id));
+            await users.RecordActivityAsync(UserId, deliveredAt, CancellationToken.None);
         }
-
-        return true;
-    }
-
-    public async Task<NotificationPage> ListNotificationsAsync(ListNotifications command)
-    {
-        var now = time.GetUtcNow();
-        var listed = await notifications.ListAsync(
-            UserId,
-            command.IsNew,
-            command.Before,
-            now,
-            command.Limit + 1,
-            CancellationToken.None
-        );
-        if (state.RecordExists || listed.Length > 0)
+        else if (await users.FindLastActivityAsync(UserId, CancellationToken.None) < cutoff)
         {
-            // A user without devices who reads the list must stay in their groups.
-            await RecordActivityAsync();
-        }
-
-        ImmutableArray<NotificationInfo> page = [.. listed.Take(command.Limit).Select(ToInfo)];
-        var next = listed.Length > command.Limit ? new NotificationCursor(page[^1].Created, page[^1].Id) : null;
-        return new(page, await CountUnreadAsync(), next);
-    }
-
-    public async Task<NotificationStatus> MarkNotificationAsync(
-        string notification,
-        NotificationMark mark,
-        string? device
-    )
-    {
-        await RecordActivityIfStoredAsync();
-        var now = time.GetUtcNow();
-        var sent = await deliveries.ListAsync(notification, UserState.MaxDevices * 2, CancellationToken.None);
-        var mine = sent.Where(delivery => delivery.User == UserId).ToList();
-        var removals = DeliveryPlan.CreateRemovalDeliveries(
-            UserId,
-            state.State,
-            notification,
-            mine,
-            device,
-            DeliveryRules.GiveUpAfter,
-            now
-        );
-        var previousMark = await notifications.MarkAsync(
-            UserId,
-            notification,
-            mark,
-            now,
-            removals,
-            CancellationToken.None
-        );
-        if (previousMark is null)
-        {
-            return NotificationStatus.Unknown;
-        }
-
-        if (mark > previousMark)
-        {
-            GrainFactory.WakeQueues(GetQueueKeys(removals));
-            await NotifyOpenPagesAsync(new NotificationRemovedPush(notification));
-        }
-
-        return NotificationStatus.Done;
-    }
-
-    public async Task<NotificationStatus> MarkShownAsync(string notification, string device)
-    {
-        await RecordActivityIfStoredAsync();
-        return await deliveries.MarkShownAsync(notification, device, time.GetUtcNow(), CancellationToken.None)
-            ? NotificationStatus.Done
-            : NotificationStatus.Unknown;
-    }
-
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
-    {
-        _watchers.Add(observer);
-        if (knownActivationId != _watchers.ActivationId)
-        {
-            await observer.OnPushAsync(new UnreadCountPush(await CountUnreadAsync()));
-        }
-
-        return _watchers.ActivationId;
-    }
-
-    public Task UnwatchAsync(IPushObserver observer)
-    {
-        _watchers.Remove(observer);
-        return Task.CompletedTask;
-    }
-
-    private static NotificationInfo ToInfo(ListedNotification listed) =>
-        new(
-            listed.Notification.Id,
-            NotificationContentCodec.Decode(listed.Content),
-            listed.Notification.Created,
-            listed.Mark,
-            listed.MarkedAt
-        );
-
-    private static ImmutableArray<string> GetQueueKeys(ImmutableArray<QueuedDelivery> plan) =>
-        [.. plan.Select(delivery => delivery.Target.Queue.ToString()).Distinct(StringComparer.Ordinal)];
-
-    /// <summary>Stores a message to this user that needs no fan-out, because this grain delivers it itself.</summary>
-    private async Task AddFinishedMessageAsync(string id, NotificationContent content, DateTimeOffset now)
-    {
-        var message = new StoredMessage(
-            id,
-            [],
-            NotificationContentCodec.Encode(content),
-            now,
-            now,
-            Group: null,
-            UserId,
-            Total: 1,
-            new MessageProgress(Notified: 1, Last: null, IsDone: true),
-            PushHistory.GetSearchKey(content)
-        );
-        await messages.AddAsync(message, [], CancellationToken.None);
-    }
-
-    /// <returns>The keys of the queues that must be woken.</returns>
-    private async Task<ImmutableArray<string>> AddNotificationAsync(NotifyUser command, string? replacementKey)
-    {
-        var plan = DeliveryPlan.CreateDeliveries(
-            UserId,
-            state.State,
-            command,
-            DeliveryRules.GiveUpAfter,
-            time.GetUtcNow()
-        );
-        var notification = new StoredNotification(
-            UserId,
-            command.Id,
-            command.Message,
-            command.Created,
-            command.Content.ValidTo,
-            DeliveryPlan.CreateDeviceSnapshots(state.State.Devices, plan),
-            replacementKey
-        );
-        if (await notifications.AddAsync(notification, plan, CancellationToken.None))
-        {
-            await NotifyOpenPagesAsync(
-                new NotificationPush(
-                    new NotificationInfo(
-                        command.Id,
-                        command.Content,
-                        command.Created,
-                        NotificationMark.None,
-                        MarkedAt: null
-                    )
-                )
-            );
-        }
-
-        // Return the queue keys even if the notification already existed. The first attempt may have failed before its
-        // caller woke the queues.
-        return GetQueueKeys(plan);
-    }
-
-    private ValueTask<int> CountUnreadAsync() =>
-        notifications.CountUnreadAsync(UserId, time.GetUtcNow(), MaxUnreadCount, CancellationToken.None);
-
-    /// <summary>Sends an update and the new unread count to the user's open pages, if there are any.</summary>
-    private async Task NotifyOpenPagesAsync(Push push)
-    {
-        if (_watchers.HasObservers)
-        {
-            await _watchers.NotifyAsync(push);
-            await _watchers.NotifyAsync(new UnreadCountPush(await CountUnreadAsync()));
+            await Devices.RemoveAsync(device: null);
+            await Registration.DeleteStateAsync();
+            DeactivateOnIdle();
         }
     }
+
+    public Task<DeviceInfo> SubscribeDeviceAsync(SubscribeDevice command) => Devices.SubscribeAsync(command);
+
+    public Task<ImmutableArray<DeviceInfo>> GetDevicesAsync() => Devices.ListAsync();
+
+    public Task<ChangeDeviceOutcome> ChangeDeviceAsync(ChangeDevice command) => Devices.ChangeAsync(command);
+
+    public Task<int> RemoveDevicesAsync(string? device) => Devices.RemoveAsync(device);
+
+    public Task RemoveStaleDeviceAsync(string device, string endpoint) => Devices.RemoveStaleAsync(device, endpoint);
+
+    public Task ExpireDeviceAsync(string device, string endpoint) => Devices.ExpireAsync(device, endpoint);
+
+    public Task<ImmutableArray<string>> GetExpiredDevicesAsync() => Devices.ListExpiredAsync();
+
+    public Task<bool> HasEndpointWithDifferentSecretAsync(PushSubscription subscription) =>
+        Devices.HasEndpointWithDifferentSecretAsync(subscription);
+
+    public Task RecordRejectionAsync(string device, int status) => Devices.RecordRejectionAsync(device, status);
+
+    public Task<bool> ReplaceNotificationAsync(string key, NotificationContent content) =>
+        Inbox.ReplaceAsync(key, content);
+
+    public Task<NotificationPage> ListNotificationsAsync(ListNotifications command) => Inbox.ListAsync(command);
+
+    public Task<NotificationStatus> MarkNotificationAsync(string notification, NotificationMark mark, string? device) =>
+        Inbox.MarkAsync(notification, mark, device);
+
+    public Task<NotificationStatus> MarkShownAsync(string notification, string device) =>
+        Inbox.MarkShownAsync(notification, device);
+
+    public Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId) =>
+        Inbox.WatchAsync(observer, knownActivationId);
+
+    public Task UnwatchAsync(IPushObserver observer) => Inbox.UnwatchAsync(observer);
 }

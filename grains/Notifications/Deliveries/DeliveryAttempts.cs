@@ -1,11 +1,26 @@
 namespace Actors.Notifications;
 
-// Sends individual deliveries and handles the push service's responses.
-internal sealed partial class PushQueueGrain
+/// <summary>
+/// Sends the deliveries of one <see cref="PushQueueGrain"/>, handles the push service's responses, and stores the
+/// results in batches.
+/// </summary>
+internal sealed partial class DeliveryAttempts(
+    PushQueueKey key,
+    PushServiceCircuitBreaker circuitBreaker,
+    DeliveryStore deliveries,
+    IPushSender sender,
+    PushInstruments instruments,
+    IGrainFactory grains,
+    IOptions<PushOptions> options,
+    TimeProvider time,
+    ILogger logger
+)
 {
     private List<(DueDelivery Due, DeliveryResult Result, PushResponse Response)> _unsavedResults = [];
 
-    private async Task SendAsync(DueDelivery due)
+    public bool HasUnsavedResults => _unsavedResults.Count > 0;
+
+    public async Task SendAsync(DueDelivery due)
     {
         try
         {
@@ -39,73 +54,10 @@ internal sealed partial class PushQueueGrain
             LogUnexpectedError(exception, due.Delivery.Notification);
             HandleResponse(due, new PushResponse(PushAnswerKind.Retry, Status: 0, Detail: exception.GetType().Name));
         }
-        finally
-        {
-            _inFlightRequestCount--;
-            _wakeSignal.TrySetResult();
-        }
-    }
-
-    private static PushMessage CreateMessage(DueDelivery due, DateTimeOffset now)
-    {
-        var delivery = due.Delivery;
-        var content = NotificationContentCodec.Decode(due.Content);
-        var isRemoval = delivery.Kind is DeliveryKind.Remove;
-        return new PushMessage(
-            new Uri(delivery.Target.Endpoint),
-            delivery.Target.P256dh.ToArray(),
-            delivery.Target.Auth.ToArray(),
-            isRemoval
-                ? PushPayload.CreateRemovePayload(delivery.Notification)
-                : PushPayload.CreateShowPayload(delivery.Notification, content),
-            DeliveryRules.GetTtlSeconds(content, delivery, now),
-            isRemoval ? null : content.Urgency.ToText(),
-            TopicHeader.Create(delivery, content)
-        );
-    }
-
-    private void HandleResponse(DueDelivery due, PushResponse response)
-    {
-        var now = time.GetUtcNow();
-        _unsavedResults.Add(
-            (due, DeliveryRules.GetAttemptResult(due, response, _options, now, Random.Shared.NextDouble()), response)
-        );
-        var pausedBefore = _circuitBreaker.PausedUntil;
-        var wasDown = _circuitBreaker.IsDown;
-        if (_circuitBreaker.RecordResponse(response, now))
-        {
-            LogServiceDown(Key.Origin, response.Reason ?? response.Detail);
-        }
-
-        if (response.RetryAfter is not null && _circuitBreaker.PausedUntil > pausedBefore)
-        {
-            NotifyOtherPartitions(queue => queue.PauseAsync(_circuitBreaker.PausedUntil));
-        }
-        else if (wasDown && !_circuitBreaker.IsDown)
-        {
-            LogServiceRecovered(Key.Origin);
-            NotifyOtherPartitions(static queue => queue.ResumeAfterOutageAsync());
-        }
-
-        switch (response.Kind)
-        {
-            case PushAnswerKind.Accepted:
-                instruments.RecordQueueTime(Key.Origin, now - due.Delivery.QueuedAt);
-                break;
-            case PushAnswerKind.Refused:
-                LogCredentialsRejected(Key.Origin, response.Status, response.Reason ?? "no reason given");
-                break;
-            case PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
-                LogPermanentFailure(Key.Origin, response.Status, response.Reason ?? response.Detail);
-                break;
-            case PushAnswerKind.Retry when response.Status >= 400:
-                LogRetryableStatus(Key.Origin, response.Status);
-                break;
-        }
     }
 
     /// <summary>Stores all results received since the last call, in one transaction.</summary>
-    private async Task StoreResultsAsync()
+    public async Task StoreResultsAsync(Action<DueDelivery> onStored)
     {
         if (_unsavedResults.Count == 0)
         {
@@ -133,8 +85,70 @@ internal sealed partial class PushQueueGrain
 
         foreach (var (due, _, response) in results)
         {
-            _loadedDeliveryKeys.Remove(GetDeliveryKey(due));
+            onStored(due);
             NotifyUserGrain(due.Delivery, response);
+        }
+    }
+
+    private static PushMessage CreateMessage(DueDelivery due, DateTimeOffset now)
+    {
+        var delivery = due.Delivery;
+        var content = NotificationContentCodec.Decode(due.Content);
+        var isRemoval = delivery.Kind is DeliveryKind.Remove;
+        return new PushMessage(
+            new Uri(delivery.Target.Endpoint),
+            delivery.Target.P256dh.ToArray(),
+            delivery.Target.Auth.ToArray(),
+            isRemoval
+                ? PushPayload.CreateRemovePayload(delivery.Notification)
+                : PushPayload.CreateShowPayload(delivery.Notification, content),
+            DeliveryRules.GetTtlSeconds(content, delivery, now),
+            isRemoval ? null : content.Urgency.ToText(),
+            TopicHeader.Create(delivery, content)
+        );
+    }
+
+    private void HandleResponse(DueDelivery due, PushResponse response)
+    {
+        var now = time.GetUtcNow();
+        _unsavedResults.Add(
+            (
+                due,
+                DeliveryRules.GetAttemptResult(due, response, options.Value, now, Random.Shared.NextDouble()),
+                response
+            )
+        );
+        var pausedBefore = circuitBreaker.PausedUntil;
+        var wasDown = circuitBreaker.IsDown;
+        if (circuitBreaker.RecordResponse(response, now))
+        {
+            LogServiceDown(key.Origin, response.Reason ?? response.Detail);
+        }
+
+        if (response.RetryAfter is not null && circuitBreaker.PausedUntil > pausedBefore)
+        {
+            NotifyOtherPartitions(queue => queue.PauseAsync(circuitBreaker.PausedUntil));
+        }
+        else if (wasDown && !circuitBreaker.IsDown)
+        {
+            LogServiceRecovered(key.Origin);
+            NotifyOtherPartitions(static queue => queue.ResumeAfterOutageAsync());
+        }
+
+        switch (response.Kind)
+        {
+            case PushAnswerKind.Accepted:
+                instruments.RecordQueueTime(key.Origin, now - due.Delivery.QueuedAt);
+                break;
+            case PushAnswerKind.Refused:
+                LogCredentialsRejected(key.Origin, response.Status, response.Reason ?? "no reason given");
+                break;
+            case PushAnswerKind.Wrong or PushAnswerKind.Forbidden:
+                LogPermanentFailure(key.Origin, response.Status, response.Reason ?? response.Detail);
+                break;
+            case PushAnswerKind.Retry when response.Status >= 400:
+                LogRetryableStatus(key.Origin, response.Status);
+                break;
         }
     }
 
@@ -144,7 +158,7 @@ internal sealed partial class PushQueueGrain
     /// </summary>
     private void NotifyUserGrain(QueuedDelivery delivery, PushResponse response)
     {
-        var user = GrainFactory.GetUserGrain(delivery.User);
+        var user = grains.GetUserGrain(delivery.User);
         switch (response.Kind)
         {
             case PushAnswerKind.Gone:
@@ -159,9 +173,9 @@ internal sealed partial class PushQueueGrain
 
     private void NotifyOtherPartitions(Func<IPushQueueGrain, Task> notify)
     {
-        foreach (var part in Enumerable.Range(0, DeliveryRules.PartitionCount).Where(part => part != Key.Part))
+        foreach (var part in Enumerable.Range(0, DeliveryRules.PartitionCount).Where(part => part != key.Part))
         {
-            notify(GrainFactory.GetPushQueueGrain(Key with { Part = part })).Ignore();
+            notify(grains.GetPushQueueGrain(key with { Part = part })).Ignore();
         }
     }
 
