@@ -1,4 +1,3 @@
-using Actors.Privacy;
 using Actors.Tallying;
 using Orleans.Storage;
 
@@ -9,24 +8,18 @@ namespace Actors.Permits;
 /// this grain writes them.
 /// </summary>
 internal sealed partial class DossierGrain(
-    DossierStore dossiers,
-    PermitStore permits,
-    ErasureStore erasures,
-    CertificateEraser certificates,
+    DossierPersistence persistence,
+    PermitCertificates permitCertificates,
     AlertRules rules,
-    WorkCalendar calendar,
     IPermitMailer mails,
     PermitInstruments instruments,
-    OrganisationProvider organisation,
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<DossierGrain> logger
 ) : Grain, IDossierGrain, IMayBeEmpty
 {
-    /// <summary>The metadata key under which a permit's certificate names its dossier.</summary>
-    public const string CertificateMetadataKey = "dossier";
-
     private const int MaxWriteConflictRetries = 3;
+
     private static readonly TimeSpan s_certificateRetryDelay = TimeSpan.FromMinutes(1);
 
     private StoredDossier? _dossier;
@@ -37,7 +30,7 @@ internal sealed partial class DossierGrain(
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _dossier = await dossiers.ReadAsync(Key, cancellationToken);
+        _dossier = await persistence.ReadAsync(Key, cancellationToken);
         activations.Track(GrainContext);
     }
 
@@ -46,14 +39,19 @@ internal sealed partial class DossierGrain(
         var status = SaveDossierStatus.Unchanged;
         await StoreAsync(async old =>
         {
-            status = old is null ? await GetCreateStatusAsync(record) : GetUpdateStatus(old, record);
+            status = old is null
+                ? await persistence.GetCreateStatusAsync(Key, record)
+                : DossierUpdateRules.GetStatus(old, record);
             if (status is not SaveDossierStatus.Saved)
             {
                 return old;
             }
 
             // Retention periods run from this time, so a new origin alone must not restart them.
-            var savedAt = old is not null && DiffersOnlyInOrigin(old.Record, record) ? old.SavedAt : time.GetUtcNow();
+            var savedAt =
+                old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
+                    ? old.SavedAt
+                    : time.GetUtcNow();
             var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
             return ApplyAlertRules(
                 new StoredDossier(
@@ -99,7 +97,7 @@ internal sealed partial class DossierGrain(
     public async Task EraseAsync()
     {
         // A second activation of this grain may have created the dossier.
-        _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+        _dossier = await persistence.ReadAsync(Key, CancellationToken.None);
         await RemoveAsync(DossierRemovalKind.Erased);
     }
 
@@ -127,7 +125,7 @@ internal sealed partial class DossierGrain(
     public async Task<PermitAlert?> ChangeAlertAsync(ChangeAlert change)
     {
         var now = time.GetUtcNow();
-        await ChangeAsync(change.Code, alert => ApplyChange(alert, change, now));
+        await ChangeAsync(change.Code, alert => AlertLifecycle.ApplyChange(alert, change, now));
         return FindAlert(change.Code);
     }
 
@@ -162,7 +160,7 @@ internal sealed partial class DossierGrain(
             return new(IssueStatus.UnknownDossier, Certificate: null);
         }
 
-        if (GetValidPermit(stored) is not { } permit)
+        if (permitCertificates.GetValidPermit(stored) is not { } permit)
         {
             return new(IssueStatus.NotValid, Certificate: null);
         }
@@ -180,7 +178,7 @@ internal sealed partial class DossierGrain(
 
             if (certificate is not null)
             {
-                await RevokeCertificateAsync(certificate);
+                await permitCertificates.RevokeAsync(certificate);
             }
 
             // Store the certificate's ID before creating the certificate. Otherwise a crash between the two steps would
@@ -189,7 +187,7 @@ internal sealed partial class DossierGrain(
             await ChangeAsync(old => old with { Certificate = certificate });
         }
 
-        var status = await SaveCertificateAsync(certificate, permit);
+        var status = await permitCertificates.SaveAsync(certificate, permit);
         if (status is SaveCertificateStatus.Saved)
         {
             return new(IssueStatus.Issued, certificate);
@@ -203,75 +201,6 @@ internal sealed partial class DossierGrain(
             : new(IssueStatus.UnknownCampaign, Certificate: null);
     }
 
-    private static SaveDossierStatus GetUpdateStatus(StoredDossier stored, Dossier incoming)
-    {
-        // A new source must take the dossier over even with an older version, or the dossier would still count as
-        // left from the previous source.
-        var isFromAnotherSource =
-            stored.Record.Origin is not null && incoming.Origin is not null && stored.Record.Origin != incoming.Origin;
-        if (stored.Record.UpdatedAt > incoming.UpdatedAt && !isFromAnotherSource)
-        {
-            return SaveDossierStatus.Outdated;
-        }
-
-        return DossierCodec.AreSame(stored.Record, incoming) ? SaveDossierStatus.Unchanged : SaveDossierStatus.Saved;
-    }
-
-    private static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
-        stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
-
-    private static PermitAlert ApplyChange(PermitAlert alert, ChangeAlert change, DateTimeOffset now)
-    {
-        if (change.IsHandled is true)
-        {
-            alert = alert with { HandledAt = alert.HandledAt ?? now, HandledBy = alert.HandledBy ?? change.By };
-        }
-        else if (change.IsHandled is false)
-        {
-            alert = alert with { HandledAt = null, HandledBy = null };
-        }
-
-        if (change.Comment is { } comment)
-        {
-            alert = alert with { Comment = comment.Length == 0 ? null : comment };
-        }
-
-        if (change.SnoozedUntil is { } until)
-        {
-            alert = alert with { SnoozedUntil = until <= now ? null : until };
-        }
-
-        return alert;
-    }
-
-    /// <summary>Decides whether a dossier that is not stored may be created.</summary>
-    private async Task<SaveDossierStatus> GetCreateStatusAsync(Dossier incoming)
-    {
-        if (await erasures.FindAsync(DossierErasureKinds.Dossier, Key, CancellationToken.None) is not null)
-        {
-            return SaveDossierStatus.Erased;
-        }
-
-        if (await dossiers.FindExpiryTimeAsync(Key, CancellationToken.None) is not { } expiredAt)
-        {
-            return SaveDossierStatus.Saved;
-        }
-
-        // The source can extend a permit, or add its missing dates, without a new decision. A valid permit matters more
-        // than counting its dossier twice.
-        if (PermitRules.CreatePermit(incoming)?.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
-        {
-            return SaveDossierStatus.Saved;
-        }
-
-        // A decided dossier needs a new decision, because its old one is still counted in the reports. The source also
-        // changes UpdatedAt when it merely archives a dossier.
-        var isDecided =
-            incoming.State is DossierState.Closed or DossierState.Refused or DossierState.WithoutContinuation;
-        var lastActivity = isDecided ? incoming.ProcessedAt : incoming.UpdatedAt;
-        return lastActivity > expiredAt ? SaveDossierStatus.Saved : SaveDossierStatus.Expired;
-    }
-
     /// <summary>Removes the dossier. Its row goes last, because it says where the other data is.</summary>
     /// <param name="version">The only version that may be removed, or null for any version.</param>
     private async Task RemoveAsync(DossierRemovalKind kind, long? version = null)
@@ -280,25 +209,17 @@ internal sealed partial class DossierGrain(
         {
             if (old.Certificate is { } certificate)
             {
-                await RevokeCertificateAsync(certificate);
+                await permitCertificates.RevokeAsync(certificate);
             }
 
-            if (old.Record.Number is { } number)
-            {
-                await Tables.DeleteInBatchesAsync(limit =>
-                    permits.DeleteLookupsAsync(number, limit, CancellationToken.None)
-                );
-            }
-
-            DateOnly? month = old.Record.ProcessedAt is { } decided ? calendar.GetFirstDayOfMonth(decided) : null;
-            var removal = new DossierRemoval(kind, time.GetUtcNow(), month);
+            await persistence.DeleteLookupsAsync(old);
 
             // Reload instead of assuming success. A second activation of this grain may have changed the dossier and
             // issued a new certificate in the meantime. In that case, loop and revoke it too.
             await this.WriteOrDeactivateAsync(async () =>
             {
-                await dossiers.DeleteAsync(Key, old.Version, CancellationToken.None, removal);
-                _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+                await persistence.DeleteAsync(Key, old, kind);
+                _dossier = await persistence.ReadAsync(Key, CancellationToken.None);
             });
         }
 
@@ -319,11 +240,11 @@ internal sealed partial class DossierGrain(
         try
         {
             DossierCertificate? updated = null;
-            if (GetValidPermit(stored) is not { } permit)
+            if (permitCertificates.GetValidPermit(stored) is not { } permit)
             {
-                await RevokeCertificateAsync(certificate);
+                await permitCertificates.RevokeAsync(certificate);
             }
-            else if (await SaveCertificateAsync(certificate, permit) is SaveCertificateStatus.Saved)
+            else if (await permitCertificates.SaveAsync(certificate, permit) is SaveCertificateStatus.Saved)
             {
                 updated = certificate with { IsStale = false };
             }
@@ -335,49 +256,6 @@ internal sealed partial class DossierGrain(
             LogCertificateUpdateFailed(exception, certificate.Campaign);
             await ChangeAsync(old => old with { NextLook = time.GetUtcNow() + s_certificateRetryDelay });
         }
-    }
-
-    private Permit? GetValidPermit(StoredDossier stored) =>
-        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
-            ? permit
-            : null;
-
-    private async Task<SaveCertificateStatus> SaveCertificateAsync(DossierCertificate certificate, Permit permit)
-    {
-        // These keys and the date format are a signed data format, so they are not translated. The scanner and the
-        // attendee list find the holder's name by its keys.
-        ImmutableArray<TextPair> data =
-        [
-            new("Autorisation", $"{permit.Number}"),
-            new("Prénom", permit.FirstName),
-            new("Nom", permit.LastName),
-            new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
-        ];
-        var command = new SaveCertificate(
-            certificate.Campaign,
-            data,
-            [new(CertificateMetadataKey, permit.Key)],
-            permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
-            permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
-        );
-        var status = (await GrainFactory.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
-        if (status is SaveCertificateStatus.Revoked)
-        {
-            // The dossier is about to forget this certificate, and could then no longer withdraw a replacement of it.
-            await GrainFactory.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
-        }
-
-        return status;
-    }
-
-    /// <summary>
-    /// Revokes a certificate with any replacements that staff have made, and removes its data. The dossier then forgets
-    /// the certificate, so a later erasure could not find it.
-    /// </summary>
-    private async Task RevokeCertificateAsync(DossierCertificate certificate)
-    {
-        await GrainFactory.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
-        await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
     }
 
     /// <summary>Applies the alert rules at the current time. Returns the same instance if nothing changed.</summary>
@@ -440,20 +318,14 @@ internal sealed partial class DossierGrain(
 
             var next = changed with { Version = (_dossier?.Version ?? 0) + 1 };
             var isWritten = false;
-            await this.WriteOrDeactivateAsync(async () =>
-                isWritten = await dossiers.WriteAsync(
-                    next,
-                    CancellationToken.None,
-                    AlertWebhookEvents.FromAlerts(_dossier, next, organisation.Current.DefaultLanguage)
-                )
-            );
+            await this.WriteOrDeactivateAsync(async () => isWritten = await persistence.TryWriteAsync(_dossier, next));
             if (isWritten)
             {
                 _dossier = next;
                 return;
             }
 
-            _dossier = await dossiers.ReadAsync(Key, CancellationToken.None);
+            _dossier = await persistence.ReadAsync(Key, CancellationToken.None);
         }
     }
 

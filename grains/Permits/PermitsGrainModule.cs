@@ -14,6 +14,9 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DossierSynchronizer>()
             .AddSingleton<IPermitMailer, PermitMailer>()
             .AddSingleton<PermitJobs>()
+            .AddSingleton<ReportJobs>()
+            .AddSingleton<DossierPersistence>()
+            .AddSingleton<PermitCertificates>()
             .AddHostedService<PermitScheduler>()
             .AddHostedService<PermitCleanUp>();
 

@@ -43,6 +43,31 @@ internal static class AlertLifecycle
     public static bool IsWithinMailWindow(DateTimeOffset? processedAt, DateTimeOffset now) =>
         processedAt is not { } decided || now - decided <= s_mailWindow;
 
+    /// <summary>Returns the alert after staff have handled, commented on or snoozed it.</summary>
+    public static PermitAlert ApplyChange(PermitAlert alert, ChangeAlert change, DateTimeOffset now)
+    {
+        if (change.IsHandled is true)
+        {
+            alert = alert with { HandledAt = alert.HandledAt ?? now, HandledBy = alert.HandledBy ?? change.By };
+        }
+        else if (change.IsHandled is false)
+        {
+            alert = alert with { HandledAt = null, HandledBy = null };
+        }
+
+        if (change.Comment is { } comment)
+        {
+            alert = alert with { Comment = comment.Length == 0 ? null : comment };
+        }
+
+        if (change.SnoozedUntil is { } until)
+        {
+            alert = alert with { SnoozedUntil = until <= now ? null : until };
+        }
+
+        return alert;
+    }
+
     private static PermitAlert Open(Dossier dossier, AlertCode code, DateTimeOffset now, string? comment)
     {
         var mail = AlertMail.None;

@@ -103,7 +103,7 @@ internal sealed class DossierHandler(
     /// </summary>
     private async Task EraseCertificatesAsync(string key, CancellationToken cancellationToken)
     {
-        var reference = new TextPair(DossierGrain.CertificateMetadataKey, key);
+        var reference = new TextPair(PermitCertificates.MetadataKey, key);
         var candidates = await attendees
             .SearchAsync(new PersonMatch(key), cancellationToken)
             .ToListAsync(cancellationToken);

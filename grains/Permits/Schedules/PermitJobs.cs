@@ -5,13 +5,11 @@ namespace Actors.Permits;
 /// run is recorded as finished.
 /// </summary>
 public sealed class PermitJobs(
+    ReportJobs reportJobs,
     DossierSynchronizer synchronizer,
     DossierStore dossiers,
     AlertStore alerts,
     PermitStore permits,
-    ReportStore reports,
-    DashboardBuilder dashboards,
-    IPermitMailer mails,
     IGrainFactory grains,
     WorkCalendar calendar,
     IOptions<PermitOptions> options
@@ -45,8 +43,6 @@ public sealed class PermitJobs(
 
     /// <summary>The cron value that disables scheduled runs.</summary>
     public const string DisabledCron = "-";
-
-    private const int MaxCatchUpMonths = 12;
 
     private readonly PermitOptions _options = options.Value;
 
@@ -97,9 +93,16 @@ public sealed class PermitJobs(
             CleanupJob => DeleteExpiredPermitsAsync(calendar.GetLocalDate(now), cancellationToken),
             EvaluateAlertsJob => EvaluateAlertsAsync(cancellationToken),
             MailAlertsJob => MailAlertsAsync(cancellationToken),
-            MonthlyReportsJob => MailMonthlyReportsAsync(since, calendar.GetFirstDayOfMonth(now), cancellationToken),
-            RecomputeReportsJob => RecomputeAllReportsAsync(calendar.GetFirstDayOfMonth(now), cancellationToken),
-            MailDashboardJob => MailDashboardAsync(calendar.GetLocalDate(now), cancellationToken),
+            MonthlyReportsJob => reportJobs.MailMonthlyReportsAsync(
+                since,
+                calendar.GetFirstDayOfMonth(now),
+                cancellationToken
+            ),
+            RecomputeReportsJob => reportJobs.RecomputeAllReportsAsync(
+                calendar.GetFirstDayOfMonth(now),
+                cancellationToken
+            ),
+            MailDashboardJob => reportJobs.MailDashboardAsync(calendar.GetLocalDate(now), cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(job), job, "There is no such job."),
         };
 
@@ -133,82 +136,4 @@ public sealed class PermitJobs(
             async alert => await grains.GetDossierGrain(alert.Key).MailAlertAsync(alert.Code) is AlertMail.Sent,
             cancellationToken
         );
-
-    private async Task<long> MailMonthlyReportsAsync(
-        DateTimeOffset? since,
-        DateOnly current,
-        CancellationToken cancellationToken
-    )
-    {
-        await synchronizer.SyncAsync(cancellationToken);
-
-        // Report the months from the last successful run up to last month, at most 12. Always include last month, even
-        // if it was already reported, because its dossiers may have been corrected since.
-        var previous = current.AddMonths(-1);
-        var oldest = current.AddMonths(-MaxCatchUpMonths);
-        var from = since is { } lastRun ? calendar.GetFirstDayOfMonth(lastRun) : previous;
-        if (from < oldest)
-        {
-            from = oldest;
-        }
-        else if (from > previous)
-        {
-            from = previous;
-        }
-
-        return await ComputeReportsAsync(from, current, sendEmails: true, cancellationToken);
-    }
-
-    private async Task<long> RecomputeAllReportsAsync(DateOnly current, CancellationToken cancellationToken)
-    {
-        var from = await reports.FindEarliestRemovedMonthAsync(cancellationToken) ?? current;
-        if (
-            await dossiers.GetEarliestDecisionTimeAsync(cancellationToken) is { } first
-            && calendar.GetFirstDayOfMonth(first) < from
-        )
-        {
-            from = calendar.GetFirstDayOfMonth(first);
-        }
-
-        return await ComputeReportsAsync(from, current, sendEmails: false, cancellationToken);
-    }
-
-    /// <summary>
-    /// Computes the reports of all departments for each month from <paramref name="from"/> (inclusive) to
-    /// <paramref name="until"/> (exclusive).
-    /// </summary>
-    /// <returns>The number of reports that were emailed, or that were computed if emailing is turned off.</returns>
-    private async Task<long> ComputeReportsAsync(
-        DateOnly from,
-        DateOnly until,
-        bool sendEmails,
-        CancellationToken cancellationToken
-    )
-    {
-        var departments = await reports.ListDepartmentsAsync(cancellationToken);
-        var groups = departments.Where(group => group.Id.Length > 0).ToList();
-        var calls = new FanOut(FanOut.DefaultLimit);
-        for (var month = from; month < until; month = month.AddMonths(1))
-        {
-            var reportMonth = month;
-            await calls.RunAsync(
-                groups,
-                async group =>
-                {
-                    var report = grains.GetReportGrain(new ReportKey(group.Id, reportMonth));
-                    await report.ComputeAsync(group.Label);
-                    return !sendEmails || await report.MailAsync() is { MailedAt: not null };
-                },
-                cancellationToken
-            );
-        }
-
-        return calls.GetCountOrThrow();
-    }
-
-    private async Task<long> MailDashboardAsync(DateOnly today, CancellationToken cancellationToken)
-    {
-        var dashboard = await dashboards.BuildForWeekBeforeAsync(today, cancellationToken);
-        return await mails.SendDashboardAsync(dashboard, cancellationToken) ? dashboard.Groups.Length : 0;
-    }
 }

@@ -1,0 +1,22 @@
+namespace Actors.Permits;
+
+/// <summary>Compares an incoming dossier with the stored one.</summary>
+internal static class DossierUpdateRules
+{
+    public static SaveDossierStatus GetStatus(StoredDossier stored, Dossier incoming)
+    {
+        // A new source must take the dossier over even with an older version, or the dossier would still count as
+        // left from the previous source.
+        var isFromAnotherSource =
+            stored.Record.Origin is not null && incoming.Origin is not null && stored.Record.Origin != incoming.Origin;
+        if (stored.Record.UpdatedAt > incoming.UpdatedAt && !isFromAnotherSource)
+        {
+            return SaveDossierStatus.Outdated;
+        }
+
+        return DossierCodec.AreSame(stored.Record, incoming) ? SaveDossierStatus.Unchanged : SaveDossierStatus.Saved;
+    }
+
+    public static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
+        stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
+}
