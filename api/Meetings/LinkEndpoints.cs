@@ -42,7 +42,7 @@ internal static class LinkEndpoints
     private static async Task<IResult> AddAsync(
         HttpContext http,
         Caller caller,
-        MeetingService meetings,
+        MeetingLinkService links,
         string slug,
         string guid
     )
@@ -50,7 +50,7 @@ internal static class LinkEndpoints
         try
         {
             var body = await TemplateBodies.BindAsync<CreateLinkRequest>(http, CreateLinkRequest.MaxBytes);
-            return ToResult(await meetings.AddLinkAsync(caller, slug, guid, body), caller);
+            return ToResult(await links.AddLinkAsync(caller, slug, guid, body), caller);
         }
         catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)
         {
@@ -58,27 +58,32 @@ internal static class LinkEndpoints
         }
     }
 
-    private static async Task<IResult> ListAsync(Caller caller, MeetingService meetings, string slug, string guid)
+    private static async Task<IResult> ListAsync(
+        Caller caller,
+        MeetingLinkService linkService,
+        string slug,
+        string guid
+    )
     {
-        var (meeting, links) = await meetings.ListLinksAsync(caller, slug, guid);
+        var (meeting, links) = await linkService.ListLinksAsync(caller, slug, guid);
         return BbbEnvelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
     }
 
     private static async Task<IResult> RevokeAsync(
         Caller caller,
-        MeetingService meetings,
+        MeetingLinkService links,
         string slug,
         string guid,
         string id
-    ) => ToResult(await meetings.RevokeLinkAsync(caller, slug, guid, id), caller);
+    ) => ToResult(await links.RevokeLinkAsync(caller, slug, guid, id), caller);
 
     private static async Task<IResult> InviteAsync(
         Caller caller,
-        MeetingService meetings,
+        MeetingLinkService links,
         string slug,
         string guid,
         string id
-    ) => ToResult(await meetings.InviteAsync(caller, slug, guid, id), caller);
+    ) => ToResult(await links.InviteAsync(caller, slug, guid, id), caller);
 
     private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
         BbbEnvelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));

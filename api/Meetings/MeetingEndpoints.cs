@@ -123,12 +123,12 @@ internal static class MeetingEndpoints
     private static async Task<IResult> GetAttendanceAsync(
         HttpContext http,
         Caller caller,
-        MeetingService meetings,
+        MeetingStaffService staff,
         string slug,
         string guid
     )
     {
-        var attendance = await meetings.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
+        var attendance = await staff.GetAttendanceAsync(caller, slug, guid, http.RequestAborted);
         var invitations = attendance.Invitations.Select(mail => new
         {
             mail.Email,

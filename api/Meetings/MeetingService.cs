@@ -1,17 +1,11 @@
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Meetings;
 
-/// <summary>Authorizes, audits and runs the operations on meetings and their personal links.</summary>
-internal sealed partial class MeetingService(
+/// <summary>Authorizes, audits and runs the operations that create, move and end meetings.</summary>
+internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerChecker check,
     BbbServerProvider servers,
-    MeetingList list,
-    PublicOptions organisation,
-    OrganisationProvider organisations,
-    TimeProvider time,
     AuditTrail audit
 )
 {
@@ -55,49 +49,6 @@ internal sealed partial class MeetingService(
         return meeting;
     }
 
-    /// <summary>
-    /// Creates a personal link, and emails an invitation if requested. Repeating the request with the same link ID
-    /// returns the existing link.
-    /// </summary>
-    public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
-        Caller caller,
-        string slug,
-        string guid,
-        CreateLinkRequest link
-    ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
-        {
-            ProblemException.ThrowIfInvalid(link);
-            var defaultLanguage = organisations.Current.DefaultLanguage;
-            var content = link.ToDefinition(Languages.Choose([defaultLanguage.Code], InvitationTexts.LanguageArea));
-            return meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
-        });
-
-    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
-    public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
-        Caller caller,
-        string slug,
-        string guid,
-        string id
-    ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
-
-    /// <summary>Emails a link's invitation again, at most once per minute.</summary>
-    public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
-        ChangeAsync(caller, slug, guid, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
-
-    public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
-        Caller caller,
-        string slug,
-        string guid
-    )
-    {
-        caller.EnsureScope(MeetingScopes.Read);
-        var meeting = await GetAsync(slug, guid);
-        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
-        var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
-            ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
-        return (meeting, links);
-    }
-
     /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
     public async Task<ImmutableArray<BbbServerCheckResult>> CheckServersAsync(
         Caller caller,
@@ -109,34 +60,65 @@ internal sealed partial class MeetingService(
         return await check.RunAsync(serverSet, cancellationToken);
     }
 
-    private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
-        Caller caller,
-        string slug,
-        string guid,
-        string link,
-        Func<IMeetingGrain, Task<LinkOutcome>> change,
-        [CallerMemberName] string action = ""
-    ) =>
-        audit.DoAsync(
-            caller,
-            MeetingScopes.Write,
-            link,
-            async () =>
+    /// <summary>Moves a meeting and emails updated invitations. Repeating the request has no effect.</summary>
+    public Task<MeetingInfo> RescheduleAsync(Caller caller, string slug, string guid, RescheduleRequest request) =>
+        audit.DoAsync(caller, MeetingScopes.Write, Times.Format(request.Start) ?? "", async () =>
+        {
+            ProblemException.ThrowIfInvalid(request);
+            var meeting = await GetAsync(slug, guid);
+            var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
+            return status switch
             {
-                var meeting = await GetAsync(slug, guid);
-                var outcome = await change(grains.GetMeetingGrain(meeting.Id));
-                return outcome.Status switch
-                {
-                    LinkStatus.Done => (meeting, outcome.Link!),
-                    LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkIdInUse),
-                    LinkStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
-                    LinkStatus.Full => throw new ProblemException(MeetingProblems.TooManyLinks),
-                    LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.LinkHasNoEmail),
-                    LinkStatus.UnknownLink => throw new ProblemException(MeetingProblems.UnknownLink),
-                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-                };
-            },
-            describe: null,
-            action
-        );
+                RescheduleStatus.Done => await GetAsync(slug, guid),
+                RescheduleStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
+                RescheduleStatus.InThePast => throw new ProblemException(
+                    MeetingProblems.Invalid,
+                    Translatable("The meeting would already be over. Choose a later start.")
+                ),
+                RescheduleStatus.ClosesTooEarly => throw new ProblemException(
+                    MeetingProblems.Invalid,
+                    Translatable("The links would expire before the meeting starts. Send a later not_after.")
+                ),
+                RescheduleStatus.OpensTooLate => throw new ProblemException(
+                    MeetingProblems.Invalid,
+                    Translatable("The links would not work until the meeting is over. Send an earlier not_before.")
+                ),
+                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+            };
+        });
+
+    /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
+    public Task CancelMeetingAsync(Caller caller, string slug, string guid) =>
+        audit.DoAsync(caller, MeetingScopes.Write, "", async () =>
+        {
+            var meeting = await GetAsync(slug, guid);
+            var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
+            return status switch
+            {
+                MeetingStatus.Done => true,
+                MeetingStatus.TooLate => throw new ProblemException(MeetingProblems.MeetingClosed),
+                MeetingStatus.Unavailable => throw new ProblemException(MeetingProblems.ClosedButNotEnded),
+                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+            };
+        });
+
+    /// <summary>Ends the conference for all participants.</summary>
+    /// <param name="close">
+    /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
+    /// started.
+    /// </param>
+    public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
+        audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>
+        {
+            var meeting = await GetAsync(slug, guid);
+            var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
+            return status switch
+            {
+                MeetingStatus.Done => true,
+                MeetingStatus.Unavailable => throw new ProblemException(
+                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.BbbUnavailable
+                ),
+                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+            };
+        });
 }

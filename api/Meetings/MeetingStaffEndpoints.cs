@@ -86,14 +86,14 @@ internal static class MeetingStaffEndpoints
 
     private static Task<ListPage<ListedMeeting>> ListAsync(
         Caller caller,
-        MeetingService meetings,
+        MeetingStaffService staff,
         [AsParameters] ListQuery query,
         bool? running,
         bool? upcoming,
         HttpContext http
     )
     {
-        return meetings.ListAsync(caller, query, running ?? false, upcoming ?? false, http.RequestAborted);
+        return staff.ListAsync(caller, query, running ?? false, upcoming ?? false, http.RequestAborted);
     }
 
     private static async Task<NoContent> NoContentAsync(Task change)

@@ -12,6 +12,8 @@ public sealed class MeetingsApiModule : IApiModule
     public void AddServices(IServiceCollection services) =>
         services
             .AddSingleton<MeetingService>()
+            .AddSingleton<MeetingLinkService>()
+            .AddSingleton<MeetingStaffService>()
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));

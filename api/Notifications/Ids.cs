@@ -1,30 +1,10 @@
-using System.Buffers;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>Validates the message, notification, user and group ids that callers supply.</summary>
+/// <summary>Validates the user and group ids that callers supply.</summary>
 internal static class Ids
 {
-    private static readonly SearchValues<char> s_messageIdCharacters = SearchValues.Create(
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
-    );
-
-    public static bool IsValidMessageId(ReadOnlySpan<char> id) =>
-        id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_messageIdCharacters);
-
-    /// <summary>
-    /// Returns whether the text is a valid notification ID: <c>{message ID}</c> or <c>{message ID}.{16-character
-    /// hash}</c>.
-    /// </summary>
-    public static bool IsValidNotificationId(string id)
-    {
-        var end = id.IndexOf('.', StringComparison.Ordinal);
-        return end < 0
-            ? IsValidMessageId(id)
-            : IsValidMessageId(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsValidMessageId(id.AsSpan(end + 1));
-    }
-
     /// <summary>Returns the user or group id in the route, or null if it is invalid.</summary>
     /// <remarks>
     /// Kestrel does not decode %2F in a path, so the IDs <c>a/b</c> and <c>a%2Fb</c> produce the same route value. To

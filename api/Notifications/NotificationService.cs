@@ -82,7 +82,7 @@ internal sealed class NotificationService(
     )
     {
         caller.EnsureScope(PushScopes.Send);
-        if (!Ids.IsValidNotificationId(id))
+        if (!NotificationIds.IsValid(id))
         {
             throw new ProblemException(PushProblems.NotificationUnknown);
         }

@@ -22,7 +22,7 @@ internal sealed class NotificationsHub(PushGroups groups, IGrainFactory grains) 
     private async Task MarkAsync(string id, NotificationMark mark)
     {
         if (
-            !Ids.IsValidNotificationId(id ?? "")
+            !NotificationIds.IsValid(id ?? "")
             || await User.MarkNotificationAsync(id!, mark, device: null) is NotificationStatus.Unknown
         )
         {

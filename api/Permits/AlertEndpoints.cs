@@ -37,7 +37,7 @@ internal static class AlertEndpoints
     private static async Task<AlertPage> ListAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitAlertService alerts,
         DossierLinkProvider linkProvider,
         string? group,
         int? code,
@@ -57,7 +57,7 @@ internal static class AlertEndpoints
         }
 
         limit = Math.Clamp(limit, 1, MaxPageSize);
-        var page = await permits.ListAlertsAsync(
+        var page = await alerts.ListAlertsAsync(
             caller,
             new AlertFilter(group, (AlertCode?)code, open),
             last,
@@ -102,21 +102,21 @@ internal static class AlertEndpoints
     private static async Task<AlertResponse> ChangeAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitAlertService alerts,
         DossierLinkProvider linkProvider,
         string key,
         int code,
         ChangeAlertRequest body
     )
     {
-        var alert = await permits.ChangeAlertAsync(caller, key, code, body);
+        var alert = await alerts.ChangeAlertAsync(caller, key, code, body);
         return AlertResponse.From(alert, await linkProvider.GetAsync(http.RequestAborted), http.GetStaffLanguage());
     }
 
     private static Task<ListPage<AlertResponse>> SearchAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitAlertService alerts,
         [AsParameters] ListQuery query,
         string? group,
         int? code,
@@ -125,7 +125,7 @@ internal static class AlertEndpoints
         bool? snoozed,
         CancellationToken cancellationToken
     ) =>
-        permits.SearchAlertsAsync(
+        alerts.SearchAlertsAsync(
             caller,
             new AlertSearch(group, (AlertCode?)code, open, handled, snoozed),
             query,

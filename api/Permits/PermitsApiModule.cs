@@ -10,6 +10,9 @@ public sealed class PermitsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddSingleton<PermitService>();
+        services.AddSingleton<PermitAlertService>();
+        services.AddSingleton<PermitReportService>();
+        services.AddSingleton<PermitScheduleService>();
         services.AddSingleton<DossierSourceService>();
     }
 

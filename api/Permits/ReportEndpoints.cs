@@ -32,17 +32,17 @@ internal static class ReportEndpoints
 
     private static async Task<PermitsOverview> GetOverviewAsync(
         Caller caller,
-        PermitService permits,
+        PermitReportService reports,
         CancellationToken cancellationToken
     )
     {
-        var dashboard = await permits.GetOverviewAsync(caller, cancellationToken);
-        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, permits.DownloadsPath);
+        var dashboard = await reports.GetOverviewAsync(caller, cancellationToken);
+        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, reports.DownloadsPath);
     }
 
     private static async Task<ReportPage> ListAsync(
         Caller caller,
-        PermitService permits,
+        PermitReportService reports,
         WorkCalendar calendar,
         TimeProvider time,
         string? from,
@@ -67,7 +67,7 @@ internal static class ReportEndpoints
             );
         }
 
-        return new ReportPage(await permits.ListReportsAsync(caller, first, last, cancellationToken));
+        return new ReportPage(await reports.ListReportsAsync(caller, first, last, cancellationToken));
     }
 
     private static async Task<PermitLookupPage> ListChecksAsync(

@@ -21,20 +21,20 @@ internal static class ScheduleEndpoints
     private static async Task<IReadOnlyList<ScheduleResponse>> ListAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitScheduleService scheduleService,
         CancellationToken cancellationToken
     )
     {
         var language = http.GetStaffLanguage();
-        var schedules = await permits.ListSchedulesAsync(caller, cancellationToken);
+        var schedules = await scheduleService.ListSchedulesAsync(caller, cancellationToken);
         return [.. schedules.Select(schedule => schedule with { Runs = [.. schedule.Runs.Select(TranslateError)] })];
 
         ScheduleRun TranslateError(ScheduleRun run) =>
             run.Error is null ? run : run with { Error = language.Translate(RunErrorTexts.Describe(run.Error)) };
     }
 
-    private static async Task<IResult> RunAsync(Caller caller, PermitService permits, string name) =>
-        Results.Accepted("/api/schedules", new StartedRunResponse(await permits.RunScheduleAsync(caller, name)));
+    private static async Task<IResult> RunAsync(Caller caller, PermitScheduleService schedules, string name) =>
+        Results.Accepted("/api/schedules", new StartedRunResponse(await schedules.RunScheduleAsync(caller, name)));
 }
 
 /// <summary>The id of the run that was started or is already in progress.</summary>

@@ -19,8 +19,13 @@ internal static class WorkInFranceEndpoints
             .WithSummary("Downloads the open alerts as an Excel workbook.")
             .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
         routes
-            .MapPost("alerts/sync-all", (Caller caller, PermitService permits) =>
-                StartJobAsync(caller, permits, PermitJobs.EvaluateAlertsJob, "[Alerts] Global synchronisation launched")
+            .MapPost("alerts/sync-all", (Caller caller, PermitScheduleService schedules) =>
+                StartJobAsync(
+                    caller,
+                    schedules,
+                    PermitJobs.EvaluateAlertsJob,
+                    "[Alerts] Global synchronisation launched"
+                )
             )
             .RequireScope(PermitScopes.Admin)
             .WithName("syncAlerts")
@@ -36,10 +41,10 @@ internal static class WorkInFranceEndpoints
             )
             .Produces<WorkInFranceConfirmation>();
         routes
-            .MapPost("monthly-reports/sync-all", (Caller caller, PermitService permits) =>
+            .MapPost("monthly-reports/sync-all", (Caller caller, PermitScheduleService schedules) =>
                 StartJobAsync(
                     caller,
-                    permits,
+                    schedules,
                     PermitJobs.RecomputeReportsJob,
                     "[Monthly Reports] Global synchronisation launched"
                 )
@@ -61,12 +66,12 @@ internal static class WorkInFranceEndpoints
     private static async Task<IResult> DownloadAlertsAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitAlertService alerts,
         DossierLinkProvider linkProvider,
         CancellationToken cancellationToken
     )
     {
-        var open = permits.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
+        var open = alerts.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
         var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
         var links = await linkProvider.GetAsync(cancellationToken);
         return Results.Stream(
@@ -78,25 +83,25 @@ internal static class WorkInFranceEndpoints
 
     private static async Task<WorkInFranceConfirmation> StartJobAsync(
         Caller caller,
-        PermitService permits,
+        PermitScheduleService schedules,
         string schedule,
         string message
     )
     {
-        await permits.RunScheduleAsync(caller, schedule);
+        await schedules.RunScheduleAsync(caller, schedule);
         return new WorkInFranceConfirmation(message);
     }
 
     private static async Task<WorkInFranceConfirmation> DeleteAlertsAsync(
         Caller caller,
-        PermitService permits,
+        PermitAlertService alerts,
         CancellationToken cancellationToken
-    ) => new($"{await permits.DeleteAlertsAsync(caller, cancellationToken)} alerts deleted!");
+    ) => new($"{await alerts.DeleteAlertsAsync(caller, cancellationToken)} alerts deleted!");
 
     private static async Task<IResult> DownloadReportAsync(
         HttpContext http,
         Caller caller,
-        PermitService permits,
+        PermitReportService reports,
         DossierLinkProvider linkProvider,
         string year,
         string month,
@@ -112,7 +117,7 @@ internal static class WorkInFranceEndpoints
             );
         }
 
-        var report = await permits.GetReportAsync(caller, group, reportMonth, cancellationToken);
+        var report = await reports.GetReportAsync(caller, group, reportMonth, cancellationToken);
         var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
         var links = await linkProvider.GetAsync(cancellationToken);
         return Results.Stream(

@@ -1,21 +1,7 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Queues print jobs, and manages members and terminals for staff.</summary>
-internal sealed partial class PrintService(
-    IGrainFactory grains,
-    TokenService tokens,
-    TerminalNames names,
-    MemberDirectory members,
-    MemberRemover remover,
-    PrintLog printLog,
-    AuditTrail audit,
-    TimeProvider time,
-    QuotaStore quotas,
-    PrinterStore printers,
-    PrinterEraser printerEraser,
-    PublicOptions organisation,
-    IOptions<PrintingOptions> options
-)
+/// <summary>Queues print jobs at terminals.</summary>
+internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOptions> options, TimeProvider time)
 {
     /// <summary>How long to keep retrying a grain call that gets no response.</summary>
     public static readonly TimeSpan RetryTimeout = TimeSpan.FromSeconds(10);
@@ -38,13 +24,13 @@ internal sealed partial class PrintService(
         var terminalInfo = grains.GetTerminalGrain(terminal).GetAsync();
         var files = await Task.WhenAll(
             pins.Select(pin =>
-                PinLimiter.IsWellFormed(pin)
+                PinSyntax.IsWellFormed(pin)
                     ? grains.GetPrintFileGrain(pin).GetAsync()
                     : Task.FromResult<PrintFileInfo?>(null)
             )
         );
         var abilities = (await terminalInfo).PrinterAbilities;
-        var missing = files.Count(file => file is null || !MatchesSurname(file, surname));
+        var missing = files.Count(file => file is null || !MemberRules.MatchesSurname(file, surname));
         if (missing > 0)
         {
             return PrintProblems.CreateFilesNotFoundResult(missing);
@@ -106,68 +92,4 @@ internal sealed partial class PrintService(
 
         return new(status is QueueStatus.UnknownToken ? PrintProblems.UnknownQrToken : PrintProblems.TerminalQueueFull);
     }
-
-    /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
-    public Task<int> PutMembersAsync(
-        Caller caller,
-        ImmutableArray<NewMember> list,
-        CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
-        {
-            caller.EnsureScope(PrintScopes.UserUpdate);
-            caller.EnsureScope(PrintScopes.UserDelete);
-            if (
-                HasDuplicates(list.Select(member => member.UnionNumber))
-                || HasDuplicates(list.Select(member => member.StudentNumber))
-            )
-            {
-                throw new ProblemException(PrintProblems.DuplicateMembers);
-            }
-
-            await members.AddOrReplaceAsync(list, cancellationToken);
-            return list.Length;
-        });
-
-    /// <summary>Lists members in the order in which they were added.</summary>
-    /// <param name="after">The id of the last member on the previous page.</param>
-    public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
-        Caller caller,
-        long after,
-        int limit,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(PrintScopes.UserUpdate);
-        await audit.AddAccessAsync(caller);
-        return await members.ListAsync(after, limit, cancellationToken);
-    }
-
-    /// <summary>Deletes and erases the members with this union or student number.</summary>
-    public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
-    {
-        // Write member IDs to the audit log instead of the number, because the number is a credential.
-        var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
-        var about = string.Join(", ", ids.Select(id => $"member {id}"));
-        return await audit.DoAsync(caller, PrintScopes.UserDelete, about, async () =>
-        {
-            var isDeleted = false;
-            foreach (var id in ids)
-            {
-                isDeleted |= await remover.DeleteAsync(id, cancellationToken);
-            }
-
-            return isDeleted
-                ? true
-                : throw new ProblemException(Problem.NotFound, Translatable("No member has this number."));
-        });
-    }
-
-    private static bool HasDuplicates(IEnumerable<string?> numbers) =>
-        numbers.OfType<string>().CountBy(static number => number).Any(static count => count.Value > 1);
-
-    /// <summary>
-    /// Returns whether the file's owner has this upper-case surname. A null surname matches any file.
-    /// </summary>
-    public static bool MatchesSurname(PrintFileInfo file, string? surname) =>
-        surname is null || (file.Owner is { } owner && NameKey.AreSame(owner.Surname, surname));
 }

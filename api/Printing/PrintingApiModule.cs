@@ -31,8 +31,12 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalQrCodes>();
         services.AddSingleton<PrinterFaults>();
         services.AddSingleton<PrintService>();
+        services.AddSingleton<MemberService>();
+        services.AddSingleton<TerminalService>();
+        services.AddSingleton<PrintStatisticsService>();
         services.AddSingleton<HelpDeskService>();
         services.AddSingleton<BadgePrinterService>();
+        services.AddSingleton<BadgeRequestQueue>();
         services.AddSingleton<BadgeDownloads>();
         services.AddSingleton<IReaderBadgePrinting, ReaderBadgePrinting>();
         services.AddSingleton<FileCountQuota>();
@@ -48,10 +52,13 @@ public sealed class PrintingApiModule : IApiModule
         {
             services.AddSingleton<MailboxConnector>();
             services.AddSingleton<UnknownSenderReplies>();
+            services.AddSingleton<MailboxLease>();
+            services.AddSingleton<PrintMailProcessor>();
             services.AddHostedService<PrintMailbox>();
         }
 
         services.AddSingleton<TerminalConnections>();
+        services.AddSingleton<TerminalSocketHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
     }
 

@@ -80,7 +80,7 @@ internal static class NotificationListEndpoints
 
     private static async Task<IResult> ListDeliveriesAsync(HttpContext http, IGrainFactory grains, string id)
     {
-        if (!Ids.IsValidNotificationId(id))
+        if (!NotificationIds.IsValid(id))
         {
             return PushProblems.NotificationUnknown.ToResult();
         }
@@ -104,7 +104,7 @@ internal static class NotificationListEndpoints
         NotificationMark mark
     )
     {
-        if (!Ids.IsValidNotificationId(id))
+        if (!NotificationIds.IsValid(id))
         {
             return PushProblems.NotificationUnknown.ToResult();
         }
@@ -118,7 +118,7 @@ internal static class NotificationListEndpoints
     private static async Task<IResult> MarkShownAsync(HttpContext http, IGrainFactory grains, string id)
     {
         // Only a device token identifies the device that displayed the notification.
-        if (http.GetUserCaller().Device is not { } device || !Ids.IsValidNotificationId(id))
+        if (http.GetUserCaller().Device is not { } device || !NotificationIds.IsValid(id))
         {
             return PushProblems.NotificationUnknown.ToResult();
         }

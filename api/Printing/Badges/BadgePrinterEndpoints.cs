@@ -51,7 +51,7 @@ internal static class BadgePrinterEndpoints
             .WithTags("Readers' pages")
             .WithName("reprintBadge")
             .WithSummary("Prints the badge of a checked-in attendee at the terminal that the reader is paired with.")
-            .WithDescription($"A reader can request {BadgePrinterService.MaxRequests} badges in ten minutes.")
+            .WithDescription($"A reader can request {BadgeRequestQueue.MaxRequests} badges in ten minutes.")
             .WithExample(PrintExamples.ReprintBadgeRequest, PrintExamples.ReprintBadgeResponse)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)

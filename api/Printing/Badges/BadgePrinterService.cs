@@ -8,6 +8,7 @@ namespace Actors.Api.Printing;
 /// and can send it the badges of that event, but nothing else.
 /// </remarks>
 internal sealed class BadgePrinterService(
+    BadgeRequestQueue queue,
     IGrainFactory grains,
     BadgePairingStore pairings,
     BadgeJobStore jobs,
@@ -15,16 +16,9 @@ internal sealed class BadgePrinterService(
     AttendanceStore attendees,
     TerminalNames names,
     OrganisationProvider organisation,
-    ActionLimiter limiter,
-    AuditTrail audit,
-    TimeProvider time
+    AuditTrail audit
 )
 {
-    /// <summary>How many badges one reader, token or user can request in ten minutes.</summary>
-    public const int MaxRequests = 60;
-
-    private static readonly ActionLimit s_requestLimit = ActionLimit.ForRequests("badges", MaxRequests);
-
     /// <summary>Lists the campaign's paired readers. The list is empty while the Printing module is off.</summary>
     public async Task<BadgePrinterList> ListBadgePrintersAsync(
         Caller caller,
@@ -79,7 +73,7 @@ internal sealed class BadgePrinterService(
 
                 var pairing = new BadgePairing(reader, slug, request.TerminalId, ParseFormat(request.Format));
                 await pairings.SaveAsync(pairing, cancellationToken);
-                WakeDispatcher();
+                queue.WakeDispatcher();
                 await grains.GetReaderGrain(reader).OnConfigurationChangedAsync();
                 return await DescribeAsync(pairing, cancellationToken);
             },
@@ -122,7 +116,7 @@ internal sealed class BadgePrinterService(
             var certificate = await GetValidTicketAsync(slug, uuid, cancellationToken);
             var pairing = await ChoosePairingAsync(slug, request.TerminalId, cancellationToken);
             var requestId = request.RequestId ?? Guid.NewGuid();
-            return await RequestAsync(caller, pairing, certificate, requestId, cancellationToken);
+            return await queue.AddAsync(caller, pairing, certificate, requestId, cancellationToken);
         });
 
     /// <summary>Prints the badge of a checked-in attendee at the reader's terminal.</summary>
@@ -144,7 +138,7 @@ internal sealed class BadgePrinterService(
             throw new ProblemException(BadgeProblems.NotCheckedIn);
         }
 
-        var queued = await RequestAsync(caller, pairing, request.Certificate, request.RequestId, cancellationToken);
+        var queued = await queue.AddAsync(caller, pairing, request.Certificate, request.RequestId, cancellationToken);
         await audit.AddAccessAsync(caller, reader.Campaign, $"badge {request.Certificate}");
         return queued;
     }
@@ -173,36 +167,6 @@ internal sealed class BadgePrinterService(
         {
             throw new ProblemException(BadgeProblems.PrintingOff);
         }
-    }
-
-    /// <summary>Does not wait, because a background job repeats the call every few seconds.</summary>
-    private void WakeDispatcher() => grains.GetBadgeDispatcherGrain().WakeAsync().Ignore();
-
-    private async Task<QueuedBadge> RequestAsync(
-        Caller caller,
-        BadgePairing pairing,
-        Guid certificate,
-        Guid requestId,
-        CancellationToken cancellationToken
-    )
-    {
-        var id = BadgeJob.GetId(certificate, requestId);
-        if (await jobs.FindAsync(id, cancellationToken) is not null)
-        {
-            return new QueuedBadge(id);
-        }
-
-        // Refuse instead of queuing. Staff press the button again when nothing comes out, and would get every copy.
-        if (BadgeProblems.FromStatus(await GetStatusAsync(pairing.Terminal)) is { } problem)
-        {
-            throw new ProblemException(problem);
-        }
-
-        await limiter.CountAsync(caller, s_requestLimit, cancellationToken);
-        var job = new BadgeJob(id, pairing.Campaign, certificate, pairing.Terminal, pairing.Format, time.GetUtcNow());
-        await jobs.AddAsync([job], cancellationToken);
-        WakeDispatcher();
-        return new QueuedBadge(id);
     }
 
     private async Task<Guid> GetReaderUuidAsync(string slug, string readerId) =>
@@ -254,24 +218,6 @@ internal sealed class BadgePrinterService(
             pairing.Terminal,
             await names.FindAsync(pairing.Terminal, cancellationToken) ?? "",
             pairing.Format,
-            await GetStatusAsync(pairing.Terminal)
+            await queue.GetStatusAsync(pairing.Terminal)
         );
-
-    private async Task<BadgePrinterStatus> GetStatusAsync(string terminal)
-    {
-        var info = await grains.GetTerminalGrain(terminal).GetAsync();
-        if (!info.IsConnected)
-        {
-            return BadgePrinterStatus.Offline;
-        }
-
-        // The printer's last reported fault may be long over. Only a job that is stopped now is reliable.
-        var stopped = info.Jobs.Take(info.OpenJobs).FirstOrDefault(job => job.Progress.State is PrintState.Stopped);
-        return stopped switch
-        {
-            null => BadgePrinterStatus.Ready,
-            { Progress.Reason: "paper-out" } => BadgePrinterStatus.OutOfPaper,
-            _ => BadgePrinterStatus.Stopped,
-        };
-    }
 }

@@ -37,7 +37,7 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, Gues
             { Value: not null } => await next(context),
             // print-api words this error differently for GET: "1 file(s) not found".
             _ when HttpMethods.IsGet(http.Request.Method) => PrintProblems.CreateFilesNotFoundResult(1).ToResult(),
-            _ => PrintProblems.CreateUnknownPinResult(PinLimiter.IsWellFormed(pin) ? pin : "").ToResult(),
+            _ => PrintProblems.CreateUnknownPinResult(PinSyntax.IsWellFormed(pin) ? pin : "").ToResult(),
         };
     }
 
@@ -49,9 +49,9 @@ internal sealed class PinGuessFilter(PinLimiter limiter, RecentPins recent, Gues
     private async Task<PrintFileInfo?> FindAsync(string pin, string? surname)
     {
         if (
-            !PinLimiter.IsWellFormed(pin)
+            !PinSyntax.IsWellFormed(pin)
             || await grains.GetPrintFileGrain(pin).GetAsync() is not { } file
-            || !PrintService.MatchesSurname(file, surname)
+            || !MemberRules.MatchesSurname(file, surname)
         )
         {
             return null;

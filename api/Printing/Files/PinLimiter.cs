@@ -7,14 +7,6 @@ namespace Actors.Api.Printing;
 /// </remarks>
 internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, IOptions<PrintingOptions> options)
 {
-    private const int MaxPinLength = 64;
-
-    /// <summary>
-    /// Returns whether a string is 1 to 64 ASCII letters or digits. Check this before using a PIN as a grain key.
-    /// </summary>
-    public static bool IsWellFormed(string pin) =>
-        pin.Length is > 0 and <= MaxPinLength && pin.All(char.IsAsciiLetterOrDigit);
-
     /// <summary>Identifies the client to rate-limit: a terminal, another API token or an IP address.</summary>
     public (GuessKind Kind, Requester Asker) GetRateLimitKey(HttpContext http)
     {
@@ -70,7 +62,7 @@ internal sealed class PinLimiter(GuessLimiter limiter, AttemptCounter counter, I
             return new(GuessLimiter.GetRetryAfter(globalFailures, globalLimit), default, PrintProblems.SurnameNeeded);
         }
 
-        var requiredSurname = isGlobalLimitReached && !isTerminal ? MemberEndpoints.Normalize(surname!) : null;
+        var requiredSurname = isGlobalLimitReached && !isTerminal ? MemberRules.Normalize(surname!) : null;
         var guess = await limiter.EvaluateAsync(
             kind,
             requester,

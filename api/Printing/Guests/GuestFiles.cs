@@ -92,7 +92,7 @@ internal sealed class GuestFiles(GuestStore store, FileIntake intake, IGrainFact
 
         foreach (var pin in pins)
         {
-            if (!PinLimiter.IsWellFormed(pin) || !await IsOwnAsync(device, pin, http.RequestAborted))
+            if (!PinSyntax.IsWellFormed(pin) || !await IsOwnAsync(device, pin, http.RequestAborted))
             {
                 return false;
             }

@@ -16,7 +16,7 @@ internal static class PrintStatisticsEndpoints
 
     private static async Task<IResult> ReadAsync(
         Caller caller,
-        PrintService print,
+        PrintStatisticsService service,
         TimeProvider time,
         PublicOptions organisation,
         CancellationToken cancellationToken,
@@ -52,7 +52,7 @@ internal static class PrintStatisticsEndpoints
             throw new ProblemException(errors);
         }
 
-        var statistics = await print.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
+        var statistics = await service.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
         return format is "csv"
             ? Results.Text(ToCsv(statistics.Rows), "text/csv", Encoding.UTF8)
             : Results.Ok(statistics);

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;
@@ -94,16 +93,16 @@ internal static class MemberEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static async Task<IResult> AddOrReplaceAsync(HttpContext http, Caller caller, PrintService print)
+    private static async Task<IResult> AddOrReplaceAsync(HttpContext http, Caller caller, MemberService memberService)
     {
         var body = await PrintApiRequestBodies.ReadAsync<PutMembersRequest>(http, MaxMemberListBytes);
-        var count = await print.PutMembersAsync(
+        var count = await memberService.PutMembersAsync(
             caller,
             [
                 .. body.Users!.Select(static user => new NewMember(
-                    Normalize(user!.Username!),
-                    NormalizeNumber(user.UnionNumber),
-                    NormalizeNumber(user.StudentNumber)
+                    MemberRules.Normalize(user!.Username!),
+                    MemberRules.NormalizeNumber(user.UnionNumber),
+                    MemberRules.NormalizeNumber(user.StudentNumber)
                 )),
             ],
             http.RequestAborted
@@ -154,7 +153,7 @@ internal static class MemberEndpoints
                 new
                 {
                     found.Surname,
-                    Number = Normalize(number),
+                    Number = MemberRules.Normalize(number),
                     found.StudentNumber,
                     found.UnionNumber,
                 },
@@ -164,14 +163,14 @@ internal static class MemberEndpoints
 
     private static async Task<MemberPage> ListAsync(
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken,
         long after = 0,
         int limit = DefaultPageSize
     )
     {
         limit = Math.Clamp(limit, 1, MaxPageSize);
-        var page = await print.ListMembersAsync(caller, after, limit, cancellationToken);
+        var page = await members.ListMembersAsync(caller, after, limit, cancellationToken);
         return new MemberPage(
             [.. page.Select(member => new MemberResponse(member.Surname, member.UnionNumber, member.StudentNumber))],
             page.Length < limit ? null : page[^1].Id
@@ -180,48 +179,48 @@ internal static class MemberEndpoints
 
     private static async Task<IResult> DeleteByNumberAsync(
         Caller caller,
-        PrintService print,
+        MemberService members,
         string number,
         CancellationToken cancellationToken
     )
     {
-        await print.DeleteMemberAsync(caller, Normalize(number), cancellationToken);
+        await members.DeleteMemberAsync(caller, MemberRules.Normalize(number), cancellationToken);
         return Results.NoContent();
     }
 
     private static Task<ListPage<MemberQuota>> SearchAsync(
         [AsParameters] ListQuery query,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
-    ) => print.SearchMembersAsync(caller, query, cancellationToken);
+    ) => members.SearchMembersAsync(caller, query, cancellationToken);
 
     private static async Task<IResult> AddAsync(
         AddMemberRequest body,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
-    ) => Results.Created((string?)null, await print.AddMemberAsync(caller, body, cancellationToken));
+    ) => Results.Created((string?)null, await members.AddMemberAsync(caller, body, cancellationToken));
 
     private static async Task<IResult> DeleteByIdAsync(
         long memberId,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
     )
     {
-        await print.RemoveMemberAsync(caller, memberId, cancellationToken);
+        await members.RemoveMemberAsync(caller, memberId, cancellationToken);
         return Results.NoContent();
     }
 
     private static async Task<IResult> RevokePrintersAsync(
         long memberId,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
     )
     {
-        await print.EndMemberPrintersAsync(caller, memberId, cancellationToken);
+        await members.EndMemberPrintersAsync(caller, memberId, cancellationToken);
         return Results.NoContent();
     }
 
@@ -229,11 +228,11 @@ internal static class MemberEndpoints
         long memberId,
         MemberLimit body,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
     )
     {
-        await print.SetMemberLimitAsync(caller, memberId, body, cancellationToken);
+        await members.SetMemberLimitAsync(caller, memberId, body, cancellationToken);
         return Results.NoContent();
     }
 
@@ -241,36 +240,12 @@ internal static class MemberEndpoints
         long memberId,
         SheetGrant body,
         Caller caller,
-        PrintService print,
+        MemberService members,
         CancellationToken cancellationToken
     )
     {
-        await print.GrantSheetsAsync(caller, memberId, body, cancellationToken);
+        await members.GrantSheetsAsync(caller, memberId, body, cancellationToken);
         return Results.NoContent();
-    }
-
-    /// <summary>
-    /// Trims and upper-cases text for storage and comparison, and strips NUL, which PostgreSQL rejects.
-    /// </summary>
-    [return: NotNullIfNotNull(nameof(text))]
-    public static string? Normalize(string? text) =>
-        text?.Replace("\0", "", StringComparison.Ordinal).Trim().ToUpperInvariant();
-
-    /// <summary>Trims and upper-cases a member number, and converts its Unicode spaces and dashes to ASCII.</summary>
-    /// <remarks>
-    /// Spreadsheets group digits with Unicode spaces, but the database lookup ignores only ASCII spaces and dashes.
-    /// </remarks>
-    public static string? NormalizeNumber(string? text) =>
-        text is null ? null : string.Concat(Normalize(text).Select(NormalizeSeparator));
-
-    private static char NormalizeSeparator(char character)
-    {
-        if (char.IsWhiteSpace(character))
-        {
-            return ' ';
-        }
-
-        return char.GetUnicodeCategory(character) is UnicodeCategory.DashPunctuation ? '-' : character;
     }
 
     private sealed record PutMembersRequest(
@@ -312,7 +287,7 @@ internal static class MemberEndpoints
             };
             foreach (var (name, text) in fields)
             {
-                if (Normalize(text) is { Length: 0 or > MaxTextLength })
+                if (MemberRules.Normalize(text) is { Length: 0 or > MaxTextLength })
                 {
                     yield return new($"String should have 1 to {MaxTextLength} characters", [.. path, name]);
                 }

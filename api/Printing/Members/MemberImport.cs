@@ -3,7 +3,7 @@ using Actors.Api.Importing;
 namespace Actors.Api.Printing;
 
 /// <summary>Imports members from the rows of a spreadsheet.</summary>
-internal sealed class MemberImport(PrintService print, MemberDirectory directory)
+internal sealed class MemberImport(MemberService memberService, MemberDirectory directory)
 {
     private static readonly ImportField s_surnameField = new(
         "surname",
@@ -51,7 +51,7 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
             members = await FillMissingNumbersAsync(members, hasUnion);
         }
 
-        await print.PutMembersAsync(caller, members, CancellationToken.None);
+        await memberService.PutMembersAsync(caller, members, CancellationToken.None);
         return result;
     }
 
@@ -160,12 +160,12 @@ internal sealed class MemberImport(PrintService print, MemberDirectory directory
     private static NewMember ReadMember(ImportTable table, SheetRow row)
     {
         return new(
-            MemberEndpoints.Normalize(table.GetCell(row, s_surnameField)),
+            MemberRules.Normalize(table.GetCell(row, s_surnameField)),
             ReadNumber(UnionNumberField),
             ReadNumber(s_studentNumberField)
         );
 
         string? ReadNumber(ImportField field) =>
-            table.GetCell(row, field) is [_, ..] text ? MemberEndpoints.NormalizeNumber(text) : null;
+            table.GetCell(row, field) is [_, ..] text ? MemberRules.NormalizeNumber(text) : null;
     }
 }

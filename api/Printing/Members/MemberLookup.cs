@@ -12,8 +12,8 @@ internal sealed class MemberLookup(MemberDirectory members, GuessLimiter limiter
     public Task<GuessResult<PrintOwner?>> FindAsync(HttpContext http, string surname, string number)
     {
         // Normalize the surname, so that all its spellings share one rate limit.
-        surname = NameKey.From(MemberEndpoints.Normalize(surname));
-        number = MemberEndpoints.Normalize(number);
+        surname = NameKey.From(MemberRules.Normalize(surname));
+        number = MemberRules.Normalize(number);
         return limiter.EvaluateAsync(
             PrintGuesses.Members,
             limiter.GetRequester(http, PrintGuesses.Members),

@@ -4,6 +4,6 @@ namespace Actors.Api.Printing;
 /// <param name="Sheets">The number of sheets to add. A negative number deducts sheets.</param>
 /// <param name="Id">An optional idempotency key. Requests with the same id are applied only once.</param>
 public sealed record SheetGrant(
-    [property: Range(-PrintService.MaxQuotaSheets, PrintService.MaxQuotaSheets)] int Sheets,
+    [property: Range(-MemberService.MaxQuotaSheets, MemberService.MaxQuotaSheets)] int Sheets,
     Guid? Id = null
 );

@@ -97,8 +97,14 @@ internal static class PairingEndpoints
         }
     }
 
-    private static async Task<IResult> ConfirmAsync(ConfirmPairingRequest body, Caller caller, PrintService print) =>
-        Results.Accepted(value: new ConfirmedPairing(await print.ConfirmPairingAsync(caller, body.Code, body.Name)));
+    private static async Task<IResult> ConfirmAsync(
+        ConfirmPairingRequest body,
+        Caller caller,
+        TerminalService terminals
+    ) =>
+        Results.Accepted(
+            value: new ConfirmedPairing(await terminals.ConfirmPairingAsync(caller, body.Code, body.Name))
+        );
 
     public static bool IsWellFormedCode(string text) =>
         text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));

@@ -20,8 +20,8 @@ internal static class TerminalEndpoints
             .WithSummary("Lists the terminals with their connection status and recent jobs.")
             .Produces<TerminalList>();
         terminals
-            .MapGet("{id}", (string id, Caller caller, PrintService print, HttpContext http) =>
-                print.GetTerminalAsync(caller, id, http.RequestAborted)
+            .MapGet("{id}", (string id, Caller caller, TerminalService terminalService, HttpContext http) =>
+                terminalService.GetTerminalAsync(caller, id, http.RequestAborted)
             )
             .WithName("getTerminal")
             .WithSummary("Returns a terminal and its recent jobs.")
@@ -65,8 +65,8 @@ internal static class TerminalEndpoints
             print
                 .MapPost(
                     $"/admin/{route}",
-                    (HttpContext http, Caller caller, TokenService tokens, PrintService print) =>
-                        SendCommandByTerminalTokenAsync(http, caller, tokens, print, command)
+                    (HttpContext http, Caller caller, TokenService tokens, TerminalService terminals) =>
+                        SendCommandByTerminalTokenAsync(http, caller, tokens, terminals, command)
                 )
                 .RequireScope(PrintScopes.TerminalService)
                 .LimitAttempts(PrintGuesses.Terminals, PrintProblems.UnknownTerminal)
@@ -77,29 +77,29 @@ internal static class TerminalEndpoints
     private static async Task<IResult> CreateAsync(
         TerminalNameRequest body,
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        var (token, secret) = await print.CreateTerminalAsync(caller, body.Name, cancellationToken);
+        var (token, secret) = await terminals.CreateTerminalAsync(caller, body.Name, cancellationToken);
         return Results.Created($"/api/print/terminals/{token.Id}", new CreatedTerminal(token.Id, secret, token.Name));
     }
 
     private static async Task<TerminalList> ListAsync(
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
-    ) => new(await print.ListTerminalsAsync(caller, cancellationToken));
+    ) => new(await terminals.ListTerminalsAsync(caller, cancellationToken));
 
     private static async Task<IResult> CancelJobAsync(
         string id,
         Guid jobId,
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await print.CancelTerminalJobAsync(caller, id, jobId, cancellationToken);
+        await terminals.CancelTerminalJobAsync(caller, id, jobId, cancellationToken);
         return Results.NoContent();
     }
 
@@ -107,22 +107,22 @@ internal static class TerminalEndpoints
         string id,
         TerminalNameRequest body,
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await print.RenameTerminalAsync(caller, id, body.Name, cancellationToken);
+        await terminals.RenameTerminalAsync(caller, id, body.Name, cancellationToken);
         return Results.NoContent();
     }
 
     private static async Task<IResult> RemoveAsync(
         string id,
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await print.RemoveTerminalAsync(caller, id, cancellationToken);
+        await terminals.RemoveTerminalAsync(caller, id, cancellationToken);
         return Results.NoContent();
     }
 
@@ -130,11 +130,11 @@ internal static class TerminalEndpoints
         string id,
         TerminalCommandRequest body,
         Caller caller,
-        PrintService print,
+        TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await print.CommandAsync(caller, id, body.Command, cancellationToken);
+        await terminals.CommandAsync(caller, id, body.Command, cancellationToken);
         return Results.Accepted();
     }
 
@@ -142,7 +142,7 @@ internal static class TerminalEndpoints
         HttpContext http,
         Caller caller,
         TokenService tokens,
-        PrintService print,
+        TerminalService terminals,
         TerminalCommand command
     )
     {
@@ -153,7 +153,7 @@ internal static class TerminalEndpoints
             return PrintProblems.UnknownTerminal.ToResult();
         }
 
-        await print.CommandAsync(caller, terminal.Id, command, http.RequestAborted);
+        await terminals.CommandAsync(caller, terminal.Id, command, http.RequestAborted);
         return FileEndpoints.CreateOkResponse();
     }
 

@@ -7,18 +7,16 @@ namespace Actors.Api.Printing;
 /// This middleware must run early in the pipeline. A connection lasts for days, and any middleware that runs before
 /// this one keeps its request state in memory for that long.
 /// </remarks>
-internal sealed partial class TerminalSocketMiddleware(
+internal sealed class TerminalSocketMiddleware(
     RequestDelegate next,
+    TerminalSocketHandler handler,
     TokenService tokens,
     AuditTrail audit,
     IGrainFactory grains,
-    TerminalConnections connections,
-    ConnectionRevalidator open,
     TerminalQrCodes codes,
     OrganisationProvider organisation,
     IOptions<PrintingOptions> options,
-    TimeProvider time,
-    ILogger<TerminalSocketMiddleware> logger
+    TimeProvider time
 )
 {
     private const string WebSocketVersion = "13";
@@ -97,72 +95,7 @@ internal sealed partial class TerminalSocketMiddleware(
         }
         else
         {
-            await RunAsync(socket, http.RequestAborted);
-        }
-    }
-
-    /// <summary>Serves a terminal's connection until it closes.</summary>
-    private async Task RunAsync(TerminalSocket socket, CancellationToken aborted)
-    {
-        await using var abortRegistration = aborted.UnsafeRegister(
-            static socket => ((TerminalSocket)socket!).AbortConnection(),
-            socket
-        );
-        // Start reading before registering with the grain. Otherwise the terminal's replies to pings would go unread.
-        var receiving = socket.RunReceiveLoopAsync(message => HandleAsync(socket, message));
-        var id = socket.Id.ToString();
-        open.Track(id, new TokenCredential(socket.TerminalId), socket.AbortConnection);
-        open.Track(ModuleCredential.GetKey(id), new ModuleCredential(ProductModule.Printing), socket.AbortConnection);
-        try
-        {
-            if (await connections.TryRegisterAsync(socket))
-            {
-                await receiving;
-                await socket.CloseAsync();
-            }
-            else
-            {
-                await socket.SendErrorAndCloseAsync("Token already used");
-            }
-        }
-        catch (Exception exception) when (TerminalConnections.IsDisconnect(exception))
-        {
-            // The terminal reconnects after a few seconds.
-            LogEnded(socket.SendException ?? exception, socket.TerminalId);
-        }
-        finally
-        {
-            open.Untrack(id);
-            open.Untrack(ModuleCredential.GetKey(id));
-            socket.AbortConnection();
-            await connections.UnregisterAsync(socket);
-            await receiving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
-
-    private static async Task HandleAsync(TerminalSocket socket, TerminalMessage message)
-    {
-        var grain = socket.Grain;
-        if (message.Abilities is { } abilities)
-        {
-            if (socket.ApplyHello(abilities) is { IsEmpty: false } sentWithoutId)
-            {
-                await grain.MarkSentInPrintApiFormatAsync(socket.Id, sentWithoutId);
-            }
-
-            await grain.SetAbilitiesAsync(socket.Id, abilities);
-        }
-        else if (message.AcknowledgedId is { } item)
-        {
-            await grain.AcknowledgeAsync(socket.Id, item);
-        }
-        else if (message.ReportedJobId is { } job)
-        {
-            await grain.ReportProgressAsync(socket.Id, job, message.Progress!);
-        }
-        else if (message.Printer is { } printer)
-        {
-            await grain.ReportPrinterAsync(socket.Id, printer.ToReport());
+            await handler.RunAsync(socket, http.RequestAborted);
         }
     }
 
@@ -185,7 +118,4 @@ internal sealed partial class TerminalSocketMiddleware(
         return Convert.ToBase64String(SHA1.HashData(Encoding.ASCII.GetBytes(text + HandshakeGuid)));
 #pragma warning restore CA5350
     }
-
-    [LoggerMessage(Level = LogLevel.Debug, Message = "The connection of terminal {Terminal} ended.")]
-    private partial void LogEnded(Exception reason, string terminal);
 }

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Actors.Notifications;
 
 /// <summary>
@@ -6,9 +8,28 @@ namespace Actors.Notifications;
 /// </summary>
 public static class NotificationIds
 {
+    private static readonly SearchValues<char> s_messageIdCharacters = SearchValues.Create(
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+    );
+
     /// <summary>Returns the notification id for one recipient of a message to a list or a group.</summary>
     public static string ForRecipient(string message, string user) =>
         $"{message}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(user)).AsSpan(0, 8))}";
 
     public static string GetMessageId(string notification) => notification.Split('.')[0];
+
+    /// <summary>
+    /// Returns whether the text is a valid notification ID: <c>{message ID}</c> or <c>{message ID}.{16-character
+    /// hash}</c>.
+    /// </summary>
+    public static bool IsValid(string id)
+    {
+        var end = id.IndexOf('.', StringComparison.Ordinal);
+        return end < 0
+            ? IsValidMessageId(id)
+            : IsValidMessageId(id.AsSpan(0, end)) && id.Length - end - 1 == 16 && IsValidMessageId(id.AsSpan(end + 1));
+    }
+
+    private static bool IsValidMessageId(ReadOnlySpan<char> id) =>
+        id.Length is > 0 and <= 64 && !id.ContainsAnyExcept(s_messageIdCharacters);
 }

@@ -343,7 +343,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         await own.RemovePasskeyAsync(caller, passkey.Id, Cancellation);
         await tokens.CreateAsync(caller, new CreateTokenRequest("Phone", [Scopes.AuditRead]), Cancellation);
         await api
-            .Services.GetRequiredService<Api.Printing.PrintService>()
+            .Services.GetRequiredService<Api.Printing.TerminalService>()
             .CreateTerminalAsync(caller, "Phone", Cancellation);
         Assert.Null(await TryChangePasswordAsync(browser, StaffBrowser.Password));
         Assert.Null(await browser.TryUseLinkAsync(await IssueLinkAsync(caller.Id)));

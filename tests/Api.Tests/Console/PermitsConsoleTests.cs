@@ -14,7 +14,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Mark as handled", within: key);
         await page.ClickAsync("Comment", within: key);
-        await page.FillAsync("Internal comment", new string('x', PermitService.MaxCommentLength + 1));
+        await page.FillAsync("Internal comment", new string('x', PermitAlertService.MaxCommentLength + 1));
         await page.SubmitExpectingErrorAsync("A comment can have at most 2000 characters");
         await page.FillAsync("Internal comment", "Seen on <b>Monday</b>");
         await page.SubmitAsync();

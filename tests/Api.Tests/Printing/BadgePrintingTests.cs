@@ -299,7 +299,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
 
         // The count decays while the requests are sent, so the limit is reached a little later than its value.
         var status = HttpStatusCode.OK;
-        for (var count = 0; status == HttpStatusCode.OK && count < 2 * BadgePrinterService.MaxRequests; count++)
+        for (var count = 0; status == HttpStatusCode.OK && count < 2 * BadgeRequestQueue.MaxRequests; count++)
         {
             using var response = await ReprintAsync(_door.Reader, ticket, Guid.NewGuid());
             status = response.StatusCode;

@@ -8,9 +8,9 @@ namespace Actors.Api.StaffConsole.Home;
 /// <summary>Collects the content of the home page from the capabilities.</summary>
 internal sealed class TodayService(
     EventOverviewService events,
-    MeetingService meetings,
+    MeetingStaffService staff,
     MeetingList meetingList,
-    PrintService printing,
+    TerminalService terminals,
     AlertStore alerts,
     StatusService status,
     PollCache cache,
@@ -45,7 +45,7 @@ internal sealed class TodayService(
 
         if (organisation.IsEnabled(ProductModule.Printing) && caller.HasScope(PrintScopes.TerminalService))
         {
-            today = today with { Terminals = await printing.ListTerminalsAsync(caller, cancellationToken) };
+            today = today with { Terminals = await terminals.ListTerminalsAsync(caller, cancellationToken) };
         }
 
         if (organisation.IsEnabled(ProductModule.Permits) && caller.HasScope(PermitScopes.Read))
@@ -90,7 +90,7 @@ internal sealed class TodayService(
         }
 
         var query = new ListQuery(Limit: MaxMeetings);
-        var page = await meetings.ListAsync(caller, query, running: false, upcoming: true, cancellationToken);
+        var page = await staff.ListAsync(caller, query, running: false, upcoming: true, cancellationToken);
         return [.. page.Items.Where(meeting => meeting.Start < end)];
     }
 }

@@ -1,12 +1,14 @@
 namespace Actors.Api.Printing;
 
-// Operations on terminals, and print statistics.
-internal sealed partial class PrintService
+/// <summary>Authorizes, validates and audits the staff operations on terminals.</summary>
+internal sealed class TerminalService(
+    IGrainFactory grains,
+    TokenService tokens,
+    TerminalNames names,
+    AuditTrail audit,
+    TimeProvider time
+)
 {
-    private const int MaxConcurrentGrainCalls = 32;
-    private const int MaxStatisticsRows = 10_000;
-    private const int MaxStatisticsDays = 3_660;
-
     /// <summary>Creates a terminal by issuing an API token for it.</summary>
     public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(
         Caller caller,
@@ -59,7 +61,7 @@ internal sealed partial class PrintService
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
-        return await SelectInBatchesAsync(known, DescribeTerminalAsync);
+        return await GrainCallBatches.SelectAsync(known, DescribeTerminalAsync);
     }
 
     public async Task<TerminalResponse> GetTerminalAsync(
@@ -98,7 +100,7 @@ internal sealed partial class PrintService
             var id = Guid.NewGuid();
             var status = await Retry.ExecuteAsync(
                 _ => grains.GetTerminalGrain(terminal).QueueCommandAsync(id, command),
-                RetryTimeout,
+                PrintService.RetryTimeout,
                 time,
                 cancellationToken
             );
@@ -130,65 +132,6 @@ internal sealed partial class PrintService
                 return await tokens.RevokeAsync(terminal, CancellationToken.None);
             }
         );
-
-    /// <summary>Returns print and sheet totals by day, member or terminal.</summary>
-    /// <param name="to">The day after the last day of the period.</param>
-    public async Task<PrintStatistics> GetStatisticsAsync(
-        Caller caller,
-        PrintSumBy by,
-        DateOnly from,
-        DateOnly to,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(PrintScopes.TerminalService);
-        if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
-        {
-            var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["to"] = [error] });
-        }
-
-        if (by is PrintSumBy.Member)
-        {
-            await audit.AddAccessAsync(caller, "members");
-        }
-
-        var zone = organisation.Zone;
-        var sums = await printLog.GetTotalsAsync(
-            by,
-            zone.ToInstant(from.ToDateTime(default)),
-            zone.ToInstant(to.ToDateTime(default)),
-            zone,
-            MaxStatisticsRows,
-            cancellationToken
-        );
-        var keys = sums.Select(sum => sum.Key).OfType<string>();
-        IReadOnlyDictionary<string, string> labels = by switch
-        {
-            PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
-                member => $"{member.Id}",
-                MemberDirectory.GetDisplayName
-            ),
-            PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
-            _ => keys.ToDictionary(day => day),
-        };
-        return new PrintStatistics(
-            by,
-            $"{from:O}",
-            $"{to:O}",
-            [
-                .. sums.Select(sum => new PrintStatisticsRow(
-                    sum.Key ?? "",
-                    labels.GetValueOrDefault(sum.Key ?? "", ""),
-                    sum.Prints,
-                    sum.Sheets
-                )),
-            ],
-            sums.Sum(sum => sum.Prints),
-            sums.Sum(sum => sum.Sheets),
-            sums.Length == MaxStatisticsRows
-        );
-    }
 
     private async Task<ApiToken> GetTerminalTokenAsync(string terminal, CancellationToken cancellationToken) =>
         (await tokens.ListAsync(cancellationToken)).FirstOrDefault(token =>
@@ -238,20 +181,5 @@ internal sealed partial class PrintService
             var error = Translatable("Enter a name of 1 to {max} characters on one line.", TokenService.MaxNameLength);
             throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["name"] = [error] });
         }
-    }
-
-    /// <summary>Runs an async selector on every item, 32 items at a time, to limit concurrent grain calls.</summary>
-    private static async Task<ImmutableArray<TResult>> SelectInBatchesAsync<T, TResult>(
-        IEnumerable<T> items,
-        Func<T, Task<TResult>> selector
-    )
-    {
-        var results = new List<TResult>();
-        foreach (var chunk in items.Chunk(MaxConcurrentGrainCalls))
-        {
-            results.AddRange(await Task.WhenAll(chunk.Select(selector)));
-        }
-
-        return [.. results];
     }
 }

@@ -2,8 +2,18 @@ using System.Runtime.CompilerServices;
 
 namespace Actors.Api.Printing;
 
-// Operations on individual members and their quotas.
-internal sealed partial class PrintService
+/// <summary>Authorizes, validates and audits the changes to the list of members and to their quotas.</summary>
+internal sealed class MemberService(
+    IGrainFactory grains,
+    MemberDirectory members,
+    MemberRemover remover,
+    AuditTrail audit,
+    QuotaStore quotas,
+    PrinterStore printers,
+    PrinterEraser printerEraser,
+    PublicOptions organisation,
+    IOptions<PrintingOptions> options
+)
 {
     public const int MaxQuotaSheets = 1_000_000;
 
@@ -19,6 +29,20 @@ internal sealed partial class PrintService
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
+    /// <summary>Lists members in the order in which they were added.</summary>
+    /// <param name="after">The id of the last member on the previous page.</param>
+    public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
+        Caller caller,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PrintScopes.UserUpdate);
+        await audit.AddAccessAsync(caller);
+        return await members.ListAsync(after, limit, cancellationToken);
+    }
+
     public Task<MemberQuota> AddMemberAsync(
         Caller caller,
         AddMemberRequest body,
@@ -31,7 +55,7 @@ internal sealed partial class PrintService
             async () =>
             {
                 var member = new NewMember(
-                    MemberEndpoints.Normalize(body.Surname),
+                    MemberRules.Normalize(body.Surname),
                     NormalizeNumberOrNull(body.UnionNumber),
                     NormalizeNumberOrNull(body.StudentNumber)
                 );
@@ -60,11 +84,49 @@ internal sealed partial class PrintService
             static added => $"member {added.Id} {added.Surname}"
         );
 
+    /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
+    public Task<int> PutMembersAsync(
+        Caller caller,
+        ImmutableArray<NewMember> list,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
+        {
+            caller.EnsureScope(PrintScopes.UserUpdate);
+            caller.EnsureScope(PrintScopes.UserDelete);
+            if (MemberRules.HaveDuplicateNumbers(list))
+            {
+                throw new ProblemException(PrintProblems.DuplicateMembers);
+            }
+
+            await members.AddOrReplaceAsync(list, cancellationToken);
+            return list.Length;
+        });
+
     /// <summary>Deletes and erases a member. The audit event has no surname, because it outlasts the erasure.</summary>
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, PrintScopes.UserDelete, $"member {id}", async () =>
             await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
         );
+
+    /// <summary>Deletes and erases the members with this union or student number.</summary>
+    public async Task<bool> DeleteMemberAsync(Caller caller, string number, CancellationToken cancellationToken)
+    {
+        // Write member IDs to the audit log instead of the number, because the number is a credential.
+        var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
+        var about = string.Join(", ", ids.Select(id => $"member {id}"));
+        return await audit.DoAsync(caller, PrintScopes.UserDelete, about, async () =>
+        {
+            var isDeleted = false;
+            foreach (var id in ids)
+            {
+                isDeleted |= await remover.DeleteAsync(id, cancellationToken);
+            }
+
+            return isDeleted
+                ? true
+                : throw new ProblemException(Problem.NotFound, Translatable("No member has this number."));
+        });
+    }
 
     /// <summary>Revokes all personal printers of a member, for example after a device is lost.</summary>
     public Task EndMemberPrintersAsync(Caller caller, long id, CancellationToken cancellationToken) =>
@@ -126,7 +188,7 @@ internal sealed partial class PrintService
         new(Problem.NotFound, Translatable("This member is no longer in the list."));
 
     private static string? NormalizeNumberOrNull(string? text) =>
-        MemberEndpoints.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
+        MemberRules.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
 
     private async Task<ImmutableArray<MemberQuota>> LoadMemberQuotasAsync(
         IReadOnlyList<PrintOwner> owners,
@@ -139,7 +201,7 @@ internal sealed partial class PrintService
             cancellationToken
         );
         var months = usage.ToDictionary(month => month.Member);
-        return await SelectInBatchesAsync(owners, async owner =>
+        return await GrainCallBatches.SelectAsync(owners, async owner =>
         {
             var month = months[owner.Id];
             var limit = month.GetLimit(options.Value);

@@ -1,8 +1,19 @@
 namespace Actors.Api.Meetings;
 
-// Staff operations: listing, monitoring and ending meetings. Listing requires the meetings.manage scope, because it
-// reveals each meeting's GUID, and anyone who knows a GUID can join.
-internal sealed partial class MeetingService
+/// <summary>Lists and monitors meetings for staff.</summary>
+/// <remarks>
+/// Listing requires the meetings.manage scope, because it reveals each meeting's GUID, and anyone who knows a GUID can
+/// join.
+/// </remarks>
+internal sealed class MeetingStaffService(
+    IGrainFactory grains,
+    BbbServerProvider servers,
+    MeetingList list,
+    PublicOptions organisation,
+    AuditTrail audit,
+    MeetingService meetings,
+    TimeProvider time
+)
 {
     /// <summary>Returns a page of meetings with their current participant counts.</summary>
     /// <param name="running">Whether to list only meetings whose conference is running.</param>
@@ -42,7 +53,7 @@ internal sealed partial class MeetingService
         caller.EnsureScope(MeetingScopes.Manage);
         var listed = await list.FindAsync(number, cancellationToken)
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
-        return await GetAsync(listed.Slug, $"{listed.Guid}");
+        return await meetings.GetAsync(listed.Slug, $"{listed.Guid}");
     }
 
     public async Task<long> GetNumberAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
@@ -59,7 +70,7 @@ internal sealed partial class MeetingService
     )
     {
         caller.EnsureScope(MeetingScopes.Manage);
-        var meeting = await GetAsync(slug, guid);
+        var meeting = await meetings.GetAsync(slug, guid);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
         return new(
@@ -70,24 +81,4 @@ internal sealed partial class MeetingService
             await grains.GetMeetingGrain(meeting.Id).GetAttendanceAsync()
         );
     }
-
-    /// <summary>Ends the conference for all participants.</summary>
-    /// <param name="close">
-    /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
-    /// started.
-    /// </param>
-    public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
-        audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>
-        {
-            var meeting = await GetAsync(slug, guid);
-            var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
-            return status switch
-            {
-                MeetingStatus.Done => true,
-                MeetingStatus.Unavailable => throw new ProblemException(
-                    close ? MeetingProblems.ClosedButNotEnded : MeetingProblems.BbbUnavailable
-                ),
-                _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
-            };
-        });
 }

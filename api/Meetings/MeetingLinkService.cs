@@ -1,0 +1,86 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>Authorizes, audits and runs the operations on a meeting's personal links.</summary>
+internal sealed class MeetingLinkService(
+    IGrainFactory grains,
+    OrganisationProvider organisations,
+    AuditTrail audit,
+    MeetingService meetings
+)
+{
+    /// <summary>
+    /// Creates a personal link, and emails an invitation if requested. Repeating the request with the same link ID
+    /// returns the existing link.
+    /// </summary>
+    public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
+        Caller caller,
+        string slug,
+        string guid,
+        CreateLinkRequest link
+    ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
+        {
+            ProblemException.ThrowIfInvalid(link);
+            var defaultLanguage = organisations.Current.DefaultLanguage;
+            var content = link.ToDefinition(Languages.Choose([defaultLanguage.Code], InvitationTexts.LanguageArea));
+            return meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
+        });
+
+    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
+    public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
+        Caller caller,
+        string slug,
+        string guid,
+        string id
+    ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
+
+    /// <summary>Emails a link's invitation again, at most once per minute.</summary>
+    public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
+        ChangeAsync(caller, slug, guid, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
+
+    public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
+        Caller caller,
+        string slug,
+        string guid
+    )
+    {
+        caller.EnsureScope(MeetingScopes.Read);
+        var meeting = await meetings.GetAsync(slug, guid);
+        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
+            ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
+        return (meeting, links);
+    }
+
+    private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
+        Caller caller,
+        string slug,
+        string guid,
+        string link,
+        Func<IMeetingGrain, Task<LinkOutcome>> change,
+        [CallerMemberName] string action = ""
+    ) =>
+        audit.DoAsync(
+            caller,
+            MeetingScopes.Write,
+            link,
+            async () =>
+            {
+                var meeting = await meetings.GetAsync(slug, guid);
+                var outcome = await change(grains.GetMeetingGrain(meeting.Id));
+                return outcome.Status switch
+                {
+                    LinkStatus.Done => (meeting, outcome.Link!),
+                    LinkStatus.NotUnique => throw new ProblemException(MeetingProblems.LinkIdInUse),
+                    LinkStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
+                    LinkStatus.Full => throw new ProblemException(MeetingProblems.TooManyLinks),
+                    LinkStatus.NotInvitable => throw new ProblemException(MeetingProblems.LinkHasNoEmail),
+                    LinkStatus.UnknownLink => throw new ProblemException(MeetingProblems.UnknownLink),
+                    _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
+                };
+            },
+            describe: null,
+            action
+        );
+}

@@ -1,0 +1,141 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Api.Permits;
+
+/// <summary>Authorizes, validates and audits the operations on alerts.</summary>
+internal sealed class PermitAlertService(
+    IGrainFactory grains,
+    AlertStore alerts,
+    DossierLinkProvider linkProvider,
+    WorkCalendar calendar,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    public const int MaxCommentLength = 2_000;
+
+    /// <summary>Returns a page of alerts, oldest first.</summary>
+    /// <param name="after">The last alert of the previous page, or null for the first page.</param>
+    public async ValueTask<ImmutableArray<PermitAlert>> ListAlertsAsync(
+        Caller caller,
+        AlertFilter filter,
+        PermitAlert? after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        ValidateCode(filter.Code);
+        await audit.AddAccessAsync(caller);
+        return await alerts.ListAsync(filter, after, limit, cancellationToken);
+    }
+
+    public async Task<ListPage<AlertResponse>> SearchAlertsAsync(
+        Caller caller,
+        AlertSearch search,
+        ListQuery query,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        ValidateCode(search.Code);
+        await audit.AddAccessAsync(caller);
+        var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
+        var dossierLinks = await linkProvider.GetAsync(cancellationToken);
+        return page.Select(alert => AlertResponse.From(alert, dossierLinks, language));
+    }
+
+    /// <summary>Reads all alerts that are currently open, page by page.</summary>
+    public async IAsyncEnumerable<ImmutableArray<PermitAlert>> OpenAlertsAsync(
+        Caller caller,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        await audit.AddAccessAsync(caller);
+        await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
+        {
+            yield return page;
+        }
+    }
+
+    /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
+    public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertRequest body) =>
+        audit.DoAsync(caller, PermitScopes.Write, $"{key}/{code}{FormatAuditText(body)}", async () =>
+        {
+            if (
+                body.Comment is { } comment
+                && (comment.Length > MaxCommentLength || comment.Contains('\0', StringComparison.Ordinal))
+            )
+            {
+                throw new ProblemException(
+                    Problem.Invalid,
+                    Translatable("A comment can have at most {max} characters, and no NUL character.", MaxCommentLength)
+                );
+            }
+
+            var change = new ChangeAlert((AlertCode)code, caller.Name, body.Handled, body.Comment, body.SnoozedUntil);
+            if (!DossierReader.IsValidKey(key) || !Enum.IsDefined(change.Code))
+            {
+                throw new ProblemException(PermitProblems.AlertUnknown);
+            }
+
+            var alert = await grains.GetDossierGrain(key).ChangeAlertAsync(change);
+            return alert ?? throw new ProblemException(PermitProblems.AlertUnknown);
+        });
+
+    /// <summary>Deletes all alerts and their comments, and returns the number of alerts.</summary>
+    public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, PermitScopes.Admin, "alerts", async () =>
+        {
+            var count = 0;
+            await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))
+            {
+                string[] keys = [.. page.Select(alert => alert.Key).Distinct()];
+                await FanOut.RunAndCountAsync(
+                    keys,
+                    FanOut.DefaultLimit,
+                    async key =>
+                    {
+                        // Count the dossier's alerts and not the page's, because some of them can be on later pages.
+                        var grain = grains.GetDossierGrain(key);
+                        var dossier = await grain.GetAsync();
+                        Interlocked.Add(ref count, dossier?.Alerts.Length ?? 0);
+                        return await grain.DeleteAlertsAsync();
+                    },
+                    cancellationToken
+                );
+            }
+
+            return count;
+        });
+
+    private static void ValidateCode(AlertCode? code)
+    {
+        if (code is { } given && !Enum.IsDefined(given))
+        {
+            var validCodes = string.Join(", ", Enum.GetValues<AlertCode>().Select(value => (int)value));
+            throw new ProblemException(Problem.Invalid, Translatable("'code' must be one of {codes}.", validCodes));
+        }
+    }
+
+    /// <summary>Describes an alert change for the audit log, without the text of the comment.</summary>
+    private string FormatAuditText(ChangeAlertRequest body)
+    {
+        var handled = body.Handled switch
+        {
+            true => " handled",
+            false => " not handled",
+            null => "",
+        };
+        var comment = body.Comment is null ? "" : " comment";
+        var snooze = body.SnoozedUntil switch
+        {
+            null => "",
+            { } until when until > time.GetUtcNow() => $" snoozed until {calendar.GetLocalDate(until):yyyy-MM-dd}",
+            _ => " woken",
+        };
+        return handled + comment + snooze;
+    }
+}

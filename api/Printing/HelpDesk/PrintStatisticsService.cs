@@ -1,0 +1,73 @@
+namespace Actors.Api.Printing;
+
+/// <summary>Sums up the print log for staff.</summary>
+internal sealed class PrintStatisticsService(
+    TerminalNames names,
+    MemberDirectory members,
+    PrintLog printLog,
+    AuditTrail audit,
+    PublicOptions organisation
+)
+{
+    private const int MaxStatisticsRows = 10_000;
+    private const int MaxStatisticsDays = 3_660;
+
+    /// <summary>Returns print and sheet totals by day, member or terminal.</summary>
+    /// <param name="to">The day after the last day of the period.</param>
+    public async Task<PrintStatistics> GetStatisticsAsync(
+        Caller caller,
+        PrintSumBy by,
+        DateOnly from,
+        DateOnly to,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PrintScopes.TerminalService);
+        if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
+        {
+            var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
+            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["to"] = [error] });
+        }
+
+        if (by is PrintSumBy.Member)
+        {
+            await audit.AddAccessAsync(caller, "members");
+        }
+
+        var zone = organisation.Zone;
+        var sums = await printLog.GetTotalsAsync(
+            by,
+            zone.ToInstant(from.ToDateTime(default)),
+            zone.ToInstant(to.ToDateTime(default)),
+            zone,
+            MaxStatisticsRows,
+            cancellationToken
+        );
+        var keys = sums.Select(sum => sum.Key).OfType<string>();
+        IReadOnlyDictionary<string, string> labels = by switch
+        {
+            PrintSumBy.Member => (await members.ListAsync(keys.Select(long.Parse), cancellationToken)).ToDictionary(
+                member => $"{member.Id}",
+                MemberDirectory.GetDisplayName
+            ),
+            PrintSumBy.Terminal => await names.LoadAllAsync(cancellationToken),
+            _ => keys.ToDictionary(day => day),
+        };
+        return new PrintStatistics(
+            by,
+            $"{from:O}",
+            $"{to:O}",
+            [
+                .. sums.Select(sum => new PrintStatisticsRow(
+                    sum.Key ?? "",
+                    labels.GetValueOrDefault(sum.Key ?? "", ""),
+                    sum.Prints,
+                    sum.Sheets
+                )),
+            ],
+            sums.Sum(sum => sum.Prints),
+            sums.Sum(sum => sum.Sheets),
+            sums.Length == MaxStatisticsRows
+        );
+    }
+}
