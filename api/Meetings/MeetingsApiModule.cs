@@ -9,7 +9,8 @@ public sealed class MeetingsApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new MeetingsGrainModule();
 
-    public void AddServices(IServiceCollection services) =>
+    public void AddServices(IServiceCollection services)
+    {
         services
             .AddSingleton<MeetingService>()
             .AddSingleton<MeetingLinkService>()
@@ -17,6 +18,8 @@ public sealed class MeetingsApiModule : IApiModule
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));
+        services.AddMeetingsOperations();
+    }
 
     /// <summary>
     /// Allows any website to call the <c>is-running</c> endpoint (CORS). That endpoint needs no credentials besides the
@@ -49,6 +52,7 @@ public sealed class MeetingsApiModule : IApiModule
             .Produces<IReadOnlyList<BbbServerCheckResult>>();
         routes.MapMeetingStaff();
         routes.MapLobby();
+        app.MapBbbTest();
         app.MapLimitedHub<MeetingsHub>("/hubs/meetings");
     }
 

@@ -14,6 +14,7 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton<NotificationService>();
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<PublikNotificationService>();
+        services.AddNotificationsOperations();
     }
 
     public void UseAuthentication(WebApplication app) => app.UseUserAuthentication();
@@ -28,8 +29,14 @@ public sealed class NotificationsApiModule : IApiModule
         routes.MapGroups();
         routes.MapPushServices();
         routes.MapPushHistory();
+        app.MapPushTest();
         app.MapPage("/notifications", "notifications.html");
         // The hub rejects device tokens, because devices receive their notifications through Web Push.
         app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiresUser());
+    }
+
+    public void MapPermanentEndpoints(IEndpointRouteBuilder app)
+    {
+        app.MapUserTokenKey();
     }
 }

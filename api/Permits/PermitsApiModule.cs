@@ -14,6 +14,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<PermitScheduleService>();
         services.AddSingleton<DossierSourceService>();
+        services.AddPermitsOperations();
     }
 
     /// <summary>

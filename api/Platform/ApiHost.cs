@@ -102,6 +102,7 @@ public static class ApiHost
         foreach (var module in modules)
         {
             module.MapEndpoints(app.MapModule(module.Product));
+            module.MapPermanentEndpoints(app);
         }
 
         app.MapWebhooksEndpoints();

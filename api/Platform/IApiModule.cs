@@ -26,4 +26,7 @@ public interface IApiModule
 
     /// <summary>Maps the routes and hubs. They answer 404 while the module is switched off.</summary>
     void MapEndpoints(IEndpointRouteBuilder app);
+
+    /// <summary>Maps the routes that stay available while the module is switched off.</summary>
+    void MapPermanentEndpoints(IEndpointRouteBuilder app) { }
 }

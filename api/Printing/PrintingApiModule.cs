@@ -60,6 +60,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalConnections>();
         services.AddSingleton<TerminalSocketHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
+        services.AddPrintingOperations();
     }
 
     public void UseSockets(WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();

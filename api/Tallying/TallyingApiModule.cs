@@ -66,6 +66,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SampleEventContent>();
         services.AddSingleton<SampleDoors>();
         services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
+        services.AddTallyingOperations();
     }
 
     public void MapEndpoints(IEndpointRouteBuilder app)

@@ -14,8 +14,4 @@ public interface IProbeGrain : IGrainWithStringKey
     /// <summary>Sends a test email directly to the mail server, bypassing the queue and without retries.</summary>
     [Alias("test-mail"), ResponseTimeout("00:00:40"), AtMostOnce]
     Task<Finding> TestMailAsync(string address);
-
-    /// <summary>Checks that each BigBlueButton server is reachable and accepts its secret.</summary>
-    [Alias("test-bbb"), ResponseTimeout("00:00:40"), AtMostOnce]
-    Task<ImmutableArray<Finding>> TestBbbAsync();
 }

@@ -14,7 +14,6 @@ internal sealed partial class GrainsHealthCheck(
     ILogger<GrainsHealthCheck> logger
 ) : IHealthCheck
 {
-    private const string ProbeGrainKey = "readyz";
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
@@ -37,7 +36,7 @@ internal sealed partial class GrainsHealthCheck(
 
         try
         {
-            await grains.GetCampaignGrain(ProbeGrainKey).GetAsync().WaitAsync(s_grainTimeout, time, cancellationToken);
+            await grains.GetProbeGrain(Guid.Empty).PingAsync().WaitAsync(s_grainTimeout, time, cancellationToken);
             _grainRespondedAt = time.GetUtcNow();
             return HealthCheckResult.Healthy();
         }

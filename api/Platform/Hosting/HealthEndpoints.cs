@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Api.Hosting;
@@ -30,22 +31,28 @@ internal static class HealthEndpoints
                 "/readyz",
                 async (
                     HealthCheckService checks,
-                    Printing.DocumentConverter converter,
+                    [FromServices] IEnumerable<IReadinessDetail> details,
                     HttpContext http,
                     CancellationToken cancellationToken
                 ) =>
                 {
                     var report = await checks.CheckHealthAsync(cancellationToken);
                     ReadinessCheckResult[] results = [GetResult(report, StorageCheck), GetResult(report, GrainsCheck)];
-                    var printable = await converter.GetPrintableFormatsAsync();
-                    if (report.Status is HealthStatus.Healthy)
+                    var isReady = report.Status is HealthStatus.Healthy;
+                    var response = new ReadinessResponse(isReady ? "ready" : "unready", results);
+                    foreach (var detail in details)
                     {
-                        return Results.Ok(new ReadinessResponse("ready", results, printable));
+                        response = await detail.AddToAsync(response);
+                    }
+
+                    if (isReady)
+                    {
+                        return Results.Ok(response);
                     }
 
                     http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
                     return Results.Json(
-                        new ReadinessResponse("unready", results, printable),
+                        response,
                         statusCode: StatusCodes.Status503ServiceUnavailable
                     );
                 }
@@ -77,14 +84,9 @@ internal sealed record LivenessResponse(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
-/// <param name="Printing">
-/// Which file formats can be printed. A missing document converter does not make the process unready.
-/// </param>
 internal sealed record ReadinessResponse(
     string Status,
-    IReadOnlyList<ReadinessCheckResult> Checks,
-    Printing.PrintableFormats Printing
-);
+    IReadOnlyList<ReadinessCheckResult> Checks) : ExtensibleResponse;
 
 /// <summary>The result of one readiness check.</summary>
 /// <param name="Name"><c>storage</c> or <c>grains</c>.</param>

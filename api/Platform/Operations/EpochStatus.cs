@@ -1,6 +1,16 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Operations;
 
 /// <summary>The database's last failover or restore.</summary>
 /// <param name="Reason"><c>failover</c>, <c>restore</c> or <c>missingWrite</c>.</param>
-/// <param name="Recovery">The scanners' progress. It is reported for 24 hours, and is null afterwards.</param>
-internal sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason, RecoveryProgress? Recovery);
+internal sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason) : ExtensibleResponse
+{
+    /// <summary>The epoch if it began in the last 24 hours, or null.</summary>
+    [JsonIgnore]
+    public DatabaseEpoch? Recent { get; init; }
+
+    /// <summary>Replaces the general remedy, if a module can recover some of the lost changes.</summary>
+    [JsonIgnore]
+    public LocalizableText? Remedy { get; init; }
+}

@@ -7,7 +7,18 @@ internal static class OperationsEndpoints
 {
     public static void AddOperationsServices(this IServiceCollection services)
     {
-        services.AddSingleton<StatusService>().AddSingleton<SettingsService>().AddSingleton<SecretsService>();
+        services.AddSingleton<StatusService>().AddSingleton<StatusActions>();
+        services.AddSingleton<StatusCheck, StorageStatusCheck>();
+        services.AddSingleton<StatusCheck, EpochStatusCheck>();
+        services.AddSingleton<StatusCheck, RedisStatusCheck>();
+        services.AddSingleton<StatusCheck, ProcessStatusCheck>();
+        services.AddSingleton<StatusCheck, MailStatusCheck>();
+        services.AddSingleton<StatusCheck, WebhookStatusCheck>();
+        services.AddSingleton<StatusCheck, BackupStatusCheck>();
+        services.AddSingleton<StatusCheck, JobStatusCheck>();
+        services.AddSingleton<StatusCheck, ErasureStatusCheck>();
+        services.AddSingleton<StatusCheck, ProxyStatusCheck>();
+        services.AddSingleton<SettingsService>().AddSingleton<SiloTester>();
         services.AddSingleton<ProxyInspector>().AddSingleton<ProxyCheckStore>().AddSingleton<ProxyCheckService>();
         ProcessHeartbeat.Register(
             services,
@@ -24,7 +35,7 @@ internal static class OperationsEndpoints
             .WithName("getStatus")
             .WithSummary("Returns the status of processes, storage, queues and backups, and how to fix any problems.");
         status
-            .MapPost("backup", (Caller caller, StatusService service, CancellationToken cancellationToken) =>
+            .MapPost("backup", (Caller caller, StatusActions service, CancellationToken cancellationToken) =>
                 service.RecordBackupAsync(caller, cancellationToken)
             )
             .RequireScope(Scopes.Admin)
@@ -37,10 +48,7 @@ internal static class OperationsEndpoints
             .WithSummary("Removes a process from the status list. A running process reappears with its next heartbeat.")
             .Produces(StatusCodes.Status204NoContent);
 
-        var settings = app.MapGroup("/api/settings")
-            .RequireScope(Scopes.Admin)
-            .WithTags("Health")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+        var settings = app.MapSettingsGroup();
         settings
             .MapGet("", ListAsync)
             .WithName("listSettings")
@@ -57,39 +65,14 @@ internal static class OperationsEndpoints
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
             .WithSummary("Sends a test email from each silo and returns the results.");
-        settings
-            .MapPost("tests/push", (Caller caller, SettingsService service, TestPushRequest test) =>
-                service.TestPushAsync(caller, test)
-            )
-            .WithExample("""{"user":"ada"}""")
-            .WithMetadata(new RequiredModule(ProductModule.Notifications))
-            .WithName("testPush")
-            .WithSummary("Sends a test notification to each enabled device of a user and returns the results.");
-        settings
-            .MapPost("tests/bbb", (Caller caller, SettingsService service) => service.TestBbbAsync(caller))
-            .WithMetadata(new RequiredModule(ProductModule.Meetings))
-            .WithName("testBbb")
-            .WithSummary("Tests the connection from each silo to each BigBlueButton server.");
-        settings
-            .MapGet("secrets", (Caller caller, SecretsService service, CancellationToken cancellationToken) =>
-                service.GetSecretsAsync(caller, cancellationToken)
-            )
-            .WithName("getSecretsStatus")
-            .WithSummary("Returns whether stored secrets are encrypted, and when the user token key was replaced.");
-        settings
-            .MapPost(
-                "secrets/user-token-key",
-                (
-                    Caller caller,
-                    SecretsService service,
-                    RotateUserTokenKeyRequest request,
-                    CancellationToken cancellationToken
-                ) => service.RotateUserTokenKeyAsync(caller, request, cancellationToken)
-            )
-            .WithExample("""{"graceDays":30}""")
-            .WithName("rotateUserTokenKey")
-            .WithSummary("Replaces the key that signs user and device tokens. Old tokens work for the grace period.");
     }
+
+    /// <summary>Returns the group of administrators' routes under <c>/api/settings</c>.</summary>
+    public static RouteGroupBuilder MapSettingsGroup(this IEndpointRouteBuilder app) =>
+app.MapGroup("/api/settings")
+            .RequireScope(Scopes.Admin)
+            .WithTags("Health")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
 
     private static async Task<StatusReport> GetStatusAsync(
         HttpContext http,
@@ -114,7 +97,7 @@ internal static class OperationsEndpoints
 
     private static async Task<IResult> ForgetAsync(
         Caller caller,
-        StatusService service,
+        StatusActions service,
         string name,
         CancellationToken cancellationToken
     )

@@ -42,15 +42,11 @@ internal sealed class StatusMetrics(
             "Unix time of the database's last failover or restore, or 0 if there has been none.",
             stored => [new(stored.Epoch?.StartedAt.ToUnixTimeSeconds() ?? 0)]
         );
-        AddDatabaseGauge("actors.epoch.recovered_scans", null, "Lost scans that scanners have sent again.", stored =>
-            [new(stored.Epoch?.Recovery?.RecoveredScans ?? 0)]
-        );
-        AddDatabaseGauge("actors.epoch.awaited_readers", null, "Scanners that have yet to send theirs.", stored =>
-            [new(stored.Epoch?.Recovery?.AwaitedReaders.Count ?? 0)]
-        );
-        AddDatabaseGauge("actors.permits.failed_schedules", null, "Schedules whose last run failed.", stored =>
-            [new(stored.FailedSchedules.Count)]
-        );
+        foreach (var gauge in service.Checks.SelectMany(check => check.Gauges))
+        {
+            AddDatabaseGauge(gauge.Name, null, gauge.Description, stored => [new(gauge.Read(stored))]);
+        }
+
         AddQueueGauge("actors.queue.waiting", "Items that have not been sent yet.", queue => queue.Waiting);
         AddQueueGauge("actors.queue.retrying", "Items that have failed and will be retried.", queue => queue.Retrying);
         AddQueueGauge("actors.queue.overdue", "Items that were due more than 15 minutes ago.", queue => queue.Overdue);
@@ -77,12 +73,7 @@ internal sealed class StatusMetrics(
 
     private void AddQueueGauge(string name, string description, Func<QueueInfo, long> count) =>
         AddDatabaseGauge(name, null, description, stored =>
-            [
-                CreateMeasurement(count(stored.Mail), "queue", "mail"),
-                CreateMeasurement(count(stored.TicketMails), "queue", "ticket_mail"),
-                CreateMeasurement(count(stored.Push), "queue", "push"),
-                CreateMeasurement(count(stored.Webhooks), "queue", "webhooks"),
-            ]
+service.Checks.OfType<QueueStatusCheck>().Select(check => CreateMeasurement(count(check.GetQueue(stored)), "queue", check.Name))
         );
 
     private void AddDatabaseGauge(

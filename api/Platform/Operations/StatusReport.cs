@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Operations;
 
 /// <summary>The health of the system.</summary>
@@ -13,30 +15,33 @@ internal sealed record StatusReport(
     bool GrainsAnswer,
     string? WriteProblem,
     StoredStatus? Stored
-)
+) : ExtensibleResponse
 {
-    /// <summary>When the certificate that signs Wallet passes expires, or null if there is none.</summary>
-    public DateTimeOffset? WalletCertificateExpiresAt { get; init; }
-
     /// <summary>The state of Redis, or null if the installation does not use it.</summary>
     public RedisStatus? Redis { get; init; }
 
     /// <summary>
     /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
-    /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c>, <c>readers</c>, <c>terminals</c>,
-    /// <c>converter</c>, <c>proxy</c> or <c>privacy</c>.
+    /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c>, <c>proxy</c>, <c>privacy</c>, or one that a
+    /// module adds.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>
-        [.. StatusRules.Evaluate(this).OrderByDescending(finding => finding.Level)];
+        [.. Checks.Where(Shows).SelectMany(check => check.Evaluate(this)).OrderByDescending(finding => finding.Level)];
 
     /// <summary>The modules that are switched off, about which there are no findings.</summary>
     internal ImmutableArray<ProductModule> DisabledModules { get; init; } = [];
 
-    /// <summary>What the document converter of this process lacks.</summary>
-    internal ImmutableArray<Printing.ConverterGap> ConverterGaps { get; init; } = [];
-
     /// <summary>The proxy's mistakes in the API request for this report. Only its caller sees them.</summary>
     internal ProxyCheck RequestProxyCheck { get; init; } = new();
 
-    internal bool Shows(ProductModule productModule) => !DisabledModules.Contains(productModule);
+    /// <summary>The checks that made this report, in their order.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<StatusCheck> Checks { get; init; } = [];
+
+    internal bool IsStandalone => Processes[0].Role is ProcessRole.Standalone;
+
+    internal IEnumerable<ProcessInfo> RunningProcesses => Processes.Where(process => !process.HasMissedHeartbeatsAt(At));
+
+    /// <summary>Returns false if the check belongs to a module that is switched off.</summary>
+    public bool Shows(StatusCheck check) => check.Product is not { } productModule ||  !DisabledModules.Contains(productModule);
 }

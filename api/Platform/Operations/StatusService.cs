@@ -11,64 +11,27 @@ internal sealed partial class StatusService(
     IGrainFactory grains,
     ProcessHeartbeat heartbeat,
     ProcessStore processes,
-    StatusStore store,
-    ScheduleRunStore runs,
-    SpeedWarningStore speedWarnings,
-    EpochStore epochs,
-    RecoveryStore recovery,
-    CampaignStore campaigns,
-    ErasureStore erasures,
-    ProxyCheckStore proxyChecks,
-    Printing.PrinterFaults printerFaults,
     DatabaseHealthCheck database,
-    SecretCipher cipher,
-    DataOptions data,
     OrganisationProvider organisation,
-    Tallying.WalletPass wallet,
-    Printing.DocumentConverter converter,
-    AuditTrail audit,
-    SiloLossMonitor silos,
-    IOptions<ConnectionStringsOptions> connections,
-    IOptions<ClusterOptions> cluster,
+    IEnumerable<StatusCheck> checks,
     TimeProvider time,
-    ILogger<StatusService> logger,
-    MembershipCopyStore? membershipCopies = null
+    ILogger<StatusService> logger
 )
 {
-    private const int MaxSpeedWarnings = 20;
-    private const int MaxAnonymisations = 20;
-
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan s_recoveryReportPeriod = TimeSpan.FromDays(1);
+
+    public IReadOnlyList<StatusCheck> Checks { get; } = [.. checks.OrderBy(check => check.Order)];
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScope(Scopes.ConsoleRead);
         var status = await ReadStatusAsync(cancellationToken);
-        if (status.Shows(ProductModule.Printing))
+        foreach (var check in Checks)
         {
-            status = status with { ConverterGaps = await converter.FindGapsAsync() };
+            status = await check.PrepareForAsync(caller, status);
         }
 
-        if (status.Stored is not { } stored || CampaignScopes.GetCampaigns(caller.Scopes).Count == 0)
-        {
-            return status;
-        }
-
-        // A caller who is limited to certain campaigns must not learn about the others.
-        var warnings = stored.SpeedWarnings.Where(warning => caller.HasScope(TallyScopes.Read, warning.Campaign));
-        var scheduled = stored.Anonymisations.Where(item => caller.HasScope(TallyScopes.Read, item.Campaign));
-        var epoch = stored.Epoch;
-        if (epoch?.Recovery is { } progress)
-        {
-            var awaited = progress.AwaitedReaders.Where(reader => caller.HasScope(TallyScopes.Read, reader.Campaign));
-            epoch = epoch with { Recovery = progress with { AwaitedReaders = [.. awaited] } };
-        }
-
-        return status with
-        {
-            Stored = stored with { SpeedWarnings = [.. warnings], Anonymisations = [.. scheduled], Epoch = epoch },
-        };
+        return status;
     }
 
     /// <summary>Returns the status without an authorization check, for use within this process.</summary>
@@ -85,8 +48,7 @@ internal sealed partial class StatusService(
             fallback: null,
             cancellationToken
         );
-        var redis = ReadRedisStatusAsync(cancellationToken);
-        return new StatusReport(
+        var status = new StatusReport(
             time.GetUtcNow(),
             await ReadProcessesAsync(cancellationToken),
             await ping,
@@ -95,9 +57,9 @@ internal sealed partial class StatusService(
         )
         {
             DisabledModules = organisation.Current.DisabledModules,
-            WalletCertificateExpiresAt = wallet.CertificateExpiresAt,
-            Redis = await redis,
+            Checks = Checks,
         };
+        return Checks.Aggregate(status, (report, check) => check.ReadLocal(report));
     }
 
     /// <summary>
@@ -116,11 +78,7 @@ internal sealed partial class StatusService(
         return [heartbeat.GetProcessInfo(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }
 
-    public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => store.RecordBackupAsync(caller.Name, cancellationToken));
 
-    public Task ForgetProcessAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, name, () => processes.DeleteAsync(name, cancellationToken));
 
     private async Task<bool> PingAsync()
     {
@@ -128,75 +86,19 @@ internal sealed partial class StatusService(
         return true;
     }
 
-    private async Task<RedisStatus?> ReadRedisStatusAsync(CancellationToken cancellationToken)
-    {
-        if (connections.Value.Redis is null || membershipCopies is null)
-        {
-            return null;
-        }
-
-        var restoredAt = await QueryOrFallbackAsync(
-            token => membershipCopies.ReadRestoreTimeAsync(cluster.Value.Id, token),
-            fallback: null,
-            cancellationToken
-        );
-        return new RedisStatus(silos.CanReadMembership, restoredAt);
-    }
 
     private async Task<StoredStatus> ReadStoredStatusAsync(CancellationToken cancellationToken)
     {
-        var failed = new List<string>();
-        foreach (var schedule in PermitJobs.AllJobNames)
+        var stored = StoredStatus.Empty;
+        foreach (var check in Checks)
         {
-            // Read two runs, because the newest may still be in progress.
-            var latestRuns = await runs.ListAsync(schedule, 2, cancellationToken);
-            var lastFinished = latestRuns.FirstOrDefault(run => run.Ended is not null);
-            if (lastFinished?.Error is not null)
-            {
-                failed.Add(schedule);
-            }
+            stored = await check.ReadStoredAsync(stored, cancellationToken);
         }
 
-        return new StoredStatus(
-            await store.ReadDatabaseSizeAsync(data.FullPath, cancellationToken),
-            await store.ReadMailQueueAsync(cancellationToken),
-            await store.ReadPushQueueAsync(cancellationToken),
-            await store.ReadWebhookQueueAsync(cancellationToken),
-            failed,
-            await store.ReadLastBackupAsync(cancellationToken)
-        )
-        {
-            TicketMails = await store.ReadTicketMailQueueAsync(cancellationToken),
-            Anonymisations = await ListAnonymisationsAsync(cancellationToken),
-            SpeedWarnings = await speedWarnings.ListNewestAsync(MaxSpeedWarnings, cancellationToken),
-            SecretsAreUnencrypted = !cipher.IsEncrypting,
-            PrinterFaults = await printerFaults.ListAsync(cancellationToken),
-            FailingErasures = await erasures.CountFailingAsync(cancellationToken),
-            Epoch = await ReadEpochAsync(cancellationToken),
-            ProxyChecks = await proxyChecks.ListAsync(cancellationToken),
-        };
+        return stored;
     }
 
-    private async Task<EpochStatus?> ReadEpochAsync(CancellationToken cancellationToken)
-    {
-        var epoch = await epochs.RefreshAsync(cancellationToken);
-        if (epoch == DatabaseEpoch.Initial)
-        {
-            return null;
-        }
 
-        var isRecent = time.GetUtcNow() - epoch.StartedAt < s_recoveryReportPeriod;
-        var progress = isRecent ? await recovery.ReadProgressAsync(epoch, cancellationToken) : null;
-        return new EpochStatus(epoch.StartedAt, epoch.Reason, progress);
-    }
-
-    private async Task<List<ScheduledAnonymisation>> ListAnonymisationsAsync(CancellationToken cancellationToken) =>
-        (await campaigns.ListAsync(cancellationToken))
-            .Where(line => line.AnonymiseAt is not null)
-            .Select(line => new ScheduledAnonymisation(line.Slug, line.AnonymiseAt.GetValueOrDefault()))
-            .OrderBy(scheduled => scheduled.At)
-            .Take(MaxAnonymisations)
-            .ToList();
 
     /// <summary>Runs a query with a timeout, and returns a fallback value if it fails or times out.</summary>
     private async Task<T> QueryOrFallbackAsync<T>(

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Outbox;
 
 namespace Actors.Notifications;
@@ -359,6 +360,23 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             WHERE {IsWaitingSql} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
             """,
             new { now, limit },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Counts pending Web Push deliveries. The overdue count also includes each message that is late in creating its
+    /// deliveries.
+    /// </summary>
+    public Task<QueueInfo> ReadQueueAsync(CancellationToken cancellationToken) =>
+        tables.CountQueueAsync(
+            """
+            SELECT count(*) AS waiting, count(*) FILTER (WHERE state = 1) AS retrying,
+              count(*) FILTER (WHERE due < @overdue)
+                + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue) AS overdue,
+              NULL AS failed
+            FROM push_delivery WHERE state < 2
+            """,
+            time.GetUtcNow(),
             cancellationToken
         );
 

@@ -7,4 +7,7 @@ namespace Actors.Operations;
 /// <param name="Failed">
 /// The number of items that failed permanently in the last day, or null if the queue does not count them.
 /// </param>
-public sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed);
+public sealed record QueueInfo(long Waiting, long Retrying, long Overdue, long? Failed)
+{
+    public static QueueInfo Empty { get; } = new(Waiting: 0, Retrying: 0, Overdue: 0, Failed: null);
+}

@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.Operations;
 
 /// <summary>
@@ -8,50 +6,20 @@ namespace Actors.Operations;
 public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvider time)
 {
     private const string Backup = "last-backup";
-    private static readonly TimeSpan s_overdueAfter = TimeSpan.FromMinutes(15);
 
     public Task<QueueInfo> ReadMailQueueAsync(CancellationToken cancellationToken) =>
-        ReadQueueAsync(
+        tables.CountQueueAsync(
             """
             SELECT count(*) AS waiting, count(last_error) AS retrying,
               count(*) FILTER (WHERE next_attempt_at < @overdue) AS overdue,
               (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3) AS failed
             FROM mail WHERE state = 1
             """,
+            time.GetUtcNow(),
             cancellationToken
         );
 
-    /// <summary>
-    /// Counts the ticket emails that were requested but are not in the mail queue yet. Their age does not make them
-    /// overdue, because a large mailing takes hours. They are overdue only if no mailing has made progress for 15
-    /// minutes.
-    /// </summary>
-    public Task<QueueInfo> ReadTicketMailQueueAsync(CancellationToken cancellationToken) =>
-        ReadQueueAsync(
-            $"""
-            SELECT count(*) AS waiting, 0 AS retrying,
-              CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END AS overdue,
-              NULL AS failed
-            FROM {CodeMailStore.MailWithCertificateSql} WHERE {CodeMailStore.RequestedCondition}
-            """,
-            cancellationToken
-        );
 
-    /// <summary>
-    /// Counts pending Web Push deliveries. The overdue count also includes each message that is late in creating its
-    /// deliveries.
-    /// </summary>
-    public Task<QueueInfo> ReadPushQueueAsync(CancellationToken cancellationToken) =>
-        ReadQueueAsync(
-            """
-            SELECT count(*) AS waiting, count(*) FILTER (WHERE state = 1) AS retrying,
-              count(*) FILTER (WHERE due < @overdue)
-                + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue) AS overdue,
-              NULL AS failed
-            FROM push_delivery WHERE state < 2
-            """,
-            cancellationToken
-        );
 
     /// <summary>
     /// Counts pending webhook deliveries, ignoring those of webhooks that staff disabled.
@@ -59,12 +27,13 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// time.
     /// </summary>
     public Task<QueueInfo> ReadWebhookQueueAsync(CancellationToken cancellationToken) =>
-        ReadQueueAsync(
+        tables.CountQueueAsync(
             """
             SELECT count(*) AS waiting, (SELECT count(*) FROM webhook WHERE failures > 0) AS retrying,
               count(*) FILTER (WHERE at < @overdue) AS overdue, NULL AS failed
             FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
             """,
+            time.GetUtcNow(),
             cancellationToken
         );
 
@@ -106,13 +75,4 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         return backup;
     }
 
-    private async Task<QueueInfo> ReadQueueAsync(string sql, CancellationToken cancellationToken)
-    {
-        var rows = await tables.ListAsync<QueueInfo>(
-            sql,
-            new { overdue = time.GetUtcNow() - s_overdueAfter, yesterday = time.GetUtcNow().AddDays(-1) },
-            cancellationToken
-        );
-        return rows[0];
-    }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Operations;
 
 namespace Actors.Tallying;
 
@@ -383,6 +384,23 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var first = state is MailState.Queued ? RequestedState : (int)state;
         return ListAsync(campaign, query, $"AND m.state BETWEEN {first} AND {(int)state}", cancellationToken);
     }
+
+    /// <summary>
+    /// Counts the ticket emails that were requested but are not in the mail queue yet. Their age does not make them
+    /// overdue, because a large mailing takes hours. They are overdue only if no mailing has made progress for 15
+    /// minutes.
+    /// </summary>
+    public Task<QueueInfo> ReadQueueAsync(CancellationToken cancellationToken) =>
+        tables.CountQueueAsync(
+            $"""
+            SELECT count(*) AS waiting, 0 AS retrying,
+              CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END AS overdue,
+              NULL AS failed
+            FROM {MailWithCertificateSql} WHERE {RequestedCondition}
+            """,
+            time.GetUtcNow(),
+            cancellationToken
+        );
 
     private Task<ListPage<CodeMail>> ListAsync(
         string campaign,

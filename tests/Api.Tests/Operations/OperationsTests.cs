@@ -75,17 +75,14 @@ public sealed class OperationsTests
     }
 
     [Fact]
-    public void Status_ReportsEachProblemAndHowToFixIt()
+    public async Task Status_ReportsEachProblemAndHowToFixIt()
     {
-        var stored = new StoredStatus(
-            1_000,
-            new(5, 0, 0, 0),
-            new(5, 0, 0, null),
-            new(5, 0, 0, null),
-            [],
-            new(s_now.AddDays(-1), "ada")
-        );
-        var healthy = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored);
+        await using var api = new ApiFactory();
+        var stored = new StoredStatus(1_000, new(5, 0, 0, 0), new(5, 0, 0, null), new(s_now.AddDays(-1), "ada"));
+        var healthy = new StatusReport(s_now, [s_process], GrainsAnswer: true, WriteProblem: null, stored)
+        {
+            Checks = [.. api.Services.GetServices<StatusCheck>().Where(check => check.Product is null)],
+        };
         (string Words, StatusReport Status)[] cases =
         [
             ("silo is not responding", healthy with { GrainsAnswer = false }),
@@ -112,16 +109,8 @@ public sealed class OperationsTests
             ("database is not responding", healthy with { Stored = null }),
             ("nearly full", healthy with { Stored = stored with { DatabaseBytes = 3_000_000_000 } }),
             ("emails are late", healthy with { Stored = stored with { Mail = new(1, 0, 1, 0) } }),
-            ("notifications are late", healthy with { Stored = stored with { Push = new(1, 1, 0, null) } }),
             ("webhook cannot deliver", healthy with { Stored = stored with { Webhooks = new(1, 1, 1, null) } }),
             ("events are late", healthy with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
-            (
-                "schedule has failed",
-                healthy with
-                {
-                    Stored = stored with { FailedSchedules = [PermitJobs.FetchDossiersJob] },
-                }
-            ),
             ("2 erasures keep failing", healthy with { Stored = stored with { FailingErasures = 2 } }),
             ("not encrypted", healthy with { Stored = stored with { SecretsAreUnencrypted = true } }),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),

@@ -36,7 +36,6 @@ public abstract class StatusStoreConformance<THarness> : StorageConformance<THar
         await store.RecordBackupAsync("grace", Cancellation);
 
         Assert.Equal(new(3, 1, 1, 1), await store.ReadMailQueueAsync(Cancellation));
-        Assert.Equal(new(0, 0, 0, null), await store.ReadPushQueueAsync(Cancellation));
         Assert.Equal(new(now, "grace"), await store.ReadLastBackupAsync(Cancellation));
     }
 

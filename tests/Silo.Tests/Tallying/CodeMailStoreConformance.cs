@@ -160,13 +160,13 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     [Fact]
     public async Task MarkFailed_OnAStuckEmail_CountsItAsFailedAndClearsTheOverdueStatus()
     {
-        var status = Storage.GetService<Actors.Operations.StatusStore>();
+        var status = Storage.GetService<CodeMailStore>();
         await SaveCertificateAsync("Ada", "ada@example.org");
         await SaveCertificateAsync("Bob", "bob@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
         await RequestMailsAsync();
         Storage.Clock.Advance(TimeSpan.FromHours(1));
-        Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadTicketMailQueueAsync(Cancellation));
+        Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadQueueAsync(Cancellation));
 
         await Store.MarkFailedAsync(
             (await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation))[0],
@@ -175,7 +175,7 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         );
 
         Assert.Equal(new(0, 0, Queued: 1, 0, Failed: 1), await Store.CountAsync("expo", Cancellation));
-        Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadTicketMailQueueAsync(Cancellation));
+        Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadQueueAsync(Cancellation));
     }
 
     private async Task<int> RequestMailsAsync(params MailState[] again) =>

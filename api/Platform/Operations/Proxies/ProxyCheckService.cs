@@ -5,7 +5,7 @@ internal sealed class ProxyCheckService(
     ProxyInspector inspector,
     ProxyCheckStore store,
     OrganisationProvider organisation,
-    IOptions<PrintingOptions> printing
+    IEnumerable<UploadLimit> uploadLimits
 )
 {
     /// <summary>The browser must hold the test upload in memory, so a larger limit for files is not tested.</summary>
@@ -15,9 +15,7 @@ internal sealed class ProxyCheckService(
 
     /// <summary>The size of the test upload: that of the largest request that a public page sends.</summary>
     public long UploadBytes =>
-        organisation.Current.IsEnabled(ProductModule.Printing)
-            ? Math.Clamp(printing.Value.MaxSize, RequestBodies.MaxSyncBytes, MaxUploadBytes)
-            : RequestBodies.MaxSyncBytes;
+        uploadLimits.Where(limit => organisation.Current.IsEnabled(limit.Product)).Select(limit => Math.Min(limit.Bytes, MaxUploadBytes)).Append(RequestBodies.MaxSyncBytes).Max();
 
     /// <summary>
     /// Returns the problems on the caller's route to the API. Only an administrator's result reaches the status page,

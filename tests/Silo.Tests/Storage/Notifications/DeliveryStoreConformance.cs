@@ -10,6 +10,10 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
     private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
 
     [Fact]
+    public async Task ReadQueue_WithoutDeliveries_CountsNothing() =>
+        Assert.Equal(new(0, 0, 0, null), await Storage.GetService<DeliveryStore>().ReadQueueAsync(Cancellation));
+
+    [Fact]
     public async Task ReadDue_OrdersByPriorityThenTime_AndIncludesTheContent()
     {
         await AddAsync(

@@ -1,0 +1,10 @@
+using Actors.Api.Operations;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>Tests the connection from each silo to each BigBlueButton server.</summary>
+internal sealed class BbbTestService(IGrainFactory grains, SiloTester silos, AuditTrail audit)
+{
+    public Task<Finding[]> TestBbbAsync(Caller caller) =>
+        audit.DoAsync(caller, Scopes.Admin, "", () => silos.TestEachSiloAsync(id => grains.GetBbbProbeGrain(id).TestBbbAsync()));
+}

@@ -1,0 +1,51 @@
+using Actors.Api.Operations;
+using Actors.Api.StaffConsole.Notifications;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>Adds notifications to the system status, the connection tests and the secrets page.</summary>
+internal static class NotificationsOperations
+{
+    public static void AddNotificationsOperations(this IServiceCollection services)
+    {
+        services.AddSingleton<StatusCheck, PushStatusCheck>();
+        services.AddResponsePart<StoredStatus, PushQueueStatus>();
+        services.AddSingleton<PushTestService>();
+        services.AddSingleton(new ConnectionTestCard(ProductModule.Notifications, typeof(PushTestCard), Order: 10));
+        services.AddSingleton<SecretsService>();
+        services.AddSingleton(new SecretCard(typeof(UserTokenKeyCard)));
+    }
+
+    public static void MapPushTest(this IEndpointRouteBuilder app) =>
+        app.MapSettingsGroup()
+            .MapPost("tests/push", (Caller caller, PushTestService service, TestPushRequest test) =>
+                service.TestPushAsync(caller, test)
+            )
+            .WithExample("""{"user":"ada"}""")
+            .WithName("testPush")
+            .WithSummary("Sends a test notification to each enabled device of a user and returns the results.");
+
+    public static void MapUserTokenKey(this IEndpointRouteBuilder app)
+    {
+        var settings = app.MapSettingsGroup();
+        settings
+            .MapGet("secrets", (Caller caller, SecretsService service, CancellationToken cancellationToken) =>
+                service.GetSecretsAsync(caller, cancellationToken)
+            )
+            .WithName("getSecretsStatus")
+            .WithSummary("Returns whether stored secrets are encrypted, and when the user token key was replaced.");
+        settings
+            .MapPost(
+                "secrets/user-token-key",
+                (
+                    Caller caller,
+                    SecretsService service,
+                    RotateUserTokenKeyRequest request,
+                    CancellationToken cancellationToken
+                ) => service.RotateUserTokenKeyAsync(caller, request, cancellationToken)
+            )
+            .WithExample("""{"graceDays":30}""")
+            .WithName("rotateUserTokenKey")
+            .WithSummary("Replaces the key that signs user and device tokens. Old tokens work for the grace period.");
+    }
+}

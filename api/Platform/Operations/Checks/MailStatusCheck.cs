@@ -1,0 +1,37 @@
+using static Actors.Operations.FindingLevel;
+
+namespace Actors.Api.Operations;
+
+/// <summary>Checks that queued emails are sent.</summary>
+internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mail", Translatable("Emails"), order: 500)
+{
+    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
+        stored with { Mail = await store.ReadMailQueueAsync(cancellationToken) };
+
+    public override QueueInfo GetQueue(StoredStatus stored) => stored.Mail;
+
+    protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
+    {
+        if (stored.Mail.Waiting > 0 && !status.RunningProcesses.Any(process => process.SendsMail))
+        {
+            yield return Findings.Create(
+                StatusRules.Queues,
+                Error,
+                Translatable("Emails are queued, but no process sends them."),
+                Translatable("Set up the mail server in Settings › Email.")
+            );
+        }
+        else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })
+        {
+            yield return Findings.Create(
+                StatusRules.Queues,
+                Warning,
+                Translatable("Some emails are late or were rejected."),
+                Translatable(
+                    "Send a test email from the Settings page. If it arrives, check "
+                        + "the server’s log to see why the others failed."
+                )
+            );
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using Actors.Api.Operations;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Adds campaigns, scanners and tickets to the system status.</summary>
+internal static class TallyingOperations
+{
+    public static void AddTallyingOperations(this IServiceCollection services)
+    {
+        services.AddSingleton<StatusCheck, RecoveryStatusCheck>();
+        services.AddSingleton<StatusCheck, TicketMailStatusCheck>();
+        services.AddSingleton<StatusCheck, CampaignStatusCheck>();
+        services.AddSingleton<StatusCheck, WalletStatusCheck>();
+        services.AddResponsePart<EpochStatus, RecoveryStatus>();
+        services.AddResponsePart<StoredStatus, TicketMailQueueStatus>();
+        services.AddResponsePart<StoredStatus, CampaignWarnings>();
+        services.AddResponsePart<StatusReport, WalletStatus>();
+    }
+}

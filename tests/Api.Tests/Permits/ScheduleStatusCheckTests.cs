@@ -1,0 +1,23 @@
+using Actors.Api.Formats;
+using Actors.Api.Operations;
+using Actors.Api.Permits;
+
+namespace Actors.Api.Tests.Permits;
+
+public sealed class ScheduleStatusCheckTests
+{
+    [Fact]
+    public async Task Evaluate_AfterAFailure_ReportsItWithARemedy()
+    {
+        await using var api = new ApiFactory();
+        var check = api.Services.GetServices<StatusCheck>().OfType<ScheduleStatusCheck>().Single();
+        var stored = StoredStatus.Empty.With(new ScheduleFailures([]));
+        var healthy = new StatusReport(DateTimeOffset.UnixEpoch, [], GrainsAnswer: true, WriteProblem: null, stored);
+        var failing = healthy with { Stored = stored.With(new ScheduleFailures([PermitJobs.FetchDossiersJob])) };
+
+        Assert.Empty(check.Evaluate(healthy));
+        var finding = Assert.Single(check.Evaluate(failing));
+        Assert.Contains("schedule has failed", finding.Message.En, StringComparison.Ordinal);
+        Assert.NotNull(finding.Remedy);
+    }
+}
