@@ -4,6 +4,7 @@ using Actors.Api.Printing;
 using Actors.Silo.Hosting;
 using Actors.Silo.Telemetry;
 
+// An upload waits for this child process, so it starts without loading the modules or parsing the command line.
 if (args is [PdfWorker.CommandName])
 {
     return PdfWorker.Run();
@@ -14,24 +15,12 @@ if (ParsedCommandLine.Parse(Commands.Root, args, out var code) is not { } argume
     return code;
 }
 
-if (arguments.Command == Commands.Vapid)
+if (arguments.Command is StandaloneCommand command)
 {
-    return ToolCommands.PrintVapidKeys();
+    return command.Run();
 }
 
-string[] https = arguments.Parsed.GetResult(Commands.HttpsOption) is { Implicit: false }
-    ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.HttpsOption)}"]
-    : [];
-
-// Turn off configuration reload. Its file watcher would fire on every write if the SQLite database is in the watched
-// folder.
-var builder = WebApplication.CreateSlimBuilder(
-    new WebApplicationOptions
-    {
-        Args = ["--HostBuilder:ReloadConfigOnChange=false", .. https, .. arguments.Settings],
-        WebRootPath = StaticPages.WebRootPath,
-    }
-);
+var builder = CommandRunner.CreateBuilder(arguments);
 if (builder.AddSettings(ApiModules.All) is { Count: > 0 } problems)
 {
     return Exit.WithMessage(Exit.InvalidUsage, problems);

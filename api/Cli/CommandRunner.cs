@@ -10,6 +10,24 @@ internal static class CommandRunner
 {
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>Creates the host builder, with the settings that the command line gives.</summary>
+    public static WebApplicationBuilder CreateBuilder(ParsedCommandLine arguments)
+    {
+        string[] https = arguments.Parsed.GetResult(Commands.HttpsOption) is { Implicit: false }
+            ? [$"--Https:Enabled={arguments.Parsed.GetValue(Commands.HttpsOption)}"]
+            : [];
+
+        // Turn off configuration reload. Its file watcher would fire on every write if the SQLite database is in the
+        // watched folder.
+        return WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions
+            {
+                Args = ["--HostBuilder:ReloadConfigOnChange=false", .. https, .. arguments.Settings],
+                WebRootPath = StaticPages.WebRootPath,
+            }
+        );
+    }
+
     public static async Task<int> RunAsync(
         ParsedCommandLine arguments,
         WebApplicationBuilder builder,

@@ -59,15 +59,10 @@ internal static class Commands
     };
     public static readonly Command TokenList = new("list", "List the active tokens, without their secrets.");
     public static readonly Command TokenRevoke = new("revoke", "Revoke a token.") { TokenIdArgument };
-    public static readonly Command CheckStatus = new(
-        "check-status",
-        "Check the URL, secret and clock of each configured BigBlueButton server."
-    );
     public static readonly Command RecordBackup = new(
         "record-backup",
         "Record a backup made with another tool, such as pg_dump, for the status page."
     );
-    public static readonly Command Vapid = new("vapid", "Generate a Web Push key pair and print it as settings.");
 
     public static RootCommand Root { get; } = Create();
 
@@ -99,11 +94,14 @@ internal static class Commands
             BackupCommands.Backup,
             BackupCommands.Restore,
             ErasureCommands.Erasures,
-            CheckStatus,
             RecordBackup,
-            Vapid,
             HttpsOption,
         };
+        foreach (var command in ApiModules.All.SelectMany(module => module.Commands))
+        {
+            root.Add(command);
+        }
+
         root.SetAction(static _ => Exit.Success);
         return root;
     }

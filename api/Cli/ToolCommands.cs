@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Actors.Api.Cli;
 
-/// <summary>The commands that need no running API process: token management, key generation and checks.</summary>
+/// <summary>The commands that need no running API process, such as token management.</summary>
 internal static class ToolCommands
 {
     public static async Task<int> RunAsync(ParseResult parsed, WebApplicationBuilder builder)
@@ -21,9 +21,9 @@ internal static class ToolCommands
 
         await using var app = builder.Build();
         var lacksDatabase = DataFolder.LacksDatabase(builder.Services);
-        if (command == Commands.CheckStatus)
+        if (command is ServiceCommand moduleCommand)
         {
-            return await CheckBbbServersAsync(app.Services, lacksDatabase);
+            return await moduleCommand.RunAsync(app.Services, lacksDatabase);
         }
 
         if (command == Commands.TokenCreate)
@@ -69,24 +69,6 @@ internal static class ToolCommands
         return revoked
             ? Exit.Success
             : Exit.WithMessage(Exit.Failure, $"No active token has the id '{id}' (see 'token list').");
-    }
-
-    /// <summary>Generates a VAPID key pair for Web Push and prints it as settings. Nothing is stored.</summary>
-    public static int PrintVapidKeys()
-    {
-        var pair = VapidKeyPair.Create();
-        Console.WriteLine($"Push:PublicKey={pair.PublicKey}");
-        Console.WriteLine($"Push:PrivateKey={pair.PrivateKey}");
-
-        // The notes go to standard error, so that redirecting standard output to a file captures only the settings.
-        Console.Error.WriteLine(
-            "Push subscriptions are tied to the key pair. If you replace the pair, all users must subscribe again."
-        );
-        Console.Error.WriteLine(
-            "Without these settings, a key pair is generated and stored in the database. "
-                + "Keep the private key secret: it allows sending notifications in your name."
-        );
-        return Exit.Success;
     }
 
     public static Task RecordBackupAsync(IServiceProvider stores, DateTimeOffset? madeAt = null) =>
@@ -173,56 +155,5 @@ internal static class ToolCommands
         var zone = services.GetRequiredService<PublicOptions>().Zone;
         var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
         return Times.TryParse(text, zone, out expiresAt) && (text is null || expiresAt > now);
-    }
-
-    private static async Task<int> CheckBbbServersAsync(IServiceProvider services, bool lacksDatabase)
-    {
-        BbbServerSet servers;
-        if (lacksDatabase)
-        {
-            var folder = services.GetRequiredService<DataOptions>().FullPath;
-            await Console.Error.WriteLineAsync(
-                $"There is no database in {folder}, so only the servers in the settings are checked."
-            );
-            servers = new BbbServerSet(services.GetRequiredService<MeetingOptions>(), []);
-        }
-        else
-        {
-            servers = await services.GetRequiredService<BbbServerProvider>().ReadAsync(CancellationToken.None);
-        }
-
-        var checker = services.GetRequiredService<BbbServerChecker>();
-        return PrintBbbChecks(await checker.RunAsync(servers, CancellationToken.None));
-    }
-
-    private static int PrintBbbChecks(ImmutableArray<BbbServerCheckResult> results)
-    {
-        if (results.IsEmpty)
-        {
-            return Exit.WithMessage(
-                Exit.Failure,
-                "No BigBlueButton server is configured. Set Bbb:Servers:{name}:Url and Bbb:Servers:{name}:Secret."
-            );
-        }
-
-        foreach (var result in results)
-        {
-            if (result.Problem is not null)
-            {
-                Console.WriteLine($"{result.Name}  BAD  {result.Url}\n  {result.Problem}\n  {result.Remedy}");
-                continue;
-            }
-
-            var version = result.Version is null ? "" : $", BigBlueButton {result.Version}";
-            var secret = result.Secret == "previous" ? ", still uses the previous secret" : "";
-            var drained = result.Drained ? ", drained" : "";
-            Console.WriteLine($"{result.Name}  good  {result.Url}");
-            Console.WriteLine(
-                $"  responds in {result.Milliseconds:0} ms{version}{secret}{drained}; "
-                    + $"{result.Meetings} conferences, {result.Participants} people"
-            );
-        }
-
-        return results.All(result => result.Problem is null) ? Exit.Success : Exit.Failure;
     }
 }

@@ -50,7 +50,7 @@ internal sealed class BbbServerService(
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(
             known
-                .All.Where(server => server.Value.Url is not null || demo.SimulatesConferences)
+                .All.Where(server => server.Value.Url is not null || demo.IsEnabled(settings.Demo))
                 .Select(async server => new ListedServer(
                     server.Key,
                     server.Value.Url?.GetComponents(

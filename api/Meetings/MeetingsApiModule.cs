@@ -1,3 +1,6 @@
+using System.CommandLine;
+using Actors.Api.Demo;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>Registers the services, middleware and endpoints for meetings in the API process.</summary>
@@ -8,6 +11,10 @@ public sealed class MeetingsApiModule : IApiModule
     public ProductModule Product => ProductModule.Meetings;
 
     public IGrainModule Grains { get; } = new MeetingsGrainModule();
+
+    public IEnumerable<Command> Commands => [new CheckStatusCommand()];
+
+    public IModuleDemo Demo { get; } = new MeetingsDemo();
 
     public void AddServices(IServiceCollection services)
     {

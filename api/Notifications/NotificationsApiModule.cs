@@ -1,3 +1,6 @@
+using System.CommandLine;
+using Actors.Api.Demo;
+
 namespace Actors.Api.Notifications;
 
 /// <summary>Registers the notification services and endpoints in the API process.</summary>
@@ -6,6 +9,10 @@ public sealed class NotificationsApiModule : IApiModule
     public ProductModule Product => ProductModule.Notifications;
 
     public IGrainModule Grains { get; } = new NotificationsGrainModule();
+
+    public IEnumerable<Command> Commands => [new VapidCommand()];
+
+    public IModuleDemo Demo { get; } = new NotificationsDemo();
 
     public void AddServices(IServiceCollection services)
     {

@@ -1,3 +1,5 @@
+using Actors.Api.Demo;
+
 namespace Actors.Api.Permits;
 
 /// <summary>Registers the permit services, middleware and endpoints of the API process.</summary>
@@ -6,6 +8,8 @@ public sealed class PermitsApiModule : IApiModule
     public ProductModule Product => ProductModule.Permits;
 
     public IGrainModule Grains { get; } = new PermitsGrainModule();
+
+    public IModuleDemo Demo { get; } = new PermitsDemo();
 
     public void AddServices(IServiceCollection services)
     {

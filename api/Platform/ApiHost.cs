@@ -38,7 +38,7 @@ public static class ApiHost
 
         builder.Services.AddWebhooksServices();
         builder.Services.AddPrivacyServices();
-        builder.Services.AddDemo(isServing);
+        builder.Services.AddDemo(modules, isServing);
         builder.Services.AddApiDocs();
     }
 
@@ -61,7 +61,7 @@ public static class ApiHost
         app.UseResponseCompression();
         app.UsePages();
         app.UseDocsPage();
-        app.UseDemoSwitch();
+        app.UseDemo(modules);
         app.UseHeadAsGet();
         app.UseRouting();
         app.UseConfiguredCors();
@@ -107,7 +107,7 @@ public static class ApiHost
 
         app.MapWebhooksEndpoints();
         app.MapPrivacyEndpoints();
-        app.MapDemo();
+        app.MapDemo(modules);
         app.MapOpenApi();
     }
 }

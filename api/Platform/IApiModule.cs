@@ -1,3 +1,6 @@
+using System.CommandLine;
+using Actors.Api.Demo;
+
 namespace Actors.Api;
 
 /// <summary>A module's entry point in the API. Shared code knows a module only by what it registers here.</summary>
@@ -8,6 +11,13 @@ public interface IApiModule
 
     /// <summary>The module's entry point in the grains layer.</summary>
     IGrainModule Grains { get; }
+
+    /// <summary>The commands that the module adds to the command line.</summary>
+    /// <remarks>Each is a <see cref="Cli.ServiceCommand"/> or a <see cref="Cli.StandaloneCommand"/>.</remarks>
+    IEnumerable<Command> Commands => [];
+
+    /// <summary>The module's part of the <c>demo</c> command, or null.</summary>
+    IModuleDemo? Demo => null;
 
     /// <summary>Declares the configuration sections that only API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }

@@ -1,3 +1,4 @@
+using Actors.Api.Demo;
 using Actors.Api.Importing;
 using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;
@@ -10,6 +11,8 @@ public sealed class PrintingApiModule : IApiModule
     public ProductModule Product => ProductModule.Printing;
 
     public IGrainModule Grains { get; } = new PrintingGrainModule();
+
+    public IModuleDemo Demo { get; } = new PrintingDemo();
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
 

@@ -1,3 +1,4 @@
+using Actors.Api.Demo;
 using Actors.Api.Importing;
 using Actors.Api.Pdf;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -10,6 +11,8 @@ public sealed class TallyingApiModule : IApiModule
     public ProductModule Product => ProductModule.Events;
 
     public IGrainModule Grains { get; } = new TallyingGrainModule();
+
+    public IModuleDemo Demo { get; } = new TallyingDemo();
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<WalletOptions>();
 

@@ -6,5 +6,7 @@ namespace Actors.Api.Meetings;
 internal sealed class BbbTestService(IGrainFactory grains, SiloTester silos, AuditTrail audit)
 {
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => silos.TestEachSiloAsync(id => grains.GetBbbProbeGrain(id).TestBbbAsync()));
+        audit.DoAsync(caller, Scopes.Admin, "", () =>
+            silos.TestEachSiloAsync(id => grains.GetBbbProbeGrain(id).TestBbbAsync())
+        );
 }

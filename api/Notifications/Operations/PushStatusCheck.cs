@@ -4,10 +4,13 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Notifications;
 
 /// <summary>Checks that notifications are delivered on time.</summary>
-internal sealed class PushStatusCheck(DeliveryStore store) : QueueStatusCheck("push", Translatable("Notifications"), order: 520, ProductModule.Notifications)
+internal sealed class PushStatusCheck(DeliveryStore store)
+    : QueueStatusCheck("push", Translatable("Notifications"), order: 520, ProductModule.Notifications)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored.With(new PushQueueStatus(await store.ReadQueueAsync(cancellationToken)));
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored.With(new PushQueueStatus(await store.ReadQueueAsync(cancellationToken)));
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Get<PushQueueStatus>().Push;
 

@@ -4,7 +4,14 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Notifications;
 
 /// <summary>Sends test notifications, and explains why one was not delivered.</summary>
-internal sealed class PushTestService(IGrainFactory grains, DeliveryStore deliveries, NotificationService notifications, OrganisationProvider organisation, AuditTrail audit, TimeProvider time)
+internal sealed class PushTestService(
+    IGrainFactory grains,
+    DeliveryStore deliveries,
+    NotificationService notifications,
+    OrganisationProvider organisation,
+    AuditTrail audit,
+    TimeProvider time
+)
 {
     /// <summary>
     /// The user id under which administrators subscribe their browser to receive a test notification.

@@ -27,7 +27,10 @@ internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(o
     }
 
     public override StatusRow DescribeQueue(StoredStatus? stored) =>
-        new(Translatable("Schedules"), stored is null ? [] : [TranslatablePlural("{count} failing", "{count} failing", GetFailed(stored).Count)]);
+        new(
+            Translatable("Schedules"),
+            stored is null ? [] : [TranslatablePlural("{count} failing", "{count} failing", GetFailed(stored).Count)]
+        );
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
@@ -43,7 +46,8 @@ internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(o
         }
     }
 
-    private static IReadOnlyList<string> GetFailed(StoredStatus stored) => stored.Get<ScheduleFailures>().FailedSchedules;
+    private static IReadOnlyList<string> GetFailed(StoredStatus stored) =>
+        stored.Get<ScheduleFailures>().FailedSchedules;
 }
 
 /// <summary>The failed schedules, as a part of <see cref="StoredStatus"/>.</summary>

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Actors.Api.Demo;
 
 /// <summary>The HTTP client with which the demo command calls the API.</summary>
-internal sealed class DemoApiClient(HttpClient client, CancellationToken cancellationToken)
+public sealed class DemoApiClient(HttpClient client, CancellationToken cancellationToken)
 {
     /// <summary>Sends a request and returns the JSON response.</summary>
     /// <param name="expectedError">

@@ -51,10 +51,7 @@ internal static class HealthEndpoints
                     }
 
                     http.Response.Headers.RetryAfter = ProblemServices.RetryAfterSeconds;
-                    return Results.Json(
-                        response,
-                        statusCode: StatusCodes.Status503ServiceUnavailable
-                    );
+                    return Results.Json(response, statusCode: StatusCodes.Status503ServiceUnavailable);
                 }
             )
             .WithTags("Health")
@@ -84,9 +81,8 @@ internal sealed record LivenessResponse(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
-internal sealed record ReadinessResponse(
-    string Status,
-    IReadOnlyList<ReadinessCheckResult> Checks) : ExtensibleResponse;
+internal sealed record ReadinessResponse(string Status, IReadOnlyList<ReadinessCheckResult> Checks)
+    : ExtensibleResponse;
 
 /// <summary>The result of one readiness check.</summary>
 /// <param name="Name"><c>storage</c> or <c>grains</c>.</param>

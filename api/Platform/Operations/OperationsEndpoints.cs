@@ -69,7 +69,7 @@ internal static class OperationsEndpoints
 
     /// <summary>Returns the group of administrators' routes under <c>/api/settings</c>.</summary>
     public static RouteGroupBuilder MapSettingsGroup(this IEndpointRouteBuilder app) =>
-app.MapGroup("/api/settings")
+        app.MapGroup("/api/settings")
             .RequireScope(Scopes.Admin)
             .WithTags("Health")
             .ProducesProblem(StatusCodes.Status400BadRequest);

@@ -1,7 +1,13 @@
 namespace Actors.Api.Operations;
 
 /// <summary>Lists the settings in effect, and tests the connection to the mail server.</summary>
-internal sealed class SettingsService(IGrainFactory grains, EffectiveSettings localSettings, ProcessStore processes, SiloTester silos, AuditTrail audit)
+internal sealed class SettingsService(
+    IGrainFactory grains,
+    EffectiveSettings localSettings,
+    ProcessStore processes,
+    SiloTester silos,
+    AuditTrail audit
+)
 {
     private const int MaxAddressLength = 254;
 
@@ -49,5 +55,4 @@ internal sealed class SettingsService(IGrainFactory grains, EffectiveSettings lo
                     Translatable("Enter an email address such as ada@example.org.")
                 )
         );
-
 }

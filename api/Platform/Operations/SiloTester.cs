@@ -59,5 +59,4 @@ internal sealed class SiloTester(IGrainFactory grains)
             throw new SiloUnavailableException("No silo is known yet.", exception);
         }
     }
-
 }

@@ -50,4 +50,7 @@ internal sealed record StatusGauge(string Name, string Description, Func<StoredS
 internal sealed record StatusRow(LocalizableText Label, IReadOnlyList<LocalizableText> Counts);
 
 /// <summary>A card on the status page, with advice about things that are not faults.</summary>
-internal sealed record StatusCard(LocalizableText Title, IReadOnlyList<(LocalizableText Message, LocalizableText Remedy)> Notes);
+internal sealed record StatusCard(
+    LocalizableText Title,
+    IReadOnlyList<(LocalizableText Message, LocalizableText Remedy)> Notes
+);

@@ -73,7 +73,9 @@ internal sealed class StatusMetrics(
 
     private void AddQueueGauge(string name, string description, Func<QueueInfo, long> count) =>
         AddDatabaseGauge(name, null, description, stored =>
-service.Checks.OfType<QueueStatusCheck>().Select(check => CreateMeasurement(count(check.GetQueue(stored)), "queue", check.Name))
+            service
+                .Checks.OfType<QueueStatusCheck>()
+                .Select(check => CreateMeasurement(count(check.GetQueue(stored)), "queue", check.Name))
         );
 
     private void AddDatabaseGauge(

@@ -40,8 +40,10 @@ internal sealed record StatusReport(
 
     internal bool IsStandalone => Processes[0].Role is ProcessRole.Standalone;
 
-    internal IEnumerable<ProcessInfo> RunningProcesses => Processes.Where(process => !process.HasMissedHeartbeatsAt(At));
+    internal IEnumerable<ProcessInfo> RunningProcesses =>
+        Processes.Where(process => !process.HasMissedHeartbeatsAt(At));
 
     /// <summary>Returns false if the check belongs to a module that is switched off.</summary>
-    public bool Shows(StatusCheck check) => check.Product is not { } productModule ||  !DisabledModules.Contains(productModule);
+    public bool Shows(StatusCheck check) =>
+        check.Product is not { } productModule || !DisabledModules.Contains(productModule);
 }

@@ -1,4 +1,3 @@
-using Actors.Privacy;
 using Actors.Silo.Hosting;
 
 namespace Actors.Api.Operations;
@@ -78,14 +77,11 @@ internal sealed partial class StatusService(
         return [heartbeat.GetProcessInfo(), .. others.OrderBy(process => process.Role).ThenBy(process => process.Name)];
     }
 
-
-
     private async Task<bool> PingAsync()
     {
         await grains.GetProbeGrain(Guid.Empty).PingAsync();
         return true;
     }
-
 
     private async Task<StoredStatus> ReadStoredStatusAsync(CancellationToken cancellationToken)
     {
@@ -97,8 +93,6 @@ internal sealed partial class StatusService(
 
         return stored;
     }
-
-
 
     /// <summary>Runs a query with a timeout, and returns a fallback value if it fails or times out.</summary>
     private async Task<T> QueryOrFallbackAsync<T>(

@@ -1,10 +1,12 @@
 namespace Actors.Api.Operations;
 
 /// <summary>The part of the status that is read from the database.</summary>
-internal sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo Webhooks, BackupInfo? LastBackup) : ExtensibleResponse
+internal sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo Webhooks, BackupInfo? LastBackup)
+    : ExtensibleResponse
 {
     /// <summary>The status before any check has added to it.</summary>
-    public static StoredStatus Empty { get; } = new(DatabaseBytes: 0, QueueInfo.Empty, QueueInfo.Empty, LastBackup: null);
+    public static StoredStatus Empty { get; } =
+        new(DatabaseBytes: 0, QueueInfo.Empty, QueueInfo.Empty, LastBackup: null);
 
     /// <summary>Whether secrets are stored in clear, because Secrets:Key is not set.</summary>
     public bool SecretsAreUnencrypted { get; init; }

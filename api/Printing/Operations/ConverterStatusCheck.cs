@@ -4,13 +4,15 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Printing;
 
 /// <summary>Reports what the document converter of this process lacks.</summary>
-internal sealed class ConverterStatusCheck(DocumentConverter converter) : StatusCheck(order: 910, ProductModule.Printing)
+internal sealed class ConverterStatusCheck(DocumentConverter converter)
+    : StatusCheck(order: 910, ProductModule.Printing)
 {
     public override async Task<StatusReport> PrepareForAsync(Caller caller, StatusReport status) =>
- status.Shows(this) ? status.With(new FoundGaps(await converter.FindGapsAsync())) : status;
+        status.Shows(this) ? status.With(new FoundGaps(await converter.FindGapsAsync())) : status;
 
     public override IEnumerable<Finding> Evaluate(StatusReport status) =>
-        GetGaps(status).Where(gap => gap.IsFault)
+        GetGaps(status)
+            .Where(gap => gap.IsFault)
             .Select(gap => Findings.Create(StatusRules.Converter, Warning, gap.Effect, gap.Remedy));
 
     public override StatusCard? DescribeCard(StatusReport status)

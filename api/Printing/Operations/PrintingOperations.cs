@@ -10,10 +10,18 @@ internal static class PrintingOperations
         services.AddSingleton<StatusCheck, ConverterStatusCheck>();
         services.AddSingleton<StatusCheck, TerminalStatusCheck>();
         services.AddResponsePart<StoredStatus, TerminalFaults>();
-        services.AddSingleton(new JobSignInAdvice(nameof(PrintMailbox), Translatable("Printing by email has stopped, because signing in to the mailbox fails."),
-                Translatable("Check the Mailbox settings, and whether the password or secret has expired.")));
+        services.AddSingleton(
+            new JobSignInAdvice(
+                nameof(PrintMailbox),
+                Translatable("Printing by email has stopped, because signing in to the mailbox fails."),
+                Translatable("Check the Mailbox settings, and whether the password or secret has expired.")
+            )
+        );
         services.AddSingleton<IReadinessDetail, PrintingReadinessDetail>();
         services.AddResponsePart<ReadinessResponse, PrintingReadiness>();
-        services.AddSingleton(provider => new UploadLimit(ProductModule.Printing, provider.GetRequiredService<IOptions<PrintingOptions>>().Value.MaxSize));
+        services.AddSingleton(provider => new UploadLimit(
+            ProductModule.Printing,
+            provider.GetRequiredService<IOptions<PrintingOptions>>().Value.MaxSize
+        ));
     }
 }

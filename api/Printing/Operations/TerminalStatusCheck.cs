@@ -6,11 +6,13 @@ namespace Actors.Api.Printing;
 /// <summary>Reports the print terminals whose printers have a fault.</summary>
 internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(order: 920, ProductModule.Printing)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored.With(new TerminalFaults(await faults.ListAsync(cancellationToken)));
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored.With(new TerminalFaults(await faults.ListAsync(cancellationToken)));
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored) =>
- stored.Get<TerminalFaults>().PrinterFaults.Select(DescribePrinterFault);
+        stored.Get<TerminalFaults>().PrinterFaults.Select(DescribePrinterFault);
 
     private static Finding DescribePrinterFault(PrinterFault fault)
     {

@@ -4,13 +4,22 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying;
 
 /// <summary>Warns of campaigns that are about to be anonymised, and of readers that scan too fast.</summary>
-internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningStore speedWarnings) : StatusCheck(order: 810, ProductModule.Events)
+internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningStore speedWarnings)
+    : StatusCheck(order: 810, ProductModule.Events)
 {
     private const int MaxSpeedWarnings = 20;
     private const int MaxAnonymisations = 20;
 
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored.With(new CampaignWarnings(await speedWarnings.ListNewestAsync(MaxSpeedWarnings, cancellationToken), await ListAnonymisationsAsync(cancellationToken)));
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) =>
+        stored.With(
+            new CampaignWarnings(
+                await speedWarnings.ListNewestAsync(MaxSpeedWarnings, cancellationToken),
+                await ListAnonymisationsAsync(cancellationToken)
+            )
+        );
 
     public override Task<StatusReport> PrepareForAsync(Caller caller, StatusReport status)
     {
@@ -23,14 +32,17 @@ internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningS
         var all = stored.Get<CampaignWarnings>();
         var visible = new CampaignWarnings(
             [.. all.SpeedWarnings.Where(warning => caller.HasScope(TallyScopes.Read, warning.Campaign))],
-            [.. all.Anonymisations.Where(item => caller.HasScope(TallyScopes.Read, item.Campaign))]);
+            [.. all.Anonymisations.Where(item => caller.HasScope(TallyScopes.Read, item.Campaign))]
+        );
         return Task.FromResult(status with { Stored = stored.With(visible) });
     }
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
         var warnings = stored.Get<CampaignWarnings>();
-        return warnings.Anonymisations.Select(DescribeAnonymisation).Concat(warnings.SpeedWarnings.Select(DescribeSpeedWarning));
+        return warnings
+            .Anonymisations.Select(DescribeAnonymisation)
+            .Concat(warnings.SpeedWarnings.Select(DescribeSpeedWarning));
     }
 
     private async Task<List<ScheduledAnonymisation>> ListAnonymisationsAsync(CancellationToken cancellationToken) =>
@@ -75,4 +87,7 @@ internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningS
 /// The readers that scanned faster than people can walk in the last 24 hours, newest first.
 /// </param>
 /// <param name="Anonymisations">The campaigns that retention is about to anonymise, soonest first.</param>
-internal sealed record CampaignWarnings(IReadOnlyList<SpeedWarning> SpeedWarnings, IReadOnlyList<ScheduledAnonymisation> Anonymisations);
+internal sealed record CampaignWarnings(
+    IReadOnlyList<SpeedWarning> SpeedWarnings,
+    IReadOnlyList<ScheduledAnonymisation> Anonymisations
+);

@@ -10,8 +10,12 @@ internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(ord
 
     public override IEnumerable<StatusGauge> Gauges =>
         [
-            new("actors.epoch.recovered_scans", "Lost scans that scanners have sent again.", stored => FindProgress(stored)?.RecoveredScans ?? 0),
-            new("actors.epoch.awaited_readers", "Scanners that have yet to send theirs.", stored => FindProgress(stored)?.AwaitedReaders.Count ?? 0),
+            new("actors.epoch.recovered_scans", "Lost scans that scanners have sent again.", stored =>
+                FindProgress(stored)?.RecoveredScans ?? 0
+            ),
+            new("actors.epoch.awaited_readers", "Scanners that have yet to send theirs.", stored =>
+                FindProgress(stored)?.AwaitedReaders.Count ?? 0
+            ),
         ];
 
     public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken)
@@ -27,21 +31,30 @@ internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(ord
 
     public override StatusReport ReadLocal(StatusReport status)
     {
-        if (!status.Shows(this) || status.Stored is not { Epoch: { } epoch } stored || FindProgress(stored) is not { } progress)
+        if (
+            !status.Shows(this)
+            || status.Stored is not { Epoch: { } epoch } stored
+            || FindProgress(stored) is not { } progress
+        )
         {
             return status;
         }
 
         var remedy = Translatable(
             "Lost scans that scanners have brought back: {count}. Check the events’ conflicts for double entries. "
-                    + "Repeat the other changes that were lost, especially erasures and revocations.",
-                progress.RecoveredScans);
+                + "Repeat the other changes that were lost, especially erasures and revocations.",
+            progress.RecoveredScans
+        );
         return status with { Stored = stored with { Epoch = epoch with { Remedy = remedy } } };
     }
 
     public override Task<StatusReport> PrepareForAsync(Caller caller, StatusReport status)
     {
-        if (CampaignScopes.GetCampaigns(caller.Scopes).Count == 0 || status.Stored is not { Epoch: { } epoch } stored || FindProgress(stored) is not { } progress)
+        if (
+            CampaignScopes.GetCampaigns(caller.Scopes).Count == 0
+            || status.Stored is not { Epoch: { } epoch } stored
+            || FindProgress(stored) is not { } progress
+        )
         {
             return Task.FromResult(status);
         }
@@ -53,7 +66,8 @@ internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(ord
     }
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored) =>
-        (FindProgress(stored)?.AwaitedReaders ?? []).GroupBy(reader => reader.Campaign, StringComparer.Ordinal)
+        (FindProgress(stored)?.AwaitedReaders ?? [])
+            .GroupBy(reader => reader.Campaign, StringComparer.Ordinal)
             .Select(campaign => DescribeAwaitedReaders(campaign.Key, [.. campaign.Select(reader => reader.Name)]));
 
     private static RecoveryProgress? FindProgress(StoredStatus stored) => stored.Epoch?.Get<RecoveryStatus>().Recovery;

@@ -4,10 +4,13 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying;
 
 /// <summary>Checks that mailings of tickets make progress.</summary>
-internal sealed class TicketMailStatusCheck(CodeMailStore store) : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, ProductModule.Events)
+internal sealed class TicketMailStatusCheck(CodeMailStore store)
+    : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, ProductModule.Events)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored.With(new TicketMailQueueStatus(await store.ReadQueueAsync(cancellationToken)));
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored.With(new TicketMailQueueStatus(await store.ReadQueueAsync(cancellationToken)));
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Get<TicketMailQueueStatus>().TicketMails;
 

@@ -6,12 +6,16 @@ namespace Actors.Api.Tallying;
 /// <summary>Warns before the certificate that signs Wallet passes expires.</summary>
 internal sealed class WalletStatusCheck(WalletPass wallet) : StatusCheck(order: 1010, ProductModule.Events)
 {
-    public override StatusReport ReadLocal(StatusReport status) => status.With(new WalletStatus(wallet.CertificateExpiresAt));
+    public override StatusReport ReadLocal(StatusReport status) =>
+        status.With(new WalletStatus(wallet.CertificateExpiresAt));
 
     public override IEnumerable<Finding> Evaluate(StatusReport status)
     {
         const int NoticeDays = 30;
-        if (status.Get<WalletStatus>().WalletCertificateExpiresAt is not { } expiry || expiry > status.At.AddDays(NoticeDays))
+        if (
+            status.Get<WalletStatus>().WalletCertificateExpiresAt is not { } expiry
+            || expiry > status.At.AddDays(NoticeDays)
+        )
         {
             yield break;
         }

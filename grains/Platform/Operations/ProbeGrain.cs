@@ -31,6 +31,4 @@ internal sealed class ProbeGrain(
         var test = new MailServerTest(mail, organisation, layout, organisation.DefaultLanguage, time);
         return await test.RunAsync(address);
     }
-
-
 }

@@ -19,8 +19,6 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
             cancellationToken
         );
 
-
-
     /// <summary>
     /// Counts pending webhook deliveries, ignoring those of webhooks that staff disabled.
     /// <see cref="QueueInfo.Retrying"/> is the number of failing webhooks, because each retries only one delivery at a
@@ -74,5 +72,4 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
         );
         return backup;
     }
-
 }

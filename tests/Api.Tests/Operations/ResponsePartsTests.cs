@@ -1,7 +1,6 @@
 using System.Text.Json.Schema;
 using Actors.Api.Formats;
 using Microsoft.AspNetCore.Http.Json;
-using Microsoft.Extensions.Options;
 
 namespace Actors.Api.Tests.Operations;
 

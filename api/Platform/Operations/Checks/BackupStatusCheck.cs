@@ -7,8 +7,15 @@ internal sealed class BackupStatusCheck(StatusStore store, SecretCipher cipher) 
 {
     private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
 
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored with { LastBackup = await store.ReadLastBackupAsync(cancellationToken), SecretsAreUnencrypted = !cipher.IsEncrypting };
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) =>
+        stored with
+        {
+            LastBackup = await store.ReadLastBackupAsync(cancellationToken),
+            SecretsAreUnencrypted = !cipher.IsEncrypting,
+        };
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {

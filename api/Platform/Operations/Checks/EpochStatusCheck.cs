@@ -23,8 +23,12 @@ internal sealed class EpochStatusCheck(EpochStore epochs, TimeProvider time) : S
     {
         if (stored.Epoch is { Recent: not null } epoch)
         {
-            yield return Findings.Create(StatusRules.Storage, Warning, DescribeEpoch(epoch),
-                epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations."));
+            yield return Findings.Create(
+                StatusRules.Storage,
+                Warning,
+                DescribeEpoch(epoch),
+                epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations.")
+            );
         }
     }
 

@@ -6,8 +6,10 @@ namespace Actors.Api.Operations;
 /// <summary>Reports erasures of personal data that keep failing.</summary>
 internal sealed class ErasureStatusCheck(ErasureStore erasures) : StatusCheck(order: 900)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored with { FailingErasures = await erasures.CountFailingAsync(cancellationToken) };
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored with { FailingErasures = await erasures.CountFailingAsync(cancellationToken) };
 
     public override IEnumerable<Finding> Evaluate(StatusReport status)
     {

@@ -6,7 +6,7 @@ namespace Actors.Api.Operations;
 internal sealed class JobStatusCheck(IEnumerable<JobSignInAdvice> signInAdvice) : StatusCheck(order: 800)
 {
     public override IEnumerable<Finding> Evaluate(StatusReport status) =>
- status.RunningProcesses.SelectMany(process => process.JobProblems ?? [], DescribeJobProblem);
+        status.RunningProcesses.SelectMany(process => process.JobProblems ?? [], DescribeJobProblem);
 
     private Finding DescribeJobProblem(ProcessInfo process, JobProblem problem)
     {

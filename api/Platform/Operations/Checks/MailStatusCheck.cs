@@ -5,8 +5,10 @@ namespace Actors.Api.Operations;
 /// <summary>Checks that queued emails are sent.</summary>
 internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mail", Translatable("Emails"), order: 500)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored with { Mail = await store.ReadMailQueueAsync(cancellationToken) };
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored with { Mail = await store.ReadMailQueueAsync(cancellationToken) };
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Mail;
 

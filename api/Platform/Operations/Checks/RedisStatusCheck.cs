@@ -4,14 +4,26 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Checks Redis, if the cluster keeps its membership there.</summary>
-internal sealed class RedisStatusCheck(SiloLossMonitor silos, IOptions<ConnectionStringsOptions> connections, IOptions<ClusterOptions> cluster, MembershipCopyStore? membershipCopies = null) : StatusCheck(order: 300)
+internal sealed class RedisStatusCheck(
+    SiloLossMonitor silos,
+    IOptions<ConnectionStringsOptions> connections,
+    IOptions<ClusterOptions> cluster,
+    MembershipCopyStore? membershipCopies = null
+) : StatusCheck(order: 300)
 {
     private static readonly TimeSpan s_redisLossReportPeriod = TimeSpan.FromDays(1);
 
     private bool UsesRedis => connections.Value.Redis is not null && membershipCopies is not null;
 
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        UsesRedis ? stored.With(new LastRestore(await membershipCopies!.ReadRestoreTimeAsync(cluster.Value.Id, cancellationToken))) : stored;
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) =>
+        UsesRedis
+            ? stored.With(
+                new LastRestore(await membershipCopies!.ReadRestoreTimeAsync(cluster.Value.Id, cancellationToken))
+            )
+            : stored;
 
     public override StatusReport ReadLocal(StatusReport status) =>
         UsesRedis ? status with { Redis = new(silos.CanReadMembership, status.Stored?.Get<LastRestore>().At) } : status;

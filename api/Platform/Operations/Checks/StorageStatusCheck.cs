@@ -7,8 +7,10 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data) : 
 {
     private const long MinFreeBytes = 1_000_000_000;
 
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored with { DatabaseBytes = await store.ReadDatabaseSizeAsync(data.FullPath, cancellationToken) };
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored with { DatabaseBytes = await store.ReadDatabaseSizeAsync(data.FullPath, cancellationToken) };
 
     public override IEnumerable<Finding> Evaluate(StatusReport status)
     {

@@ -3,10 +3,13 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Checks that webhooks deliver their events.</summary>
-internal sealed class WebhookStatusCheck(StatusStore store) : QueueStatusCheck("webhooks", Translatable("Webhooks"), order: 600)
+internal sealed class WebhookStatusCheck(StatusStore store)
+    : QueueStatusCheck("webhooks", Translatable("Webhooks"), order: 600)
 {
-    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken) =>
-        stored with { Webhooks = await store.ReadWebhookQueueAsync(cancellationToken) };
+    public override async Task<StoredStatus> ReadStoredAsync(
+        StoredStatus stored,
+        CancellationToken cancellationToken
+    ) => stored with { Webhooks = await store.ReadWebhookQueueAsync(cancellationToken) };
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Webhooks;
 

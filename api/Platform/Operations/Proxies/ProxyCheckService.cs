@@ -15,7 +15,11 @@ internal sealed class ProxyCheckService(
 
     /// <summary>The size of the test upload: that of the largest request that a public page sends.</summary>
     public long UploadBytes =>
-        uploadLimits.Where(limit => organisation.Current.IsEnabled(limit.Product)).Select(limit => Math.Min(limit.Bytes, MaxUploadBytes)).Append(RequestBodies.MaxSyncBytes).Max();
+        uploadLimits
+            .Where(limit => organisation.Current.IsEnabled(limit.Product))
+            .Select(limit => Math.Min(limit.Bytes, MaxUploadBytes))
+            .Append(RequestBodies.MaxSyncBytes)
+            .Max();
 
     /// <summary>
     /// Returns the problems on the caller's route to the API. Only an administrator's result reaches the status page,

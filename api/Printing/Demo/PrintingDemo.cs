@@ -1,0 +1,67 @@
+using System.Net;
+
+namespace Actors.Api.Demo;
+
+/// <summary>Creates a print member and a simulated terminal.</summary>
+internal sealed class PrintingDemo : IModuleDemo
+{
+    private const string Surname = "Lovelace";
+    private const string UnionNumber = "1815";
+    private const string TerminalLink = "Terminal";
+
+    public async Task<IReadOnlyList<DemoSection>> SeedAsync(DemoContext demo)
+    {
+        var configuration = await demo.Server.SendAsync(HttpMethod.Get, "/api/print/configuration");
+        var members = new
+        {
+            users = new[]
+            {
+                new
+                {
+                    username = Surname,
+                    union_number = UnionNumber,
+                    student_number = (string?)null,
+                },
+            },
+        };
+        await demo.Server.SendAsync(HttpMethod.Post, $"{configuration!["prefix"]}/is_union_member", members);
+        var token = await GetOrCreateTerminalTokenAsync(demo.Server, demo.Links);
+        return
+        [
+            new(
+                "A simulated print terminal, and the page to print from:",
+                [
+                    ($"{demo.Url}/terminal#token={token}&simulate", ""),
+                    ($"{demo.Url}/print", $"({Surname}, {UnionNumber})"),
+                ]
+            ),
+        ];
+    }
+
+    private static async Task<string> GetOrCreateTerminalTokenAsync(DemoApiClient server, DemoLinks links)
+    {
+        if (links.Find<string>(TerminalLink) is { } token)
+        {
+            var identity = await server.SendAsync(
+                HttpMethod.Get,
+                "/auth/me",
+                token: token,
+                expectedError: HttpStatusCode.Unauthorized
+            );
+            if (identity is not null)
+            {
+                // The terminal from an earlier run is still valid.
+                return token;
+            }
+        }
+
+        var created = await server.SendAsync(
+            HttpMethod.Post,
+            "/api/print/terminals",
+            new { name = "Borne de démonstration / Demo terminal" }
+        );
+        var newToken = (string)created!["token"]!;
+        links.Save(TerminalLink, newToken);
+        return newToken;
+    }
+}
