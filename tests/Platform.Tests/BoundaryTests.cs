@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Actors.Grains.Tests;
+namespace Actors.Platform.Tests;
 
 /// <summary>
 /// Tests that grain arguments and results are immutable, because Orleans is configured not to copy them. Only records

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests;
+namespace Actors.Platform.Tests;
 
 public sealed class NameKeyTests
 {

@@ -1,24 +1,18 @@
-using Actors.Api.Tests;
+using System.Reflection;
 using Xunit.Sdk;
 using Xunit.v3;
 
 [assembly: TestCollectionOrderer(typeof(LongestTestFirst))]
 
-namespace Actors.Api.Tests;
+namespace Actors.ApiKit;
 
 /// <summary>Starts the longest collections first, so that none of them runs alone at the end.</summary>
 public sealed class LongestTestFirst : ITestCollectionOrderer
 {
-    private static readonly string[] s_longest =
-    [
-        nameof(Auth.AccessTests),
-        nameof(StaffConsole.ConsoleHost),
-        Printing.PrintCollection.Name,
-        Meetings.MeetingCollection.Name,
-        Notifications.PushCollection.Name,
-        nameof(Tallying.ImportTests),
-        nameof(Privacy.RetentionMarkerTests),
-    ];
+    private static readonly string[] s_longest = typeof(LongestTestFirst)
+        .Assembly.GetCustomAttribute<LongestTestsAttribute>()
+        ?.Names
+        ?? [];
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
         IReadOnlyCollection<TTestCollection> testCollections

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Actors.Silo.Tests;
+namespace Actors.ApiKit;
 
 /// <summary>
 /// Raises the minimum number of thread pool threads. Some tests block threads on purpose, which would otherwise starve

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Actors.Api.Tests.Publik;
+namespace Actors.ApiKit;
 
 /// <summary>A Publik site with its own API key. It signs URLs as its form engine, w.c.s., does.</summary>
 internal sealed record PublikSite(string Orig, string KeyId, string Key)

@@ -7,15 +7,13 @@ using Microsoft.AspNetCore.Http;
 using ConsoleRoutes = Actors.Api.StaffConsole.Shell.Routes;
 using TestContext = Xunit.TestContext;
 
-// The namespace is not Actors.Api.Tests.Console, because that name would hide System.Console.
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.ApiKit;
 
 /// <summary>
 /// The API fixture that all console tests share. The tests run one at a time in any order, so each test must give
 /// unique names to the items that it creates.
 /// </summary>
-[CollectionDefinition(nameof(ConsoleHost))]
-public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost>
+public sealed class ConsoleHost : IAsyncLifetime
 {
     internal const string MailPassword = "planted-password";
 
@@ -31,7 +29,6 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
             ["Mail:Password"] = MailPassword,
             ["Webhooks:InternalHosts"] = "127.0.0.1",
         },
-        ConfigureServices = CertificateSaveOutage.AddTo,
     };
 
     private ClaimsPrincipal _adminUser = null!;
@@ -40,22 +37,21 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     /// <summary>Calls the HTTP API as the administrator.</summary>
     internal HttpClient AdminClient { get; private set; } = null!;
 
-    /// <summary>The fake BigBlueButton server, which is configured under the name <c>visio</c>.</summary>
-    internal BbbDouble Bbb { get; private set; } = null!;
+    internal ApiFactory Factory => _api;
+
+    internal IReadOnlyList<ConsoleModule> Modules { get; } = TestModules.CreateAll<ConsoleModule>();
 
     internal TokenService Tokens => _api.Services.GetRequiredService<TokenService>();
 
-    internal RecordingDeletionQueue RecordingDeletions => _api.Services.GetRequiredService<RecordingDeletionQueue>();
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    internal CertificateSaveOutage SaveOutage => _api.Services.GetRequiredService<CertificateSaveOutage>();
 
     public async ValueTask InitializeAsync()
     {
-        Bbb = await BbbDouble.StartAsync();
-        _api.Settings["Bbb:Servers:visio:Url"] = Bbb.Address.AbsoluteUri;
-        _api.Settings["Bbb:Servers:visio:Secret"] = Bbb.Secret;
+        foreach (var module in Modules)
+        {
+            await module.StartAsync(_api);
+        }
+
         await _api.StartAsync();
         AdminClient = _api.CreateClientWithToken();
         _adminUser = await SignInAsync(ApiFactory.AdminToken);
@@ -64,7 +60,10 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
     public async ValueTask DisposeAsync()
     {
         await _api.DisposeAsync();
-        await Bbb.DisposeAsync();
+        foreach (var module in Modules)
+        {
+            await module.StopAsync();
+        }
     }
 
     /// <summary>Opens a page through the console's router and waits until it has loaded.</summary>
@@ -117,10 +116,6 @@ public sealed class ConsoleHost : IAsyncLifetime, ICollectionFixture<ConsoleHost
         browser.DefaultRequestHeaders.Add("Accept-Language", acceptLanguage);
         return await browser.GetStringAsync(SessionService.SignInPath.ToUri(), Cancellation);
     }
-
-    internal Task FreezeAttendeeListAsync(string campaign) => _api.FreezeAttendeeListAsync(campaign);
-
-    internal Task UnfreezeAttendeeListAsync() => _api.UnfreezeAttendeeListAsync();
 
     internal Task<SampleData> GetSampleDataAsync() => _sampleData ??= SampleData.CreateAsync(this);
 

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Components.Server;
 using Microsoft.AspNetCore.Components.Web;
 using TestContext = Xunit.TestContext;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.ApiKit;
 
 /// <summary>
 /// A console page under test, rendered by bUnit with the API's real services. Its methods find controls by label. While
@@ -260,8 +260,10 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(_ =>
             ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
         );
-        // Use the API's printing options. Otherwise, bUnit's service container would supply default values.
-        services.AddSingleton(api.GetRequiredService<IOptions<PrintingOptions>>());
+        foreach (var module in ModuleDefaults.All)
+        {
+            module.AddComponentServices(services, api);
+        }
 
         _state = services.GetRequiredService<ConsoleState>();
         await _state.OnCircuitOpenedAsync(circuit: null!, TestContext.Current.CancellationToken);

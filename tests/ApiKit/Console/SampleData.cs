@@ -1,9 +1,9 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.ApiKit;
 
 /// <summary>Creates one sample record of each kind, so that every console page has data to render.</summary>
 internal sealed class SampleData
 {
-    private const string SampleName = "sample";
+    public const string SampleName = "sample";
 
     private readonly Dictionary<string, string> _routeValues = new(StringComparer.Ordinal);
 
@@ -12,35 +12,10 @@ internal sealed class SampleData
         var samples = new SampleData();
         var values = samples._routeValues;
 
-        var campaign = await SampleCampaign.CreateAsync(host, SampleName);
-        await campaign.ScanAsync();
-        values["{slug}"] = SampleName;
-        values["{uuid}"] = campaign.CertificateId;
-
-        await host.PostAsync("/api/print/members", new { surname = SampleName, unionNumber = "1000001" });
-        values["{terminalId}"] = (await host.PostAsync("/api/print/terminals", new { name = SampleName }))[
-            "id"
-        ]!.ToString();
-
-        await host.PostAsync("/bbb/visio/meeting", new { name = SampleName, idempotent_id = SampleName });
-        var meeting = Assert.Single(await host.ListItemsAsync($"/api/meetings?search={SampleName}"));
-        values["{reference:int}"] = meeting["number"]!.ToString();
-
-        await host.PutAsync($"/api/groups/{SampleName}/members", new { users = new[] { SampleName } });
-        await host.PostAsync(
-            "/api/notifications",
-            new
-            {
-                user = SampleName,
-                origin = SampleName,
-                summary = SampleName,
-            }
-        );
-        var message = Assert.Single(await host.ListItemsAsync($"/api/push/messages?search={SampleName}"));
-        values["{reference}"] = message["reference"]!.ToString();
-
-        var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
-        await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
+        foreach (var module in host.Modules)
+        {
+            await module.AddSamplesAsync(host, values);
+        }
 
         var webhook = new
         {

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
-
 namespace Actors.ApiKit;
 
 /// <summary>An API fixture whose current time a test can move forward. Timers still run in real time.</summary>
@@ -21,9 +18,9 @@ public class AdjustableClockApi : ApiFactory
     public void AdvanceClockToNextMultipleOf(TimeSpan period) =>
         AdvanceClock(period - TimeSpan.FromTicks(Now.Ticks % period.Ticks));
 
-    protected override void ConfigureWebHost(IWebHostBuilder builder)
+    protected override void AddTestServices(IServiceCollection services)
     {
-        base.ConfigureWebHost(builder);
-        builder.ConfigureTestServices(_clock.AddTo);
+        base.AddTestServices(services);
+        _clock.AddTo(services);
     }
 }

@@ -1,7 +1,8 @@
-using Actors.Api.Auth;
-using Microsoft.AspNetCore.Hosting;
+using System.Collections.Concurrent;
+using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
@@ -9,21 +10,24 @@ using Orleans.Configuration;
 namespace Actors.ApiKit;
 
 /// <summary>Hosts the API in the test process, with its own data folder.</summary>
-/// <remarks>
-/// The type argument only identifies the API assembly. <c>Program</c> would be ambiguous because the silo has one too.
-/// </remarks>
-public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
+public class ApiFactory : IAsyncDisposable
 {
     public const string AdminToken = "act_test-admin-token-for-loopback-only";
 
     private readonly bool _ownsDataFolder;
-    private Task _hostDisposed = Task.CompletedTask;
+    private readonly Lazy<IRunningApi> _api;
+    private readonly ConcurrentBag<HttpClient> _clients = [];
+    private bool _isDisposed;
 
     public ApiFactory()
         : this(Directory.CreateTempSubdirectory("actors-api-").FullName) => _ownsDataFolder = true;
 
     /// <param name="dataPath">A data folder that the caller deletes.</param>
-    private protected ApiFactory(string dataPath) => DataPath = dataPath;
+    private protected ApiFactory(string dataPath)
+    {
+        DataPath = dataPath;
+        _api = new(Start);
+    }
 
     /// <summary>The data folder.</summary>
     public string DataPath { get; }
@@ -33,12 +37,19 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>A callback that adds or replaces services of the API.</summary>
-    public Action<IServiceCollection> ConfigureServices { get; init; } = _ => { };
+    public Action<IServiceCollection> ConfigureServices { get; set; } = _ => { };
+
+    public IServiceProvider Services => _api.Value.Services;
+
+    public TestServer Server => (TestServer)Services.GetRequiredService<IServer>();
+
+    /// <summary>Whether the API listens on the address in the <c>Urls</c> setting.</summary>
+    private protected virtual bool UsesKestrel => false;
 
     /// <summary>Starts the API now instead of on first use. Startup blocks, so it runs on a dedicated thread.</summary>
     public Task StartAsync() =>
         Task.Factory.StartNew(
-            StartServer,
+            () => _api.Value,
             CancellationToken.None,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default
@@ -52,56 +63,58 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         return client;
     }
 
-    protected override void ConfigureWebHost(IWebHostBuilder builder)
+    /// <summary>Creates a client whose token has the given scopes.</summary>
+    public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
     {
-        builder.UseSetting("Data:Path", DataPath);
-        builder.UseSetting("Admin:Token", AdminToken);
-        // Raise the call timeout. On a busy machine, the default of 1.5 seconds would leave scans unconfirmed.
-        builder.UseSetting("Tally:CallTimeout", "00:00:20");
-        // Print only errors to the test output. Silence SignalR too, because it logs every rejected hub call as an
-        // error.
-        builder.UseSetting("Logging:Console:LogLevel:Default", "Error");
-        builder.UseSetting("Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR", "Critical");
-        builder.UseEnvironment("Production");
-        builder.ConfigureServices(QuickCatalog.AddTo);
-        // TestServer does not support body size limits, and routing would log a warning for every request.
-        builder.UseSetting("Logging:LogLevel:Microsoft.AspNetCore.Routing", "Error");
-        builder.ConfigureServices(services => services.AddSingleton<DisposalSignal>());
-        // Shrink Orleans' grain directory cache from its default of 18 MB.
-        builder.ConfigureServices(services =>
-            services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000)
+        using var admin = CreateClientWithToken();
+        using var response = await admin.PostAsJsonAsync(
+            "/api/tokens".ToUri(),
+            new { name = "test", scopes },
+            TestContext.Current.CancellationToken
         );
-        builder.ConfigureTestServices(ProcessWideServices.AddTo);
-        builder.ConfigureTestServices(SkipKeyStretching);
-        builder.ConfigureTestServices(ConfigureServices);
-        foreach (var (name, value) in Settings)
-        {
-            builder.UseSetting(name, value);
-        }
+        return CreateClientWithToken((string)(await response.ReadJsonAsync())["token"]!);
     }
 
-    protected override IHost CreateHost(IHostBuilder builder)
+    /// <summary>Creates a client that, by default, follows redirects and keeps cookies.</summary>
+    public HttpClient CreateClient(WebApplicationFactoryClientOptions? options = null)
     {
-        if (!Settings.ContainsKey("ConnectionStrings:Actors") && !SqliteDataFolder.HasDatabase(DataPath))
+        options ??= new();
+        var handler = Server.CreateHandler();
+        if (options.HandleCookies)
         {
-            TestStorage.CopyEmptyDatabase(DataPath);
+            handler = new CookieContainerHandler { InnerHandler = handler };
         }
 
-        var host = builder.Build();
-        // Resolve DisposalSignal before the host starts and opens the database. Services are disposed in reverse order
-        // of creation, so the signal fires only after the database has closed.
-        var signal = host.Services.GetRequiredService<DisposalSignal>();
-        host.Start();
-        _hostDisposed = signal.Disposed;
-        return host;
+        if (options.AllowAutoRedirect)
+        {
+            handler = new RedirectHandler(options.MaxAutomaticRedirections) { InnerHandler = handler };
+        }
+
+        var client = new HttpClient(handler) { BaseAddress = options.BaseAddress };
+        _clients.Add(client);
+        return client;
     }
 
-    public override async ValueTask DisposeAsync()
+    /// <summary>Creates a client that neither follows redirects nor keeps cookies.</summary>
+    public HttpClient CreateDefaultClient() => CreateClient(new() { AllowAutoRedirect = false, HandleCookies = false });
+
+    public virtual async ValueTask DisposeAsync()
     {
-        await base.DisposeAsync();
-        // Wait for the database to close before deleting the data folder. The API's Main method disposes the host on
-        // its own thread, and may still be doing so.
-        await _hostDisposed;
+        if (Interlocked.Exchange(ref _isDisposed, value: true))
+        {
+            return;
+        }
+
+        foreach (var client in _clients)
+        {
+            client.Dispose();
+        }
+
+        if (_api.IsValueCreated)
+        {
+            await _api.Value.DisposeAsync();
+        }
+
         if (_ownsDataFolder && Directory.Exists(DataPath))
         {
             Directory.Delete(DataPath, recursive: true);
@@ -110,18 +123,62 @@ public class ApiFactory : WebApplicationFactory<CreateTokenRequest>
         GC.SuppressFinalize(this);
     }
 
+    /// <summary>Adds or replaces services, after the product has registered its own.</summary>
+    protected virtual void AddTestServices(IServiceCollection services)
+    {
+        QuickCatalog.AddTo(services);
+        // Shrink Orleans' grain directory cache from its default of 18 MB.
+        services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000);
+        ProcessWideServices.AddTo(services);
+        SkipKeyStretching(services);
+        foreach (var module in ModuleDefaults.All)
+        {
+            module.AddApiServices(services);
+        }
+
+        ConfigureServices(services);
+    }
+
+    private IRunningApi Start()
+    {
+        if (!Settings.ContainsKey("ConnectionStrings:Actors") && !SqliteDataFolder.HasDatabase(DataPath))
+        {
+            TestStorage.CopyEmptyDatabase(DataPath);
+        }
+
+        return TestProduct.StartApi(new(CombineSettings(), AddTestServices, UsesKestrel));
+    }
+
+    private Dictionary<string, string> CombineSettings()
+    {
+        var settings = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+        {
+            [HostDefaults.EnvironmentKey] = Environments.Production,
+            ["Data:Path"] = DataPath,
+            ["Admin:Token"] = AdminToken,
+            // Print only errors to the test output. Silence SignalR too, because it logs every rejected hub call as an
+            // error.
+            ["Logging:Console:LogLevel:Default"] = "Error",
+            ["Logging:Console:LogLevel:Microsoft.AspNetCore.SignalR"] = "Critical",
+            // TestServer does not support body size limits, and routing would log a warning for every request.
+            ["Logging:LogLevel:Microsoft.AspNetCore.Routing"] = "Error",
+        };
+        foreach (var module in ModuleDefaults.All)
+        {
+            module.AddApiSettings(settings);
+        }
+
+        foreach (var (name, value) in Settings)
+        {
+            settings[name] = value;
+        }
+
+        return settings;
+    }
+
     private static void SkipKeyStretching(IServiceCollection services)
     {
         services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
         services.GetSettings<SecretsOptions>().Iterations = 1;
-    }
-
-    private sealed class DisposalSignal : IDisposable
-    {
-        private readonly TaskCompletionSource _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Task Disposed => _source.Task;
-
-        public void Dispose() => _source.TrySetResult();
     }
 }

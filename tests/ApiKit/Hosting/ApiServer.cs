@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 
@@ -49,14 +48,13 @@ public sealed class ApiServer : IAsyncDisposable
     public async Task RestartAsync(params string[] arguments)
     {
         await StopAsync();
-        _factory = new Factory(this);
+        _factory = new Factory(this) { Settings = { ["Urls"] = BaseAddress.ToString() } };
         var settings = new ConfigurationBuilder().AddCommandLine(arguments).Build().AsEnumerable();
         foreach (var (name, value) in settings.Where(setting => setting.Value is not null))
         {
             _factory.Settings[name] = value!;
         }
 
-        _factory.UseKestrel();
         await _factory.StartAsync();
     }
 
@@ -99,16 +97,14 @@ public sealed class ApiServer : IAsyncDisposable
 
     private sealed class Factory(ApiServer server) : ApiFactory(server.DataPath)
     {
-        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        private protected override bool UsesKestrel => true;
+
+        protected override void AddTestServices(IServiceCollection services)
         {
-            builder.UseSetting("Urls", server.BaseAddress.ToString());
-            base.ConfigureWebHost(builder);
-            builder.ConfigureTestServices(services =>
-            {
-                services.AddSingleton<ILoggerProvider>(new LogRecorder(server._log));
-                services.AddSingleton<IStartupFilter, ClientAddressFilter>();
-                server._configureServices(services);
-            });
+            base.AddTestServices(services);
+            services.AddSingleton<ILoggerProvider>(new LogRecorder(server._log));
+            services.AddSingleton<IStartupFilter, ClientAddressFilter>();
+            server._configureServices(services);
         }
     }
 

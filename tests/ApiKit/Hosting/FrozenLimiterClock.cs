@@ -1,6 +1,6 @@
 using Actors.Api.Limits;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.ApiKit;
 
 /// <summary>
 /// Freezes the clock of <see cref="GuessLimiter"/>, so that the failed attempts it counts cannot expire during a test.
@@ -11,7 +11,7 @@ internal sealed class FrozenLimiterClock
 
     /// <summary>
     /// Makes the limiter use the frozen clock. It also turns off the delay that the limiter adds after wrong guesses,
-    /// which <see cref="GuessLimiterTests"/> covers.
+    /// which <c>GuessLimiterTests</c> covers.
     /// </summary>
     public void RegisterServices(IServiceCollection services)
     {

@@ -2,7 +2,7 @@ using System.Reflection;
 using Actors.Jobs;
 using Microsoft.Extensions.Hosting;
 
-namespace Actors.Api.Tests.Support;
+namespace Actors.ApiKit;
 
 /// <summary>Runs background jobs without waiting for their timers.</summary>
 internal static class JobTrigger

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Actors.Api.Printing;
 using Microsoft.AspNetCore.Http.Json;
-using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Statistics;
 
 namespace Actors.ApiKit;
@@ -16,18 +14,11 @@ internal static class ProcessWideServices
         StringComparer.Ordinal
     );
 
-    // The workers exit with this process, which closes their standard input.
-    private static readonly PdfCheckerPool s_pdfCheckers = new(
-        TimeProvider.System,
-        NullLogger<PdfCheckerPool>.Instance
-    );
-
     private static IEnvironmentStatisticsProvider? s_statistics;
 
     public static void AddTo(IServiceCollection services)
     {
-        services.AddSingleton(s_pdfCheckers);
-        SharedSerialization.ForSilos.AddTo(services);
+        SharedSerialization.ForApis.AddTo(services);
 
         // The options cache the code that is generated for each type. Their only setting is the time zone.
         services.AddSingleton(provider =>

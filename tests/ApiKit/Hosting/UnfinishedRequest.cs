@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Actors.Api.Tests.Support;
+namespace Actors.ApiKit;
 
 /// <summary>A POST request on a dedicated connection, whose body never ends.</summary>
 internal sealed class UnfinishedRequest : IDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.ApiKit;
 
 /// <summary>Provides a new, empty SQLite or PostgreSQL database for each test.</summary>
 public interface IStorageHarness : IDisposable

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.ApiKit;
 
 /// <summary>Leaves the remnants of deleted rows in a database, and finds them in raw files.</summary>
 internal static class Remnants

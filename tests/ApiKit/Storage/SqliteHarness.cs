@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.ApiKit;
 
 public sealed class SqliteHarness : IStorageHarness
 {
@@ -31,5 +31,5 @@ public sealed class SqliteHarness : IStorageHarness
         new ServiceCollection()
             .AddSingleton<TimeProvider>(Clock)
             .AddSqliteStorage(_folder.Path)
-            .AddStores(SiloModules.All);
+            .AddStores(TestModules.All);
 }

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.ApiKit;
 
 /// <summary>Base class for tests that every kind of database must pass. One subclass per database runs them.</summary>
 [Trait("Category", "Gate")]

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.ApiKit;
 
 /// <summary>A temporary folder that is deleted on disposal.</summary>
 public sealed class TemporaryFolder : IDisposable

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Actors.Operations;
-using Actors.Silo;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Administration;

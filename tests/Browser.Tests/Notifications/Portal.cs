@@ -1,5 +1,3 @@
-using System.Net.Http.Headers;
-
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using Actors.Silo;
 using Actors.Webhooks;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests moving and cancelling meetings, and waiting for the agent.</summary>
 [Collection(MeetingCollection.Name)]

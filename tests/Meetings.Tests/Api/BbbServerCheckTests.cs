@@ -1,7 +1,7 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the status check for BigBlueButton servers, which reports each problem and how to fix it.</summary>
-public sealed class BbbServerCheckTests(SharedApiFactory shared)
+public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFactory>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Compares join URLs with those of a third-party BigBlueButton client (npm bigbluebutton-js).</summary>
 [Collection(MeetingCollection.Name)]

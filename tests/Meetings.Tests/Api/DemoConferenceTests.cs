@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the simulated BigBlueButton server of the demo, from join links to the conference room.</summary>
 public sealed class DemoConferenceTests(DemoConferenceTests.Fixture server) : IClassFixture<DemoConferenceTests.Fixture>

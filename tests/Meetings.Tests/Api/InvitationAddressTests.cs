@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 [Collection(MeetingCollection.Name)]
 public sealed class InvitationAddressTests(MeetingApi api)

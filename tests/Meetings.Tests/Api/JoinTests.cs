@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests joining a meeting, its running status, and BigBlueButton failures.</summary>
 [Collection(MeetingCollection.Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests personal join links.</summary>
 [Collection(MeetingCollection.Name)]

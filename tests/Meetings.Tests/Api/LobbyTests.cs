@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the data and hub notifications for a meeting's lobby page.</summary>
 [Collection(MeetingCollection.Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>The tests that share one <see cref="MeetingApi"/>.</summary>
 [CollectionDefinition(Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests listing and ending meetings, and adding BigBlueButton servers at run time.</summary>
 [Collection(MeetingCollection.Name)]

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the routes that create and read meetings, as the original specification defines them.</summary>
 [Collection(MeetingCollection.Name)]

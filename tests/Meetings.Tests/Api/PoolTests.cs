@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests pools, in which several BigBlueButton servers are configured under one name (slug).</summary>
 public sealed class PoolTests

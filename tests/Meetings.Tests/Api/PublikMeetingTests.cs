@@ -1,6 +1,4 @@
-using Actors.Api.Tests.Meetings;
-
-namespace Actors.Api.Tests.Publik;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests the routes under <c>/bbb</c> with Publik's signed URLs and template bodies.</summary>
 [Collection(MeetingCollection.Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 /// <summary>Tests a meeting's recordings and attendance, and their erasure.</summary>
 [Collection(MeetingCollection.Name)]

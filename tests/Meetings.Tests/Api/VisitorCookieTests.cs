@@ -1,7 +1,7 @@
 using Actors.Api.Meetings;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Meetings;
+namespace Actors.Meetings.Tests.Api;
 
 public sealed class VisitorCookieTests
 {

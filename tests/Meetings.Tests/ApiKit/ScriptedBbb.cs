@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.ApiKit;
 
 /// <summary>A fake BigBlueButton API that responds immediately, fails, or waits for the test.</summary>
 internal sealed class ScriptedBbb : IBbbApi

@@ -1,8 +1,13 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Meetings.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class MeetingsConsoleTests(ConsoleHost host)
 {
+    private BbbDouble Bbb => host.Modules.OfType<MeetingsConsoleSetup>().Single().Bbb;
+
+    private RecordingDeletionQueue RecordingDeletions =>
+        host.Factory.Services.GetRequiredService<RecordingDeletionQueue>();
+
     [Fact]
     public async Task Staff_CanCreateAMeetingInvitePeopleAndCloseIt()
     {
@@ -57,7 +62,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=housing"));
         Assert.Equal(new DateTimeOffset(2099, 5, 7, 9, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
 
-        var conference = host.Bbb.Conferences[(string)meeting["guid"]!];
+        var conference = Bbb.Conferences[(string)meeting["guid"]!];
         conference.UserIds["Ada"] = "w_1";
         conference.Participants.Enqueue(("Ada", "MODERATOR"));
         await page.RefreshUntilAsync(() => page.ShowsText("Present now"));
@@ -68,7 +73,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldShow("Play");
         await page.ClickAndConfirmAsync("Delete", "Delete the recording of");
         page.ShouldShow("No recordings.");
-        Assert.Equal("deleted", Assert.Single(host.Bbb.Recordings.GetStates(conference.Id)));
+        Assert.Equal("deleted", Assert.Single(Bbb.Recordings.GetStates(conference.Id)));
 
         await page.ClickAsync("All meetings");
         await page.RefreshUntilAsync(() => page.ShowsText("Cancelled"));
@@ -81,14 +86,14 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         var cancellation = TestContext.Current.CancellationToken;
         var never = DateTimeOffset.UnixEpoch.AddYears(200);
         var deletion = new RecordingDeletion(Guid.NewGuid(), "bbb-gone", never, never);
-        await host.RecordingDeletions.AddAsync([deletion], isErasure: true, never, cancellation);
+        await RecordingDeletions.AddAsync([deletion], isErasure: true, never, cancellation);
         await using var page = await host.OpenPageAsync("/console/meetings/servers");
         page.ShouldShow("The removed server bbb-gone may still have recordings");
 
         await page.ClickAndConfirmAsync("Mark as deleted", "Have the recordings on bbb-gone been deleted?");
 
         Assert.False(page.ShowsText("bbb-gone"));
-        Assert.DoesNotContain("bbb-gone", (await host.RecordingDeletions.ListServersAsync(cancellation)).ToList());
+        Assert.DoesNotContain("bbb-gone", (await RecordingDeletions.ListServersAsync(cancellation)).ToList());
     }
 
     [Fact]
@@ -97,7 +102,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/meetings/servers");
         await page.ClickAsync("Add server");
         await page.FillAsync("Name", "bbb-2");
-        await page.FillAsync("Address", host.Bbb.Address.AbsoluteUri);
+        await page.FillAsync("Address", Bbb.Address.AbsoluteUri);
         await page.FillAsync("Secret", "a typo");
         await page.FillAsync("Pool", "without-meetings");
         await page.SubmitAsync();
@@ -106,7 +111,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("bbb-2");
         await page.ClickAsync("Edit");
         Assert.Equal("", page.FindField("Secret").GetAttribute("value"));
-        await page.FillAsync("Secret", host.Bbb.Secret);
+        await page.FillAsync("Secret", Bbb.Secret);
         await page.FillAsync("Weight", "2.5");
         await page.SubmitAsync();
         page.ShouldShow("Connection successful: BigBlueButton");

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that each invitation is mailed exactly once, despite failures.</summary>
 public sealed class InvitationTests

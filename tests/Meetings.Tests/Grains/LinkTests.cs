@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests the validity period of personal links, and concurrent use of them.</summary>
 public sealed class LinkTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Injects failures into the mail queue.</summary>
 internal sealed class MailQueueFaults

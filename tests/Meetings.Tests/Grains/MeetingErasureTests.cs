@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests the erasure of participants and meetings, and that every meeting expires.</summary>
 public sealed class MeetingErasureTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests meeting retention and how often BigBlueButton servers are polled.</summary>
 public sealed class MeetingTimeTests

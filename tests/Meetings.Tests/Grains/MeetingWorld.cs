@@ -1,7 +1,6 @@
-using Actors.Grains.Tests.Tallying;
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>A test cluster with one meeting and a fake clock.</summary>
 internal sealed class MeetingWorld : IAsyncDisposable
@@ -19,7 +18,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     private const string PublicOrigin = "https://counter.example.org";
 
-    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, MailQueueFaults mails, StorageFaults states)
+    private MeetingWorld(GrainCluster cluster, ScriptedBbb bbb, MailQueueFaults mails, GrainStateFaults states)
     {
         Cluster = cluster;
         Bbb = bbb;
@@ -33,7 +32,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public MailQueueFaults MailFaults { get; }
 
-    public StorageFaults StateFaults { get; }
+    public GrainStateFaults StateFaults { get; }
 
     public Guid MeetingId { get; } = Guid.NewGuid();
 
@@ -43,7 +42,7 @@ internal sealed class MeetingWorld : IAsyncDisposable
 
     public static async Task<MeetingWorld> StartAsync(int? keepForDays = null, int maxLinks = 200)
     {
-        var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new StorageFaults());
+        var (bbb, mails, states) = (new ScriptedBbb(), new MailQueueFaults(), new GrainStateFaults());
         var cluster = await GrainCluster.StartAsync(options =>
             options.ConfigureServices = services =>
             {

@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that erasure and retention delete recordings, however long BigBlueButton takes.</summary>
 public sealed class RecordingDeletionTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Meetings;
+namespace Actors.Meetings.Tests.Grains;
 
 /// <summary>Tests that the holder of a personal link gets a notification shortly before the meeting starts.</summary>
 public sealed class ReminderTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Meetings;
+namespace Actors.Meetings.Tests.Rules;
 
 /// <summary>
 /// Tests request signing against the checksum example in the BigBlueButton API documentation ("Usage").

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Unit.Tests.Meetings;
+namespace Actors.Meetings.Tests.Rules;
 
 /// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
 public sealed class InvitationTests : IDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Meetings;
+namespace Actors.Meetings.Tests.Rules;
 
 public sealed class MeetingDefinitionTests
 {

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Unit.Tests.Settings;
+namespace Actors.Meetings.Tests.Rules;
 
 /// <summary>Tests dictionary settings, whose keys the operator chooses.</summary>
 public sealed class SettingTableTests

@@ -1,3 +1,3 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Meetings.Tests.Stores;
 
 public sealed class SqliteMeetingStoresTests : MeetingStoresConformance<SqliteHarness>;

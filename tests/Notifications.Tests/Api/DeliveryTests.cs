@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests the delivery of notifications to browsers through a fake push service.</summary>
 [Collection(PushCollection.Name)]

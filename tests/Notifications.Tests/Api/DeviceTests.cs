@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests a user's devices (subscribed browsers).</summary>
 [Collection(PushCollection.Name)]

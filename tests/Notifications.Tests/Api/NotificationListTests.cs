@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests a user's notification list and its synchronisation across pages and devices.</summary>
 [Collection(PushCollection.Name)]

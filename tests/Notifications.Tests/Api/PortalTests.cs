@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests the routes through which a portal's back end sends notifications.</summary>
 [Collection(PushCollection.Name)]

@@ -1,6 +1,4 @@
-using Actors.Api.Tests.Notifications;
-
-namespace Actors.Api.Tests.Publik;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests Publik's workflow action "User Notification".</summary>
 [Collection(PushCollection.Name)]

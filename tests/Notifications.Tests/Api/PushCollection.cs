@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>The tests that share one <see cref="PushApi"/>.</summary>
 [CollectionDefinition(Name)]

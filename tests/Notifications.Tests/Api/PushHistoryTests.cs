@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests the message history that staff see, which covers all senders.</summary>
 [Collection(PushCollection.Name)]

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests what portals, staff and browsers see when a push service or a subscription is unusable.</summary>
 [Collection(PushCollection.Name)]

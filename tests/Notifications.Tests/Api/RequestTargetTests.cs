@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>
 /// Tests that a crafted URL cannot obtain another user's token. A reverse proxy may restrict a caller to one user's

@@ -1,6 +1,6 @@
 using Actors.Api.Notifications;
 
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 /// <summary>Tests the rotation of the key of user and device tokens, as another API process sees it.</summary>
 public sealed class UserTokenKeysTests

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.ApiKit;
 
 /// <summary>A notification fixture that runs the API in the test process.</summary>
 public sealed class PushApi : PushFixture

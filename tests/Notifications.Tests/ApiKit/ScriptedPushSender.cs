@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.ApiKit;
 
 /// <summary>A fake push sender whose responses the test supplies.</summary>
 internal sealed class ScriptedPushSender : IPushSender

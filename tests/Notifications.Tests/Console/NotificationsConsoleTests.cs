@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Notifications.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class NotificationsConsoleTests(ConsoleHost host)

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.Notifications.Tests.Grains;
 
 public sealed class DeliveryRulesTests
 {

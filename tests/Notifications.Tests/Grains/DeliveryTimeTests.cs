@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the timing of sending, retrying and expiring notifications.</summary>
 public sealed class DeliveryTimeTests

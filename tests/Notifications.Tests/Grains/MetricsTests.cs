@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the push metrics that a collector receives.</summary>
 public sealed class MetricsTests

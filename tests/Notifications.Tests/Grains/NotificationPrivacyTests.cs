@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>Tests the search, export, erasure and retention of notification users.</summary>
 public sealed class NotificationPrivacyTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Notifications;
+namespace Actors.Notifications.Tests.Grains;
 
 /// <summary>A test cluster with scripted push services and a fake clock.</summary>
 internal sealed class NotificationWorld : IAsyncDisposable

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using Actors.Http;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 /// <summary>A fake network with scripted DNS that routes every connection to the loopback address.</summary>
 internal sealed class FakePushNetwork : INetwork

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using Actors.Http;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 public sealed class GuardedConnectorTests : IAsyncLifetime
 {

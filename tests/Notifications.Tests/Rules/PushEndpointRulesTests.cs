@@ -1,6 +1,6 @@
 using Actors.Http;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 public sealed class PushEndpointRulesTests
 {

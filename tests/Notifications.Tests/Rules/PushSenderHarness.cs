@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 /// <summary>
 /// Connects a real <see cref="PushSender"/> to a fake push service. The sender has a fake clock, but VAPID tokens and

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixture<ReferencePushDecryptor>
 {

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 /// <summary>Tests the sender against behaviour that was reported from real push services and browsers.</summary>
 public sealed class PushServiceQuirkTests

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 public sealed class VapidSubjectCheckTests
 {

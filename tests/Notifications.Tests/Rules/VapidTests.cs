@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Notifications;
+namespace Actors.Notifications.Tests.Rules;
 
 public sealed class VapidTests
 {

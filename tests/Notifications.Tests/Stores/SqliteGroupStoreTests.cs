@@ -1,3 +1,3 @@
-namespace Actors.Silo.Tests.Storage.Notifications;
+namespace Actors.Notifications.Tests.Stores;
 
 public sealed class SqliteGroupStoreTests : GroupStoreConformance<SqliteHarness>;

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Permits;
+namespace Actors.Permits.Tests.Api;
 
 /// <summary>Tests the public route that checks whether a work permit is valid.</summary>
 [Collection(PermitCollection.Name)]

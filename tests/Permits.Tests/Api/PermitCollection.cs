@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Permits;
+namespace Actors.Permits.Tests.Api;
 
 /// <summary>Tests that share one API. Each uses its own dossier numbers.</summary>
 [CollectionDefinition(Name)]

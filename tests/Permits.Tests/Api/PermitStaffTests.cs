@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Actors.Privacy;
 
-namespace Actors.Api.Tests.Permits;
+namespace Actors.Permits.Tests.Api;
 
 /// <summary>Tests the staff routes for dossiers, alerts, reports and schedules.</summary>
 [Collection(PermitCollection.Name)]

@@ -1,7 +1,7 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.ApiKit;
 
 /// <summary>Creates sample dossiers, alerts and permits.</summary>
-internal static class Sample
+internal static class PermitSample
 {
     public static readonly DateTimeOffset Noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     public static readonly DossierGroup ParisDepartment = new("75", "Paris (75)");

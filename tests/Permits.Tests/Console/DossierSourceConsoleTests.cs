@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Permits.Tests.StaffConsole;
 
 /// <summary>Tests the dossier source's page. It has its own host, because the mapping affects every dossier.</summary>
 public sealed class DossierSourceConsoleTests(ConsoleHost host) : IClassFixture<ConsoleHost>

@@ -1,7 +1,7 @@
 using Actors.Api.Auth;
 using Actors.Api.Permits;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Permits.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class PermitsConsoleTests(ConsoleHost host)

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests the failures that démarche numérique reports with status 200.</summary>
 public sealed class DemarcheResponseTests

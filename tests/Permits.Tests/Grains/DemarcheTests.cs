@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests importing dossiers from the GraphQL API of démarche numérique over real HTTP.</summary>
 public sealed class DemarcheTests : IAsyncLifetime

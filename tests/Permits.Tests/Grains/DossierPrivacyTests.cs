@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests the search, export, erasure and retention of dossiers. The clock starts on 5 January 2026.</summary>
 public sealed class DossierPrivacyTests

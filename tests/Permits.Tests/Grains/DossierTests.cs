@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests dossiers and their alerts.</summary>
 public sealed class DossierTests

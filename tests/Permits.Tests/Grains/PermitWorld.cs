@@ -1,6 +1,6 @@
 using Actors.Organisations;
 
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>A test cluster for the permit back office, with a fake clock and recorded mails.</summary>
 internal sealed class PermitWorld : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>
 /// Records mails instead of sending them, deduplicated by ID as in the real queue. Each kind of mail has its own list,

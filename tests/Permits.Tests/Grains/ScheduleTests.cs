@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>Tests the scheduled jobs. The clock starts on Monday, 5 January 2026, at 9:00 in Paris.</summary>
 public sealed class ScheduleTests

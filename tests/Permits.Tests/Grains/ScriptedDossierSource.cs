@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Permits;
+namespace Actors.Permits.Tests.Grains;
 
 /// <summary>A dossier source whose behavior the test supplies. Each success advances its cursor by a day.</summary>
 internal sealed class ScriptedDossierSource : IDossierSource, IDossierSourceProvider

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Creates the alert rules, calendars and dossiers that permit tests use.</summary>
 internal static class AlertRuleSamples

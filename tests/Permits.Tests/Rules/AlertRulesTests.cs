@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests the nine alert rules, with values just inside and just outside each limit.</summary>
 public sealed class AlertRulesTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests parsing dossiers from untrusted JSON.</summary>
 public sealed class DossierReaderTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests processing items with limited concurrency when some of the items fail.</summary>
 public sealed class FanOutTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests streaming the elements of a JSON array without buffering the whole array.</summary>
 public sealed class ListElementsTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Mail.Templates;
+namespace Actors.Permits.Tests.Rules;
 
 public sealed class MailTemplatesTests : IDisposable
 {

@@ -1,9 +1,9 @@
 using System.Net.Sockets;
 using Actors.Organisations;
 using Microsoft.Extensions.Logging.Abstractions;
-using static Actors.Unit.Tests.Permits.PermitExamples;
+using static Actors.Permits.Tests.Rules.PermitExamples;
 
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests the permit mails as a real SMTP server receives them.</summary>
 public sealed class PermitMailsTests : IDisposable

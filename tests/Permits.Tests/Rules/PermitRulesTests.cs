@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests the permit data that the public can look up.</summary>
 public sealed class PermitRulesTests

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests the startup validation of the permit settings.</summary>
 public sealed class PermitSettingsTests

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Tests the translation of stored error and alert texts.</summary>
 public sealed class StoredTextsTests

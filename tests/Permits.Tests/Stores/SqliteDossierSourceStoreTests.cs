@@ -1,3 +1,3 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public sealed class SqliteDossierSourceStoreTests : DossierSourceStoreConformance<SqliteHarness>;

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests;
+namespace Actors.Platform.Tests.Architecture;
 
 public sealed class GrainInterfaceTests
 {
@@ -6,9 +6,8 @@ public sealed class GrainInterfaceTests
     [Fact]
     public void EveryGrain_HasOneInterfaceNamedAfterIt()
     {
-        var grains = typeof(MeetingGrain)
-            .Assembly.GetTypes()
-            .Where(type => type.IsSubclassOf(typeof(Grain)) && !type.IsAbstract)
+        var grains = ProductAssemblies
+            .Types.Where(type => type.IsSubclassOf(typeof(Grain)) && !type.IsAbstract)
             .ToList();
 
         Assert.NotEmpty(grains);

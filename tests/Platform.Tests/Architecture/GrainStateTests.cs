@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Architecture;
+namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>
 /// Checks that only conversions and backups query <c>grain_state</c>, the table in which Orleans stores grain state.

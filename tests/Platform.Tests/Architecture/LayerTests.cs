@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Architecture;
+namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>Enforces the rules of docs/architecture.md that project references cannot express.</summary>
 public sealed class LayerTests

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Architecture;
+namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>Checks that each top-level class is in a file with the same name.</summary>
 public sealed partial class SourceLayoutTests

@@ -3,7 +3,7 @@ using Mono.Cecil;
 using FieldReference = Mono.Cecil.FieldReference;
 using ICustomAttributeProvider = Mono.Cecil.ICustomAttributeProvider;
 
-namespace Actors.Api.Tests.Architecture;
+namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>Reads from compiled code which types each type uses.</summary>
 internal static class TypeDependencies

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.SignalR;
 using Route = Actors.ApiKit.Route;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// Checks the authorization of every route and hub method for every kind of caller. Routes and hub methods are

@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests staff accounts. The tests share an IP address, so together they may fail 30 sign-ins.</summary>
 public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<AccountTests.AccountApi>

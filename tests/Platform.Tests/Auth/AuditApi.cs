@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// An API fixture in which a request always waits until its audit record is written. Normally, a request waits at most

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests that issuing tickets and reading personal data are recorded in the audit log.</summary>
 public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>

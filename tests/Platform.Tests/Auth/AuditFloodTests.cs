@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests that the audit log summarizes floods of similar events without losing any.</summary>
 public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixture<AuditFloodTests.Fixture>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests the contents and paging of the audit log.</summary>
 public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>

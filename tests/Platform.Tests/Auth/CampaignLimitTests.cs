@@ -4,7 +4,7 @@ using Actors.Api.Auth;
 using Actors.Api.Problems;
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests what limited tokens and the desk can see. <see cref="AccessTests"/> covers each route.</summary>
 public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// Tests that the API rejects HTTP Basic credentials on cross-site requests. Browsers add cached credentials to such

@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 public sealed class FirstAdministratorTests
 {

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// Simulates a browser, without JavaScript, that follows redirects between the API and the OpenID Connect provider.

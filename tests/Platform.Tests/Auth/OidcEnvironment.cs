@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>An OpenID Connect provider and an API that trusts it.</summary>
 internal sealed class OidcEnvironment(OidcFeatures features) : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Starts one <see cref="OidcEnvironment"/> for each provider configuration that a test class uses.</summary>
 public sealed class OidcEnvironments : IAsyncDisposable

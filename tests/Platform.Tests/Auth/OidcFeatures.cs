@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>The optional OpenID Connect features that the test provider supports.</summary>
 internal sealed record OidcFeatures(

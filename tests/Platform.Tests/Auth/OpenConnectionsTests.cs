@@ -2,7 +2,7 @@ using Actors.Api.Auth;
 using Actors.Api.Notifications;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 public sealed class OpenConnectionsTests
 {

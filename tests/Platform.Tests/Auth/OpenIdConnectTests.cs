@@ -2,7 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Web;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests sign-in and sign-out with a real OpenID Connect provider (npm oidc-provider).</summary>
 public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<OidcEnvironments>

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 public sealed class RoleAssignmentTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests which requests the console's session cookie authorizes.</summary>
 public sealed class SessionTests(SharedApiFactory api)

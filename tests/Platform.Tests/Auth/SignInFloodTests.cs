@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using Actors.Api.Auth;
 using Microsoft.AspNetCore.Identity;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// Fills the queue of password checks with wrong sign-ins, while a gate holds the checks that are running.

@@ -2,7 +2,7 @@ using Actors.Api.Auth;
 using Actors.Api.Permits;
 using Actors.Api.Problems;
 
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests that an administrator whose access expires cannot obtain access that lasts longer.</summary>
 public sealed class TemporaryAdministratorTests(AdjustableClockApi api)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 public sealed class TokenExpiryTests(AdjustableClockApi api) : IClassFixture<AdjustableClockApi>
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Auth;
+namespace Actors.Platform.Tests.Auth;
 
 /// <summary>
 /// Tests that rate limiting invalid tokens by IP address does not block valid tokens from the same address.

@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class AdministrationConsoleTests(ConsoleHost host)

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using Actors.Api.Auth;
 using Actors.Api.StaffConsole.Administration;
-using Actors.Api.Tests.Auth;
+using Actors.Platform.Tests.Auth;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 public sealed partial class AuditDescriptionTests
 {

@@ -1,6 +1,6 @@
 using Actors.Api.StaffConsole.Components;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 public sealed class ChartScaleTests
 {

@@ -1,7 +1,7 @@
 using Actors.Api.StaffConsole.Components;
 using BarChart = Actors.Api.StaffConsole.Components.BarChart;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class ComponentTests(ConsoleHost host)

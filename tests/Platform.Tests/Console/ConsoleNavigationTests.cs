@@ -3,7 +3,7 @@ using Actors.Api.Auth;
 using Actors.Api.StaffConsole;
 using Microsoft.AspNetCore.Components;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class ConsoleNavigationTests(ConsoleHost host)

@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Platform.Tests.StaffConsole;
 
 /// <summary>The home page summarises the whole installation, so each test starts its own.</summary>
 public sealed class HomeConsoleTests : IAsyncLifetime

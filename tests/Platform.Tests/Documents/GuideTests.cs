@@ -3,7 +3,7 @@ using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
-namespace Actors.Unit.Tests.Documents;
+namespace Actors.Platform.Tests.Documents;
 
 public sealed class GuideTests
 {

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
-namespace Actors.Unit.Tests.Documents;
+namespace Actors.Platform.Tests.Documents;
 
 public sealed partial class SecurityGuideTests
 {

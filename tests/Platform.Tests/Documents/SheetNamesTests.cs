@@ -1,6 +1,6 @@
 using Actors.Spreadsheets;
 
-namespace Actors.Unit.Tests.Documents;
+namespace Actors.Platform.Tests.Documents;
 
 public sealed class SheetNamesTests
 {

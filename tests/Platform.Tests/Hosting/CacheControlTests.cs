@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
 {

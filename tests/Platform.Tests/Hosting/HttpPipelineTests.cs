@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 public sealed class HttpPipelineTests(SharedApiFactory api)
 {

@@ -1,6 +1,6 @@
 using Actors.Silo.Hosting;
 
-namespace Actors.Unit.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 public sealed class IsolationTimerTests
 {

@@ -3,7 +3,7 @@ using Actors.Api.Problems;
 using Actors.Silo.Hosting;
 using Orleans.Serialization;
 
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 /// <summary>Tests that the caller of a grain in another process recognises an outage.</summary>
 public sealed class OutageCallTests

@@ -1,6 +1,6 @@
-using Actors.Api.Tests.Auth;
+using Actors.Platform.Tests.Auth;
 
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 /// <summary>Tests how the console's proxy check is evaluated, and what reaches the status page.</summary>
 public sealed class ProxyCheckTests(TallyApi api) : IClassFixture<TallyApi>

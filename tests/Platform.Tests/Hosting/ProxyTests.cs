@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 /// <summary>Tests that forwarded headers are trusted only if they come from a configured proxy.</summary>
 public sealed class ProxyTests(SharedApiFactory withoutProxies)

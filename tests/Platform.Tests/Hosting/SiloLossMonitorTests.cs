@@ -1,7 +1,7 @@
 using System.Reflection;
 using Actors.Silo.Hosting;
 
-namespace Actors.Api.Tests.Hosting;
+namespace Actors.Platform.Tests.Hosting;
 
 /// <summary>
 /// Tests the calls that are pending when a silo is lost. None may end in a cancellation, which is not retried.

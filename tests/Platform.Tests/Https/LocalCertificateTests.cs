@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 using System.Security.Cryptography.X509Certificates;
 using Actors.Api.Https;
 
-namespace Actors.Api.Tests.Https;
+namespace Actors.Platform.Tests.Https;
 
 public sealed class LocalCertificateTests : IDisposable
 {

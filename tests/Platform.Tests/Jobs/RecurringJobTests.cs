@@ -1,6 +1,4 @@
-using Actors.Grains.Tests.Tallying;
-
-namespace Actors.Grains.Tests.Jobs;
+namespace Actors.Platform.Tests.Jobs;
 
 /// <summary>Tests the scheduling of cluster-wide recurring jobs. The hourly log retention job is the example.</summary>
 public sealed class RecurringJobTests

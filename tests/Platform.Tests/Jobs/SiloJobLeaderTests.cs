@@ -1,6 +1,6 @@
 using Actors.Jobs;
 
-namespace Actors.Grains.Tests.Jobs;
+namespace Actors.Platform.Tests.Jobs;
 
 public sealed class SiloJobLeaderTests
 {

@@ -1,7 +1,7 @@
 using Actors.Api.Auth;
 using Actors.Api.Limits;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class ActionLimitTests(ActionLimitTests.LimitedApi api) : IClassFixture<ActionLimitTests.LimitedApi>
 {

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class AttemptCounterTests
 {

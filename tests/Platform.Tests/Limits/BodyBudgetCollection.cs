@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>The tests that share one <see cref="BodyBudgetFixture"/>. They run one at a time.</summary>
 [CollectionDefinition(Name)]

@@ -1,7 +1,7 @@
 using Actors.Api.Hubs;
 using Actors.Api.Limits;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>
 /// The API fixture for tests that exhaust the memory budget for request bodies (<see cref="BodyBudget"/>). It has one

@@ -3,7 +3,7 @@ using Actors.Api.Problems;
 using Actors.Api.Settings;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class BodyLeaseTests
 {

@@ -4,7 +4,7 @@ using Actors.Api.Problems;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class BodyTimeoutTests
 {

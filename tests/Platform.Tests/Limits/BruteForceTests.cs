@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>Tests brute-force protection for short secrets: PINs, union numbers and birth dates.</summary>
 public sealed class BruteForceTests : IClassFixture<BruteForceTests.Fixture>, IDisposable

@@ -1,6 +1,6 @@
 using Actors.Api.Limits;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class ClientNetworksTests
 {

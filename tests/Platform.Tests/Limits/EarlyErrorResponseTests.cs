@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>
 /// Tests error responses that the API sends before it has received the whole request body. A client that reads only

@@ -4,7 +4,7 @@ using Actors.Api.Limits;
 using Actors.Api.Settings;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 public sealed class GuessLimiterTests
 {

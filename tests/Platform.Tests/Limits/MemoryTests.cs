@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using Actors.Grains.Tests.Tallying;
 using Orleans.Statistics;
 
-namespace Actors.Grains.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>Tests that a silo's memory does not grow with the number of tickets.</summary>
 public sealed class MemoryTests

@@ -1,6 +1,6 @@
 using System.Net.WebSockets;
 
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>
 /// Tests that request bodies and hub messages that never end cannot exhaust the API process's memory.

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Platform.Tests.Limits;
 
 /// <summary>
 /// Tests that requests for IDs that do not exist do not fill the silo's memory with grain activations.

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Localization;
+namespace Actors.Platform.Tests.Localization;
 
 public sealed class LanguageTests
 {

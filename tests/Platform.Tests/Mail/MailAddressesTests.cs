@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailAddressesTests
 {

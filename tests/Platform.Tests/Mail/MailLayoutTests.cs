@@ -1,7 +1,7 @@
 using Actors.Organisations;
 using MimeKit;
 
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailLayoutTests
 {

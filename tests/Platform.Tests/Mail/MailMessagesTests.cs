@@ -1,6 +1,6 @@
 using MimeKit;
 
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailMessagesTests
 {

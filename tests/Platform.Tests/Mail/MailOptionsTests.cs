@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailOptionsTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailPreviewTests(SharedApiFactory api)
 {

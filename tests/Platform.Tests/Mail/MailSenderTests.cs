@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Unit.Tests.Mail;
+namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailSenderTests : IDisposable
 {

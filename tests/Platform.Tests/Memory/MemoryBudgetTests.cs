@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Memory;
+namespace Actors.Platform.Tests.Memory;
 
 public sealed class MemoryBudgetTests
 {

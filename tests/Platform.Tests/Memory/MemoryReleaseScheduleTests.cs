@@ -1,6 +1,6 @@
 using Actors.Silo.Hosting;
 
-namespace Actors.Unit.Tests.Memory;
+namespace Actors.Platform.Tests.Memory;
 
 public sealed class MemoryReleaseScheduleTests
 {

@@ -7,7 +7,7 @@ using SixLabors.ImageSharp.Formats.Jpeg;
 using SixLabors.ImageSharp.Metadata.Profiles.Exif;
 using SixLabors.ImageSharp.PixelFormats;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class LogoImageTests
 {

@@ -2,7 +2,7 @@ using Actors.Api.Hosting;
 using Actors.Organisations;
 using Microsoft.AspNetCore.Routing;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
 {

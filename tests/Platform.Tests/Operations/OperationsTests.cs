@@ -3,7 +3,7 @@ using Actors.Api.Settings;
 using Actors.Operations;
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class OperationsTests
 {

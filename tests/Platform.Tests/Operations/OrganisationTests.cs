@@ -1,7 +1,7 @@
 using Actors.Api.Branding;
 using Actors.Organisations;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class OrganisationTests(ApiFactory api) : IClassFixture<ApiFactory>
 {

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Actors.Api.Branding;
 using Actors.Organisations;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed partial class PaletteTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 /// <summary>
 /// Tests poison items, which are queue items that cannot be processed. Such an item must not block the others, and the

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class RemovedSettingsTests
 {

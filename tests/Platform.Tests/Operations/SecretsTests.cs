@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class SecretsTests
 {

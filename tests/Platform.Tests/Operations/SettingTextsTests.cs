@@ -2,7 +2,7 @@ using Actors.Api.Settings;
 using Actors.Api.StaffConsole.Administration;
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class SettingTextsTests
 {

@@ -2,7 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Xml.Linq;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 /// <summary>Generates the reference of settings from the options classes and their XML documentation.</summary>
 internal sealed class SettingsReference

@@ -1,6 +1,6 @@
 using Actors.Api.Settings;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class SettingsReferenceTests
 {

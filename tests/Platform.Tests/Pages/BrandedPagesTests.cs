@@ -2,7 +2,7 @@ using Actors.Api.Pages;
 using Actors.Organisations;
 using Microsoft.AspNetCore.Hosting;
 
-namespace Actors.Api.Tests.Pages;
+namespace Actors.Platform.Tests.Pages;
 
 public sealed class BrandedPagesTests(SharedApiFactory api)
 {

@@ -1,7 +1,7 @@
 using Actors.Api.Pages;
 using Actors.Organisations;
 
-namespace Actors.Api.Tests.Pages;
+namespace Actors.Platform.Tests.Pages;
 
 public sealed class PageTemplateTests
 {

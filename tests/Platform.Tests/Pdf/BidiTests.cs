@@ -1,6 +1,6 @@
 using Actors.Api.Pdf;
 
-namespace Actors.Api.Tests.Pdf;
+namespace Actors.Platform.Tests.Pdf;
 
 public sealed class BidiTests
 {

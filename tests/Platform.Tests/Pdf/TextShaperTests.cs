@@ -1,6 +1,6 @@
 using Actors.Api.Pdf;
 
-namespace Actors.Api.Tests.Pdf;
+namespace Actors.Platform.Tests.Pdf;
 
 /// <summary>Tests shaping with the bundled fonts only, so that the results are the same on every machine.</summary>
 public sealed class TextShaperTests : IDisposable

@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 /// <summary>
 /// Tests that an erasure removes a person's address from the keys of the mail queue and the audit log.

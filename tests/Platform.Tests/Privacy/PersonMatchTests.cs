@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Unit.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 public sealed class PersonMatchTests
 {

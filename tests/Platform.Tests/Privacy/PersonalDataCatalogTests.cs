@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 /// <summary>Checks that <see cref="PersonalDataCatalog"/> and the privacy guide keep up with the storage.</summary>
 public sealed partial class PersonalDataCatalogTests
@@ -36,7 +36,7 @@ public sealed partial class PersonalDataCatalogTests
     public void GrainStates_OfAllGrains_AreExactlyThoseDeclared()
     {
         var names =
-            from type in typeof(CapabilityServiceCollectionExtensions).Assembly.GetTypes()
+            from type in ProductAssemblies.Types
             from constructor in type.GetConstructors()
             from parameter in constructor.GetParameters()
             from state in parameter.GetCustomAttributes<PersistentStateAttribute>()

@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 public sealed class PrivacyEndpointsTests(SharedApiFactory api)
 {

@@ -3,7 +3,7 @@ using Actors.Organisations;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 public sealed class PrivacyNoticeTests(SharedApiFactory api)
 {

@@ -5,7 +5,7 @@ using Actors.Organisations;
 using Actors.Privacy;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 public sealed class PrivacyServiceTests(SharedApiFactory api)
 {

@@ -2,7 +2,7 @@ using Actors.Jobs;
 using Actors.Privacy;
 using Microsoft.Extensions.Hosting;
 
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 /// <summary>Plants a marker in every personal field, moves the clock three years ahead, and searches.</summary>
 public sealed class RetentionMarkerTests

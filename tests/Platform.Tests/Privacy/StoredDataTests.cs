@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Privacy;
+namespace Actors.Platform.Tests.Privacy;
 
 /// <summary>Checks that the search for markers is not blind to an encoding that the storage uses.</summary>
 public sealed class StoredDataTests

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Problems;
+namespace Actors.Platform.Tests.Problems;
 
 /// <summary>Tests what operators find in the log when a request fails because of an outage.</summary>
 public sealed class OutageLoggingTests

@@ -5,7 +5,7 @@ using Actors.Api.Problems;
 using Actors.Organisations;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Problems;
+namespace Actors.Platform.Tests.Problems;
 
 public sealed class ProblemLanguageTests(SharedApiFactory api)
 {

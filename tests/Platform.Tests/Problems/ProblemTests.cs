@@ -2,7 +2,7 @@ using System.IO.Pipelines;
 using Actors.Api.Limits;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Problems;
+namespace Actors.Platform.Tests.Problems;
 
 public sealed class ProblemTests(SharedApiFactory api)
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Problems;
+namespace Actors.Platform.Tests.Problems;
 
 public sealed class RetryTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Publik;
+namespace Actors.Platform.Tests.Publik;
 
 /// <summary>An API that keeps explaining its refusals, however many invalid URLs the tests send.</summary>
 public sealed class SignedUrlApi : AdjustableClockApi

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Publik;
+namespace Actors.Platform.Tests.Publik;
 
 /// <summary>Tests that signed URLs authenticate Publik, and each way in which an attacker could abuse one.</summary>
 public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlApi>, IDisposable

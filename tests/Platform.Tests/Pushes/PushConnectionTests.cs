@@ -3,7 +3,7 @@ using Actors.Api.Hubs;
 using Actors.Api.Pushes;
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Pushes;
+namespace Actors.Platform.Tests.Pushes;
 
 /// <summary>Tests that the queue of messages for a connected page is bounded.</summary>
 public sealed class PushConnectionTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Releases;
+namespace Actors.Platform.Tests.Releases;
 
 /// <summary>
 /// Checks that this build can read what the last release stored, which <c>last-release.txt</c> describes.
@@ -13,7 +13,7 @@ public sealed class LastReleaseTests
             Repository.PathOf("artifacts/stored-formats.txt"),
             StoredFormats.DescribeCurrentBuild().Select(line => $"{line.Key} = {line.Value}")
         );
-        var released = File.ReadLines(Repository.PathOf("tests/Grains.Tests/Releases/last-release.txt"))
+        var released = File.ReadLines(Repository.PathOf("tests/Platform.Tests/Releases/last-release.txt"))
             .Select(line => line.Split(" = ", 2))
             .ToDictionary(line => line[0], line => line[1]);
 

@@ -2,7 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Security.Cryptography;
 
-namespace Actors.Grains.Tests.Releases;
+namespace Actors.Platform.Tests.Releases;
 
 /// <summary>
 /// Lists the names and formats on which stored data depends, as <c>key = value</c> lines: reminders,
@@ -15,8 +15,9 @@ internal static class StoredFormats
 
     private static readonly Type[] s_productTypes =
     [
-        .. new[] { "Infrastructure", "GrainInterfaces", "Grains", "Silo" }
-            .SelectMany(name => Assembly.Load($"Actors.{name}").GetTypes())
+        .. ProductAssemblies
+            .All.Except(ProductAssemblies.Api)
+            .SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.Namespace?.StartsWith("Actors", StringComparison.Ordinal) is true),
     ];
 

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Unit.Tests.Settings;
+namespace Actors.Platform.Tests.Settings;
 
 public sealed class SettingsCatalogTests
 {

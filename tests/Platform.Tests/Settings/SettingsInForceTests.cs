@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Unit.Tests.Settings;
+namespace Actors.Platform.Tests.Settings;
 
 public sealed class SettingsInForceTests
 {

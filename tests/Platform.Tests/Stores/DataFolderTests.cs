@@ -1,7 +1,7 @@
 using System.Runtime.Versioning;
 using Microsoft.Data.Sqlite;
 
-namespace Actors.Silo.Tests.Storage.Sqlite;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class DataFolderTests : IDisposable
 {

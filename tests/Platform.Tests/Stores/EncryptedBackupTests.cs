@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
     : IClassFixture<EncryptedBackupTests.Fixture>,

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>
 /// Tests connection errors that need no PostgreSQL server. The other PostgreSQL tests are in System.Tests.

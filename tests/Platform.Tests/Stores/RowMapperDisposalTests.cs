@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class RowMapperDisposalTests
 {

@@ -1,3 +1,3 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class SqliteAuditLogTests : AuditLogConformance<SqliteHarness>;

@@ -3,7 +3,7 @@ using System.IO.Compression;
 using Actors.Privacy;
 using Dapper;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class SqliteBackupTests : BackupConformance
 {

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Tallying;
-
-namespace Actors.Silo.Tests.Storage.Sqlite;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>
 /// Tests behavior on a full disk. The test limits the size of the SQLite database, which causes the same error.

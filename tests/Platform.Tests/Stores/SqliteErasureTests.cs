@@ -1,5 +1,3 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Privacy;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class SqliteErasureTests : ErasureConformance<SqliteHarness>;

@@ -1,9 +1,8 @@
 using Actors.Jobs;
-using Actors.Silo.Tests.Tallying;
 using Dapper;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Silo.Tests.Storage.Sqlite;
+namespace Actors.Platform.Tests.Stores;
 
 public sealed class SqliteScrubberTests : IDisposable
 {

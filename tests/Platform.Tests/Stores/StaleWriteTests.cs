@@ -1,7 +1,7 @@
 using Orleans.Providers;
 using Orleans.Storage;
 
-namespace Actors.Grains.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>
 /// Tests that a silo that was frozen cannot overwrite the state of grains that have since moved to another silo.

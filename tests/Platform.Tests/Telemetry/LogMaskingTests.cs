@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
 
-namespace Actors.Api.Tests.Telemetry;
+namespace Actors.Platform.Tests.Telemetry;
 
 public sealed class LogMaskingTests(SharedApiFactory api)
 {

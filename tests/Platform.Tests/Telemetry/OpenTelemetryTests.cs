@@ -3,7 +3,7 @@ using Actors.Silo.Telemetry;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Trace;
 
-namespace Actors.Api.Tests.Telemetry;
+namespace Actors.Platform.Tests.Telemetry;
 
 /// <summary>
 /// Tests the OpenTelemetry setup. Trace export is tested in System.Tests instead, because in this process the traces of

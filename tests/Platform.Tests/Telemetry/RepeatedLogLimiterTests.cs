@@ -3,7 +3,7 @@ using Actors.Silo.Telemetry;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Api.Tests.Telemetry;
+namespace Actors.Platform.Tests.Telemetry;
 
 public sealed class RepeatedLogLimiterTests
 {

@@ -1,14 +1,12 @@
-using Actors.Api.Tests.Notifications;
 using Actors.Api.Webhooks;
 
-namespace Actors.Api.Tests.Webhooks;
+namespace Actors.Platform.Tests.Webhooks;
 
 /// <summary>
 /// Tests the webhook routes. The fixture allows Web Push to use private IP addresses. The tests check that webhooks
 /// still cannot use them.
 /// </summary>
-[Collection(PushCollection.Name)]
-public sealed class WebhookRouteTests(PushApi api)
+public sealed class WebhookRouteTests(PushApi api) : IClassFixture<PushApi>
 {
     private static readonly WebhookBody s_validWebhook = new(
         "CRM",

@@ -1,7 +1,7 @@
 using Actors.Http;
 using Actors.Webhooks;
 
-namespace Actors.Grains.Tests.Webhooks;
+namespace Actors.Platform.Tests.Webhooks;
 
 public sealed class WebhookSenderTests
 {

@@ -1,9 +1,6 @@
-using Actors.Grains.Tests.Meetings;
-using Actors.Grains.Tests.Notifications;
-using Actors.Grains.Tests.Tallying;
 using Actors.Webhooks;
 
-namespace Actors.Grains.Tests.Webhooks;
+namespace Actors.Platform.Tests.Webhooks;
 
 /// <summary>
 /// Tests webhook delivery end to end, from the grain that raises an event to a real HTTP server. The clock is fake.
@@ -255,9 +252,12 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     private Task AdvanceUntilAsync(Func<Task<bool>> condition) =>
-        MeetingWorld.WaitUntilAsync(() =>
-        {
-            _world.AdvanceSeconds(1);
-            return condition();
-        });
+        Poll.UntilAsync(
+            () =>
+            {
+                _world.AdvanceSeconds(1);
+                return condition();
+            },
+            Cancellation
+        );
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>An API with short terminal queues, in which a test can disturb the calls that queue a job.</summary>
 public sealed class BadgePrintingApi : TallyApi

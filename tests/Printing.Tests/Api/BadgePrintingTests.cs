@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that a check-in at a paired reader prints one badge, and that staff can print it again.</summary>
 public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<BadgePrintingApi>, IAsyncLifetime

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 public sealed class ConcatenatedFilesTests
 {

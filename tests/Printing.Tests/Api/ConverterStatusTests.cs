@@ -3,7 +3,7 @@ using Actors.Api.Printing;
 using Actors.Api.StaffConsole.Home;
 using Actors.Operations;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that the status names what a converter behind a socket lacks.</summary>
 public sealed class ConverterStatusTests

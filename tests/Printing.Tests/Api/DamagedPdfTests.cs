@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that a PDF is rejected if one of its pages has lost its content.</summary>
 [Collection(PrintCollection.Name)]

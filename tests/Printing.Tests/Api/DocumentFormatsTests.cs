@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 public sealed class DocumentFormatsTests : IDisposable
 {

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests the routes that register, read, change and delete files by PIN.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>A guest's device, with a key of its own.</summary>
 internal sealed class Guest : IDisposable

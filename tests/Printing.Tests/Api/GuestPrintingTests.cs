@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>All guests share the limits, so a test that counts their sheets or files has its own API.</summary>
 public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>

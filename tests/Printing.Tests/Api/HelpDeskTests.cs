@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.SignalR;
 using static System.Net.HttpStatusCode;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests the routes that the console's file, member and terminal pages use.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests PDFs of a few hundred bytes that are crafted for denial of service.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests IPP jobs with several files, in one document as CUPS sends them, or in several.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests personal printers over IPP, in normal use and under attack.</summary>
 [Collection(PrintCollection.Name)]

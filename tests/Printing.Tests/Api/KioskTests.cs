@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>
 /// Tests terminals that connect through the hub. They acknowledge a job before printing it and report its progress.

@@ -6,7 +6,7 @@ using MimeKit;
 using SixLabors.ImageSharp;
 using SixLabors.ImageSharp.PixelFormats;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 public sealed class MailUnpackerTests
 {

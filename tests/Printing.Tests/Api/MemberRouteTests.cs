@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests the routes that manage the members who are allowed to print.</summary>
 [Collection(PrintCollection.Name)]

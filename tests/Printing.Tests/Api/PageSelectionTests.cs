@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that a terminal receives only page selections in canonical form.</summary>
 [Collection(PrintCollection.Name)]

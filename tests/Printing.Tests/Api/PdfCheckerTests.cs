@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that the PDF checker does not time out on a simple file just because the machine is busy.</summary>
 public sealed class PdfCheckerTests : IDisposable

@@ -2,7 +2,7 @@ using Actors.Api.Limits;
 using Actors.Api.Printing;
 using Actors.Api.Settings;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests the rate limits on PIN guesses.</summary>
 public sealed class PinLimiterTests

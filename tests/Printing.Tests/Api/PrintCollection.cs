@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>The tests that share one <see cref="PrintApi"/>. They run one at a time.</summary>
 [CollectionDefinition(Name)]

@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>
 /// Tests that a rejected or failed print request leaves earlier jobs intact and releases the quota that it reserved.

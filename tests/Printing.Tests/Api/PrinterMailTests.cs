@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests binding an email address to a personal printer.</summary>
 public sealed class PrinterMailTests

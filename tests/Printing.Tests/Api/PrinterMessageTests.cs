@@ -1,6 +1,6 @@
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 public sealed class PrinterMessageTests
 {

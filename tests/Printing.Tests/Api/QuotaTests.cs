@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>
 /// Tests storage limits and the monthly quota of paper sheets. A queued job reserves part of the quota. The reservation

@@ -1,7 +1,7 @@
 using Actors.Api.Printing;
 using MimeKit;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 public sealed class SenderAuthenticationTests
 {

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests that what is offered, charged and shown follows what a terminal says about its printer.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,7 +1,7 @@
 using System.Net.WebSockets;
 using Actors.Api.Printing;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests valid and corrupted WebSocket frames on a terminal's connection.</summary>
 public sealed class TerminalSocketTests

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests terminals that connect over a plain WebSocket.</summary>
 [Collection(PrintCollection.Name)]

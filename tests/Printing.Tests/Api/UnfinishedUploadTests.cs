@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>
 /// Tests that unfinished uploads count against the storage quotas, and that their processing stops when the client

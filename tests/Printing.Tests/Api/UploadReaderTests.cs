@@ -1,7 +1,7 @@
 using Actors.Api.Printing;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests the reader for multipart uploads with valid and corrupted bodies.</summary>
 public sealed class UploadReaderTests

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Actors.Api.Tests.Printing;
+namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests which uploads are accepted and which are rejected.</summary>
 [Collection(PrintCollection.Name)]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Printing.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class GuestPrintingConsoleTests(ConsoleHost host)

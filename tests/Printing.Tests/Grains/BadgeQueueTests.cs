@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests how a terminal's queue treats badges differently from documents.</summary>
 public sealed class BadgeQueueTests

@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests that erasure and retention remove a member's data from grains as well as from tables.</summary>
 public sealed class MemberErasureTests

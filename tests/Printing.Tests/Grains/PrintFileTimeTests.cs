@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests the retention and listing of print files.</summary>
 public sealed class PrintFileTimeTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>
 /// Tests that submitting a print job is idempotent, and that an interrupted submission is later completed or undone.

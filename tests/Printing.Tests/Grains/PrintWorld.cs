@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>A test cluster with one member, who has a monthly sheet quota and one uploaded file.</summary>
 internal sealed class PrintWorld(GrainCluster cluster, GrainFaults faults) : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests that a member gets reserved quota back even if the first attempt to release it fails.</summary>
 public sealed class SheetReleaseTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests a terminal's QR codes, which are generated in advance, valid once and deleted after use.</summary>
 public sealed class TerminalCodeTests

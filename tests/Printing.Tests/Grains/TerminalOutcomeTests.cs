@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Tests what is charged and delivered after a printer fails, a silo restarts or a file disappears.</summary>
 public sealed class TerminalOutcomeTests

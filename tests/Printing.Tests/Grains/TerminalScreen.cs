@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>A passive terminal connection that records the QR codes pushed to it.</summary>
 internal sealed class TerminalScreen : IPushObserver

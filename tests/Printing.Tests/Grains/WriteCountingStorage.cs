@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Grains.Tests.Printing;
+namespace Actors.Printing.Tests.Grains;
 
 /// <summary>Grain storage that counts writes.</summary>
 internal sealed class WriteCountingStorage : StorageInterceptor

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Printing;
+namespace Actors.Printing.Tests.Rules;
 
 public sealed class PageRangesTests
 {

@@ -1,3 +1,3 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 public sealed class SqlitePrinterStoreTests : PrinterStoreConformance<SqliteHarness>;

@@ -1,5 +1,3 @@
-using Actors.Silo.Tests.Storage;
-
 namespace Actors.SystemTests.Cluster;
 
 /// <summary>Tests failovers to a real streaming replica.</summary>

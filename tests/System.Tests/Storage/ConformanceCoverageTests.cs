@@ -1,24 +1,29 @@
-using Actors.Silo.Tests.Storage;
-
 namespace Actors.SystemTests.Storage;
 
 [Trait("Category", "Gate")]
 public sealed class ConformanceCoverageTests
 {
-    [Theory]
-    [InlineData(typeof(SqliteHarness))]
-    [InlineData(typeof(PostgresHarness))]
-    public void EverySuite_HasASubclassForTheDatabase(Type harness)
+    [Fact]
+    public void EverySuite_HasASubclassForBothDatabases()
     {
-        var suites = typeof(StorageConformance<>).Assembly.GetTypes().Where(IsSuite).ToList();
-        var testClasses = harness.Assembly.GetExportedTypes().Where(type => !type.IsAbstract).ToList();
+        var types = typeof(PostgresHarness).Assembly.GetExportedTypes();
+        var suites = types.Where(IsSuite).ToList();
 
-        var missing = suites.Where(suite =>
-            !testClasses.Exists(type => type.IsSubclassOf(suite.MakeGenericType(harness)))
-        );
+        // The subclasses for SQLite are in other test projects.
+        var sqliteSources = Directory
+            .EnumerateDirectories(Repository.PathOf("tests"), "*.Tests")
+            .SelectMany(project => Directory.EnumerateFiles(project, "*Tests.cs", SearchOption.AllDirectories))
+            .Select(File.ReadAllText)
+            .ToList();
 
         Assert.NotEmpty(suites);
-        Assert.Empty(missing);
+        Assert.All(suites, suite =>
+        {
+            var onPostgres = suite.MakeGenericType(typeof(PostgresHarness));
+            var onSqlite = $": {suite.Name.Split('`')[0]}<{nameof(SqliteHarness)}>";
+            Assert.Contains(types, type => !type.IsAbstract && type.IsSubclassOf(onPostgres));
+            Assert.Contains(sqliteSources, source => source.Contains(onSqlite, StringComparison.Ordinal));
+        });
     }
 
     private static bool IsSuite(Type type) =>

@@ -1,7 +1,3 @@
-using Actors.Silo;
-using Actors.Silo.Tests.Storage;
-using Actors.Silo.Tests.Tallying;
-
 namespace Actors.SystemTests.Storage;
 
 /// <summary>Counts the statements and rows that the scan log costs PostgreSQL, with one silo and with several.</summary>

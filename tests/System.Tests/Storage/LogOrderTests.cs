@@ -1,5 +1,4 @@
-using Actors.Silo.Tests.Storage;
-using Actors.Silo.Tests.Tallying;
+using Actors.Platform.Tests.Stores;
 using Actors.Webhooks;
 using Dapper;
 using Npgsql;

@@ -1,5 +1,4 @@
-using Actors.Silo.Tests.Storage;
-using Actors.Silo.Tests.Tallying;
+using Actors.Platform.Tests.Stores;
 using Dapper;
 
 namespace Actors.SystemTests.Storage;

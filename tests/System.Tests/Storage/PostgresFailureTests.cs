@@ -1,7 +1,4 @@
 using System.Collections.Concurrent;
-using Actors.Silo;
-using Actors.Silo.Tests.Storage;
-using Actors.Silo.Tests.Tallying;
 using Npgsql;
 
 namespace Actors.SystemTests.Storage;

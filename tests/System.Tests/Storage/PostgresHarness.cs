@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Actors.Silo;
-using Actors.Silo.Tests.Storage;
 
 namespace Actors.SystemTests.Storage;
 

@@ -1,5 +1,5 @@
 using Actors.Operations;
-using Actors.Silo.Tests.Storage;
+using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Storage;
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using Actors.Silo;
-using Actors.Silo.Tests.Storage;
 using Actors.TestSilo;
 
 namespace Actors.SystemTests.Storage;

@@ -1,6 +1,5 @@
-using Actors.Silo;
+using Actors.Platform.Tests.Stores;
 using Actors.Silo.Hosting;
-using Actors.Silo.Tests.Storage;
 using Dapper;
 
 namespace Actors.SystemTests.Upgrades;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using Actors.Silo.Tests.Storage;
+using Actors.Platform.Tests.Stores;
 using Dapper;
 using Npgsql;
 

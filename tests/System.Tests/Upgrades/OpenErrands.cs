@@ -1,4 +1,4 @@
-using Actors.Silo.Tests.Storage;
+using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Actors.Silo.Tests.Storage;
+using Actors.Platform.Tests.Stores;
 using Dapper;
 
 namespace Actors.SystemTests.Upgrades;

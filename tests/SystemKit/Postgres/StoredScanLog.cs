@@ -1,6 +1,4 @@
 using Actors.Api.Tallying;
-using Actors.Storage;
-using Actors.Tallying;
 using Npgsql;
 
 namespace Actors.SystemKit;

@@ -1,4 +1,3 @@
-using Actors.Storage;
 using Npgsql;
 
 namespace Actors.SystemKit;

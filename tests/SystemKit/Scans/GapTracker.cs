@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Actors.SystemKit;
 
 /// <summary>Tracks the longest time that any client went without a successful response.</summary>

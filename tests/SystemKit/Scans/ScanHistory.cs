@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Actors.SystemKit;
 
 /// <summary>Collects the responses and failures that the simulated readers observe. It is thread-safe.</summary>

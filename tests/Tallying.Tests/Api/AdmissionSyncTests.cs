@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests zones, answers and overrides on the routes and the hub that reader pages use.</summary>
 public sealed class AdmissionSyncTests(SharedApiFactory api)

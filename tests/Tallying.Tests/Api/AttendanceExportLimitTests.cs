@@ -1,7 +1,7 @@
 using Actors.Api.Auth;
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class AttendanceExportLimitTests
 {

@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class AttendeeErasureTests(SharedApiFactory api)
 {

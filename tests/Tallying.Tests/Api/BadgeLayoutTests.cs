@@ -2,7 +2,7 @@ using Actors.Api.Pdf;
 using Actors.Api.Tallying;
 using PdfSharp.Drawing;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class BadgeLayoutTests : IDisposable
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the barcodes of other ticket shops, which are aliases of certificates.</summary>
 public sealed class BarcodeTests(SharedApiFactory api)

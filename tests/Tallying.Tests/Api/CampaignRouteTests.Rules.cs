@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 // The routes for zones, ticket types, event details, presets and simulated entries.
 public sealed partial class CampaignRouteTests

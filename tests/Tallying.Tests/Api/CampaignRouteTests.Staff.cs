@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the campaign routes that the console's pages use.</summary>
 public sealed partial class CampaignRouteTests

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the routes for campaigns and their event logs, including authorization.</summary>
 public sealed partial class CampaignRouteTests(SharedApiFactory api)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests saving certificates in batches.</summary>
 public sealed class CertificateBatchTests(SharedApiFactory api)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the certificate and reader routes, as the original specification defines them.</summary>
 public sealed class CertificateRouteTests(SharedApiFactory api)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Tests that a reader's direction (entry, exit or both) at the time of a scan decides whether the scan is accepted.

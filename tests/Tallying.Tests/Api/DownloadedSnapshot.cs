@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>A parsed response of <c>GET /pointage/snapshot</c>. Parsing checks the structure of the sections.</summary>
 internal sealed class DownloadedSnapshot

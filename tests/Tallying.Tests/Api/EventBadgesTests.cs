@@ -1,7 +1,7 @@
 using Actors.Api.Tallying;
 using Actors.Organisations;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class EventBadgesTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests exits, undos, refused codes, gates and directions over HTTP.</summary>
 public sealed class ExitRouteTests(SharedApiFactory api)

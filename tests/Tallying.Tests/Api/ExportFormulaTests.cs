@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Tests that exports cannot inject spreadsheet formulas. A system test also opens them in LibreOffice.

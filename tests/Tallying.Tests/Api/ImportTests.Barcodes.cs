@@ -1,8 +1,9 @@
 using Actors.Api.Importing;
 using Actors.Api.Tallying;
 using ClosedXML.Excel;
+using static Actors.ApiKit.ImportReports;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 // Barcodes of other ticket shops in imported files.
 public sealed partial class ImportTests

@@ -1,6 +1,6 @@
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed partial class ImportTests
 {
@@ -74,7 +74,7 @@ public sealed partial class ImportTests
     {
         var leases = Enumerable
             .Range(0, 13)
-            .Select(index => new Api.Auth.Caller($"caller-{index}", "", []))
+            .Select(index => new Actors.Api.Auth.Caller($"caller-{index}", "", []))
             .Select(caller =>
                 api.Services.GetRequiredService<BulkLimiter>().AcquireAsync(caller, rows: 0, Cancellation)
             )

@@ -1,8 +1,9 @@
 using System.IO.Compression;
 using Actors.Api.Importing;
 using ClosedXML.Excel;
+using static Actors.ApiKit.ImportReports;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests importing files that are small, but would take a lot of time or memory to parse.</summary>
 public sealed partial class ImportTests

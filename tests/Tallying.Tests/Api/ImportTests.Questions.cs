@@ -1,6 +1,7 @@
 using ClosedXML.Excel;
+using static Actors.ApiKit.ImportReports;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 // Files that could admit, lose or invent an attendee, and the questions that they raise.
 public sealed partial class ImportTests

@@ -1,6 +1,7 @@
 using ClosedXML.Excel;
+using static Actors.ApiKit.ImportReports;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests importing attendees from files, and printing and mailing their codes.</summary>
 public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
@@ -251,46 +252,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
-    [Fact]
-    public async Task ImportMembers_WithSomeInvalidRows_StoresTheValidOnes()
-    {
-        using var file = HttpTestExtensions.CreateEncodedContent(
-            "Nom;N° d’adhérent;N° étudiant\nLefèvre;1\u00a0001;\nRoy;1 001;5\nDurand;;\nPetit;;5",
-            "text/csv",
-            "windows-1252"
-        );
-        using var response = await _campaign.StaffClient.PostAsync(
-            "/api/print/members/import".ToUri(),
-            file,
-            Cancellation
-        );
-
-        Assert.Equal(
-            "2 accepted, 2 refused, line 3 duplicate, line 4 number_missing",
-            await ReadImportSummaryAsync(response)
-        );
-
-        // The union number is kept, and a row-number column is not mistaken for it.
-        foreach (
-            var text in (string[])["Nom;N° adhérent;N° étudiant\nLefèvre;1001;077", "N°;Nom;N° étudiant\n1;Lefevre;77"]
-        )
-        {
-            using var again = await _campaign.StaffClient.PostAsync(
-                "/api/print/members/import".ToUri(),
-                new StringContent(text),
-                Cancellation
-            );
-            Assert.Equal("1 accepted", await ReadImportSummaryAsync(again));
-        }
-
-        Assert.True(
-            await _campaign.AnonymousClient.GetFromJsonAsync<bool>(
-                "/print/is_union_member?surname=lefevre&number=1001&v=1",
-                Cancellation
-            )
-        );
-    }
-
     private static string JoinFieldValues(Holder person) =>
         string.Join(
             '|',
@@ -299,19 +260,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
                 .Where(entry => entry.Key is not (Attendee.GivenNameField or Attendee.SurnameField))
                 .Select(entry => entry.Value)
         );
-
-    private static async Task<string> ReadImportSummaryAsync(HttpResponseMessage response)
-    {
-        var report = await response.ReadJsonAsync();
-        Assert.True(response.IsSuccessStatusCode, report.ToJsonString());
-        Assert.Equal((int)report["rowCount"]!, report["counts"]!.AsObject().Sum(count => (int)count.Value!));
-        var counts = report["counts"]!.AsObject().Select(count => $"{count.Value} {count.Key}");
-        var rows = report["refused"]!
-            .AsArray()
-            .Concat(report["warnings"]!.AsArray())
-            .Select(row => $"line {row!["line"]} {row["code"]}");
-        return string.Join(", ", counts.Concat(rows));
-    }
 
     private string? FormatLocalTime(DateTimeOffset? time) =>
         time is { } known

@@ -1,6 +1,6 @@
 using Orleans.Concurrency;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Tests staff operations that run at the same time as another operation, or that are cut short by an API failure.

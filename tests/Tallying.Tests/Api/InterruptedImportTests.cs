@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that an interrupted import says what it saved, and that sending it again completes it.</summary>
 public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the rate limit on a reader's requests for ticket metadata, which prevents bulk extraction.</summary>
 public sealed class MetadataLimitTests(SharedApiFactory api)

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class PeerTests(SharedApiFactory api)
 {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Publik;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the routes under <c>/qrcode</c> with Publik's signed URLs and template bodies.</summary>
 public sealed class PublikTicketTests(SharedApiFactory api)

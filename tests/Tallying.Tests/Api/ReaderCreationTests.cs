@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that a scan cannot be backdated to before its reader was created.</summary>
 public sealed class ReaderCreationTests(SharedApiFactory api)

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.SignalR;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>A hub client that simulates a reader page.</summary>
 internal sealed class ReaderPage : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the HTTP routes that reader pages call.</summary>
 public sealed class ReaderRouteTests(SharedApiFactory api)
@@ -152,7 +152,7 @@ public sealed class ReaderRouteTests(SharedApiFactory api)
                 ReaderTime: default
             ));
 
-        Assert.Equal(expected, Api.Tallying.TallySync.GetNextBatch([.. scans]).Length);
+        Assert.Equal(expected, Actors.Api.Tallying.TallySync.GetNextBatch([.. scans]).Length);
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests a reader's online search by email address and ticket number.</summary>
 public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the recovery of scans that the database has lost.</summary>
 public sealed class RecoveryTests

@@ -4,7 +4,7 @@ using Actors.Api.Problems;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the time and size limits on request bodies.</summary>
 public sealed class RequestBodyLimitTests

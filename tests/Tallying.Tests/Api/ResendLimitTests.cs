@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that a client gains nothing by calling its scans resent.</summary>
 public sealed class ResendLimitTests(ResendLimitTests.Fixture api) : IClassFixture<ResendLimitTests.Fixture>

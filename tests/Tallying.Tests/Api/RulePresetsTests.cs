@@ -1,6 +1,6 @@
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests presets, and the sentences and IDs that they are built from.</summary>
 public sealed class RulePresetsTests

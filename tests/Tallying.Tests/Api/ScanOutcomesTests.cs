@@ -1,6 +1,6 @@
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Pins the <c>outcome</c> of every combination of type, answer and effect that the log can hold. The expected words are

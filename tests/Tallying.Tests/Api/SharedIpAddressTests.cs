@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Limits;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Tests that one phone's failed attempts do not block other phones. All phones at a venue share one IP address.

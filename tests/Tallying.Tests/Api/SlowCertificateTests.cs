@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class SlowCertificateTests
 {

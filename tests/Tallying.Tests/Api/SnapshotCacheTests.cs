@@ -3,7 +3,7 @@ using Actors.Api.Problems;
 using Actors.Api.Tallying;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class SnapshotCacheTests : IDisposable
 {

@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.IO.Compression;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests what phones download for offline use: the snapshot, the feed and the configuration.</summary>
 public sealed class SnapshotTests(SharedApiFactory api)

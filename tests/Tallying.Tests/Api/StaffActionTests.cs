@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests voiding, check-ins and check-outs by staff, changes to a ticket, and the speed warning.</summary>
 public sealed class StaffActionTests(SharedApiFactory api)

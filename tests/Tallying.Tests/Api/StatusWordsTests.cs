@@ -1,6 +1,6 @@
 using Actors.Api.Importing;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class StatusWordsTests
 {

@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using Actors.Api.Formats;
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the parsers for sync request bodies, cursors and times.</summary>
 [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]

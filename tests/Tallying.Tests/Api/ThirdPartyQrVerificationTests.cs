@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Decodes and verifies a certificate's QR code image with third-party libraries.</summary>
 public sealed class ThirdPartyQrVerificationTests(SharedApiFactory api) : IDisposable

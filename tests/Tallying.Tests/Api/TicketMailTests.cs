@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Mail;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests ticket emails end to end, from adding the attendees to delivery at a real SMTP server.</summary>
 public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixture<TicketMailTests.Fixture>

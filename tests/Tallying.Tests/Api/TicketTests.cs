@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>
 /// Tests that knowing a certificate's UUID is not enough to obtain its QR code or short code. This matters because

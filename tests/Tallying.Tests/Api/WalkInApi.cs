@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>An API with low walk-in limits and paused mail, in which a test can interrupt a grain.</summary>
 public sealed class WalkInApi : TallyApi

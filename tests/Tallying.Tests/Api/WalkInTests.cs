@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the right to add walk-ins, the route that issues them, and their revocation by a void.</summary>
 public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyncLifetime

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that a ticket admits only its holder after it was replaced, transferred or blocked.</summary>
 public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyncLifetime

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Api.Tests.Support;
+namespace Actors.ApiKit;
 
 /// <summary>Makes the saves of a campaign's certificates fail as they do in an outage.</summary>
 internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.ApiKit;
 
 /// <summary>A campaign with one attendee, Ada Lovelace, and one reader, Marie, created through the HTTP API.</summary>
 internal sealed class SampleCampaign(ConsoleHost host, string certificate, string reader)

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.ApiKit;
 
 /// <summary>Creates sample rows of the scan log.</summary>
 internal static class SampleScanLogRows

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.ApiKit;
 
 /// <summary>Appends the rows that a certificate grain would store for the scans of an offline reader.</summary>
 internal sealed class SampleScans(IStorageHarness storage)

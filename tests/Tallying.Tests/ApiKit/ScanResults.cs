@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.ApiKit;
 
 /// <summary>Reads the parts of a result that must have been confirmed.</summary>
 internal static class ScanResults

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.ApiKit;
 
 /// <summary>Injects failures into the scan log, the certificate store and grain state storage.</summary>
-internal sealed class StorageFaults : StorageInterceptor
+internal sealed class StorageFaults : GrainStateFaults
 {
     /// <summary>Whether appending to the log fails.</summary>
     public bool ShouldFailLogAppend { get; set; }
@@ -20,12 +20,6 @@ internal sealed class StorageFaults : StorageInterceptor
     /// <summary>The ID of a certificate whose reads fail.</summary>
     public Guid? UnreadableCertificateId { get; set; }
 
-    /// <summary>The name of a grain state whose reads and writes fail.</summary>
-    public string? StateNameToFail { get; set; }
-
-    /// <summary>The name of a grain state whose writes are committed but then reported as failed.</summary>
-    public string? StateNameToFailAfterWrite { get; set; }
-
     /// <summary>The cutoff time passed to each <c>DeleteBeforeAsync</c> call on the scan log, from all silos.</summary>
     public ConcurrentQueue<DateTimeOffset> LogDeletionCutoffs { get; } = new();
 
@@ -39,20 +33,8 @@ internal sealed class StorageFaults : StorageInterceptor
         base.Install(services);
     }
 
-    protected override void BeforeAccess(string state, bool writes) => ThrowIf(state == StateNameToFail);
-
-    protected override void AfterWrite(string state) => ThrowIf(state == StateNameToFailAfterWrite);
-
     private static T GetRegisteredInstance<T>(IServiceCollection services) =>
         (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
-
-    private static void ThrowIf(bool fails)
-    {
-        if (fails)
-        {
-            throw new DependencyUnavailableException("No space left on device.");
-        }
-    }
 
     private sealed class FaultyLog(ITallyLog log, StorageFaults faults) : ITallyLog
     {

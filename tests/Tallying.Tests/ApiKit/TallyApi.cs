@@ -34,16 +34,4 @@ public class TallyApi : ApiFactory
         Assert.Equal(HttpStatusCode.Created, response.StatusCode);
         return CreateClientWithToken((string)(await response.ReadJsonAsync())["token"]!);
     }
-
-    /// <summary>Creates a client whose token has the given scopes.</summary>
-    public async Task<HttpClient> CreateClientWithScopesAsync(params string[] scopes)
-    {
-        using var admin = CreateClientWithToken();
-        using var response = await admin.PostAsJsonAsync(
-            "/api/tokens".ToUri(),
-            new { name = "test", scopes },
-            TestContext.Current.CancellationToken
-        );
-        return CreateClientWithToken((string)(await response.ReadJsonAsync())["token"]!);
-    }
 }

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.ApiKit;
 
 /// <summary>A test cluster with one campaign, and helpers for the tallying tests.</summary>
 public sealed class TallyWorld : IAsyncDisposable

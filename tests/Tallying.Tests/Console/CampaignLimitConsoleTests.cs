@@ -2,7 +2,7 @@ using System.Security.Claims;
 using Actors.Api.Auth;
 using Actors.Api.StaffConsole.Administration;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class CampaignLimitConsoleTests(ConsoleHost host)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class EntryRulesConsoleTests(ConsoleHost host)

@@ -2,7 +2,7 @@ using Actors.Api.Operations;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Operations;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class FindingNotesTests(ConsoleHost host)

@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class LocalLinkWarningTests(ConsoleHost host)

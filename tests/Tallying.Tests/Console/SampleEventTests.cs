@@ -1,6 +1,6 @@
 using Actors.Api.Auth;
 
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 /// <summary>The sample is offered only on an empty installation, so each test starts its own.</summary>
 public sealed class SampleEventTests : IAsyncLifetime

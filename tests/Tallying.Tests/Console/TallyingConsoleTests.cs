@@ -1,8 +1,10 @@
-namespace Actors.Api.Tests.StaffConsole;
+namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
 public sealed class TallyingConsoleTests(ConsoleHost host)
 {
+    private CertificateSaveOutage SaveOutage => host.Factory.Services.GetRequiredService<CertificateSaveOutage>();
+
     [Fact]
     public async Task Campaign_CanBeCreatedWithACapacityGatesAndAReader()
     {
@@ -89,7 +91,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     [Fact]
     public async Task LivePage_WhileTheAttendeeListIsBehind_StillShowsTheOccupancyAndTheScans()
     {
-        await host.FreezeAttendeeListAsync("behind");
+        await host.Factory.FreezeAttendeeListAsync("behind");
         try
         {
             var campaign = await SampleCampaign.CreateAsync(host, "behind");
@@ -104,7 +106,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         }
         finally
         {
-            await host.UnfreezeAttendeeListAsync();
+            await host.Factory.UnfreezeAttendeeListAsync();
         }
     }
 
@@ -170,7 +172,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync(Path);
         await page.ChooseFileAsync("guests.csv", Encoding.UTF8.GetBytes(string.Join('\n', rows.Prepend("Name;Email"))));
 
-        host.SaveOutage.Start("outage", afterSaves: 200);
+        SaveOutage.Start("outage", afterSaves: 200);
         await page.SubmitExpectingErrorAsync("Rows saved: 200 of 201");
         page.ShouldShow("only some of these rows are saved");
         await using (var reopened = await host.OpenPageAsync(Path))
@@ -178,7 +180,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             reopened.ShouldShow("Rows saved: 200 of 201");
         }
 
-        host.SaveOutage.End("outage");
+        SaveOutage.End("outage");
         await page.SubmitAsync();
         page.ShouldShow("The import is finished.");
         await using var later = await host.OpenPageAsync(Path);

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests entry rules, undos and zone counts with the real grains.</summary>
 public sealed class AdmissionTests

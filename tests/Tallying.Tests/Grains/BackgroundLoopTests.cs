@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests that the loops behind scans continue after an exception.</summary>
 public sealed class BackgroundLoopTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests certificates and the campaigns that sign them.</summary>
 public sealed class CertificateTests

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Simulates a connected reader page and records the pushes that it receives.</summary>
 internal sealed class ConnectedReaderPage(TallyWorld world) : IPushObserver

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>
 /// Tests that the time when each reader was last online is recorded, even for a reader that scans nothing.

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests the occupancy counters and their pushes to connected pages.</summary>
 public sealed class CounterTests

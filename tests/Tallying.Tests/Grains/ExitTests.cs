@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests how the reader grain handles exits, undone scans and rejected QR codes.</summary>
 public sealed class ExitTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>
 /// Tests storage failures at each step of a scan. Confirmed results are durable, unconfirmed scans can be retried, and

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests that connected pages receive the events of all readers, on any silo.</summary>
 public sealed class PushTests

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests reader authorization, clock correction and event listing.</summary>
 public sealed class ReaderTests

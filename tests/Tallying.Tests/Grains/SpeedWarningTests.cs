@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests how much time the speed warning credits to a reader that claims to have a backlog.</summary>
 public sealed class SpeedWarningTests : IAsyncLifetime

@@ -1,6 +1,6 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
-/// <summary>Tests the staff actions that depend on time or on failures. Api.Tests covers the others.</summary>
+/// <summary>Tests the staff actions that depend on time or on failures. API tests cover the others.</summary>
 public sealed class StaffActionTests
 {
     private readonly BrokenCertificateFilter _filter = new();

@@ -1,4 +1,4 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>
 /// Tests how the first scan of a certificate is chosen. The tests use the real reader and certificate grains.

@@ -1,6 +1,6 @@
 using System.Data.Common;
 
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>A database on which every statement fails.</summary>
 internal sealed class UnavailableTables() : Tables(new StorageHealth())

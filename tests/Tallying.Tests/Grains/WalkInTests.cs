@@ -1,6 +1,6 @@
-namespace Actors.Grains.Tests.Tallying;
+namespace Actors.Tallying.Tests.Grains;
 
-/// <summary>Tests walk-ins across a crash. Api.Tests covers everything else.</summary>
+/// <summary>Tests walk-ins across a crash. API tests cover everything else.</summary>
 public sealed class WalkInTests
 {
     private const string Slug = TallyWorld.CampaignSlug;

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class PersonNameTests
 {

@@ -1,5 +1,3 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public sealed class SqliteStaffActionStoresTests : StaffActionStoresConformance<SqliteHarness>;

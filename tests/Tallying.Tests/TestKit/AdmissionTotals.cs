@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.TestKit;
 
 /// <summary>Sums the count and conflict changes of log rows, without using the product's counters.</summary>

@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.TestKit;
 
 /// <summary>Holds a certificate's events, and returns exactly what <see cref="IPassageReader"/> documents.</summary>

@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Formats.Cbor;
 using System.Security.Cryptography;
 using System.Security.Cryptography.Cose;
-using Actors.Tallying;
 
 namespace Actors.TestKit;
 

@@ -1,6 +1,4 @@
 using Actors.Mail;
-using Actors.Privacy;
-using Actors.Silo;
 using Actors.Silo.Hosting;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
@@ -44,7 +42,7 @@ public sealed class GrainCluster : IAsyncDisposable
         var storage = new ServiceCollection()
             .AddSingleton(Time)
             .AddLogging()
-            .AddActorsStorage(SiloModules.All, _folder.FullName, connectionString: null, exclusive: true)
+            .AddActorsStorage(TestModules.All, _folder.FullName, connectionString: null, exclusive: true)
             .UseEmptyDatabase(_folder.FullName);
         _stores =
         [
@@ -222,8 +220,8 @@ public sealed class GrainCluster : IAsyncDisposable
     /// <summary>Returns a store's registration for a silo. A service that calls grains is created per silo.</summary>
     private ServiceDescriptor ShareIfPossible(ServiceDescriptor store)
     {
-        // These have several registrations, and resolving their type would return only the last.
-        if (store.ServiceType == typeof(IPersonalDataHandler) || store.ServiceType == typeof(RetentionRule))
+        // Resolving a type that has several registrations would return only the last.
+        if (_stores.Count(other => other.ServiceType == store.ServiceType) > 1)
         {
             return store;
         }
@@ -257,8 +255,12 @@ public sealed class GrainCluster : IAsyncDisposable
                 }
 
                 silo.Services.AddSingleton(new MailOptions()).AddMail(sendsMail: false);
-                silo.AddActorsGrains(SiloModules.All);
-                new Permits.PermitsGrainModule().AddServices(silo.Services);
+                silo.AddActorsGrains(TestModules.All);
+                foreach (var module in ModuleDefaults.All)
+                {
+                    module.AddSiloServices(silo.Services);
+                }
+
                 SharedSerialization.ForSilos.AddTo(silo.Services);
                 QuickCatalog.AddTo(silo.Services);
                 // Shrink the grain directory cache. The default has room for a million grains, and is scanned at each

@@ -6,8 +6,8 @@ using Orleans.Serialization.TypeSystem;
 namespace Actors.TestKit;
 
 /// <summary>
-/// Speeds up test startup by building Orleans' serializer type metadata only once for all silos, and once for all
-/// clients. The metadata depends only on the loaded assemblies, so it is safe to share.
+/// Speeds up test startup by building Orleans' serializer type metadata only once for each kind of host.
+/// The metadata depends only on the loaded assemblies, so it is safe to share.
 /// </summary>
 internal sealed class SharedSerialization
 {
@@ -18,6 +18,8 @@ internal sealed class SharedSerialization
     private int _hostCount;
 
     public static SharedSerialization ForSilos { get; } = new();
+
+    public static SharedSerialization ForApis { get; } = new();
 
     public static SharedSerialization ForClients { get; } = new();
 

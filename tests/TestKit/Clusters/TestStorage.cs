@@ -1,6 +1,6 @@
-using Actors.Silo;
 using Actors.Storage;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.TestKit;
 
@@ -23,7 +23,7 @@ public static class TestStorage
             .AddLogging()
             .AddSqliteStorage(folder, exclusive: false)
             .UseEmptyDatabase(folder, exclusive: false)
-            .AddStores(SiloModules.All)
+            .AddStores(TestModules.All)
             .BuildServiceProvider();
         s_openServiceProviders.Add(services);
         return services.GetRequiredService<T>();
@@ -40,7 +40,7 @@ public static class TestStorage
     )
     {
         CopyEmptyDatabase(folder);
-        return services.AddSingleton(_ => new SqliteDatabase(folder, exclusive));
+        return services.RemoveAll<SqliteDatabase>().AddSingleton(_ => new SqliteDatabase(folder, exclusive));
     }
 
     /// <summary>Puts empty databases with the current schema into a data folder.</summary>

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Meetings.Tests.Stores;
 
 public abstract class MeetingStoresConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,6 @@
 using Actors.Webhooks;
 
-namespace Actors.Silo.Tests.Storage.Notifications;
+namespace Actors.Notifications.Tests.Stores;
 
 public abstract class DeliveryStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

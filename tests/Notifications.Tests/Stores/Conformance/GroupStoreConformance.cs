@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Notifications;
+namespace Actors.Notifications.Tests.Stores;
 
 public abstract class GroupStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

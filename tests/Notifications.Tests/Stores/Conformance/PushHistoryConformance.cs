@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Notifications;
+namespace Actors.Notifications.Tests.Stores;
 
 public abstract class PushHistoryConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Notifications;
+namespace Actors.Notifications.Tests.Stores;
 
 /// <summary>Creates sample messages, notifications and deliveries.</summary>
 internal static class Sample

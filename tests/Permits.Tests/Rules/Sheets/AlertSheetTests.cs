@@ -2,7 +2,7 @@ using ClosedXML.Excel;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Spreadsheet;
 
-namespace Actors.Unit.Tests.Permits.Sheets;
+namespace Actors.Permits.Tests.Rules;
 
 public sealed class AlertSheetTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Permits.Sheets;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>A write-only stream that, like an HTTP response body, rejects synchronous writes and seeking.</summary>
 internal sealed class AsyncOnlyStream(Stream inner) : Stream

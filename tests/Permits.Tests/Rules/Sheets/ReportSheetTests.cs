@@ -1,6 +1,6 @@
-using static Actors.Unit.Tests.Permits.PermitExamples;
+using static Actors.Permits.Tests.Rules.PermitExamples;
 
-namespace Actors.Unit.Tests.Permits.Sheets;
+namespace Actors.Permits.Tests.Rules;
 
 public sealed class ReportSheetTests
 {

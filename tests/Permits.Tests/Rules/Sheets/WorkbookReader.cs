@@ -4,7 +4,7 @@ using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using Charts = DocumentFormat.OpenXml.Drawing.Charts;
 
-namespace Actors.Unit.Tests.Permits.Sheets;
+namespace Actors.Permits.Tests.Rules;
 
 /// <summary>Reads a generated workbook with two independent libraries, ClosedXML and the Open XML SDK.</summary>
 internal sealed class WorkbookReader : IDisposable

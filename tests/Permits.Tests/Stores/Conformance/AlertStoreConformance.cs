@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class AlertStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -10,14 +10,14 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "b",
-            Sample.CreateAlert("b", AlertCode.StartMissing, opened: 1),
-            Sample.CreateAlert("b", AlertCode.EndMissing, closed: 9),
-            Sample.CreateAlert("b", AlertCode.TooLong, opened: 1)
+            PermitSample.CreateAlert("b", AlertCode.StartMissing, opened: 1),
+            PermitSample.CreateAlert("b", AlertCode.EndMissing, closed: 9),
+            PermitSample.CreateAlert("b", AlertCode.TooLong, opened: 1)
         );
         await AddAsync(
             "a",
-            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 2),
-            Sample.CreateAlert("a", AlertCode.InitiatedTooLong, opened: 1, closed: 3)
+            PermitSample.CreateAlert("a", AlertCode.StartMissing, opened: 2),
+            PermitSample.CreateAlert("a", AlertCode.InitiatedTooLong, opened: 1, closed: 3)
         );
         Storage.Restart();
 
@@ -31,7 +31,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         }
 
         Assert.Equal(["b 101", "a 500", "b 100", "b 103", "a 100"], listed.Select(FormatKey));
-        Assert.Equal(Sample.CreateAlert("b", AlertCode.EndMissing, closed: 9), listed[0]);
+        Assert.Equal(PermitSample.CreateAlert("b", AlertCode.EndMissing, closed: 9), listed[0]);
     }
 
     [Fact]
@@ -39,14 +39,20 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 3, mail: AlertMail.Sent),
-            Sample.CreateAlert("a", AlertCode.EndMissing, opened: 2, closed: 4),
-            Sample.CreateAlert("a", AlertCode.TooLong, opened: 1)
+            PermitSample.CreateAlert("a", AlertCode.StartMissing, opened: 3, mail: AlertMail.Sent),
+            PermitSample.CreateAlert("a", AlertCode.EndMissing, opened: 2, closed: 4),
+            PermitSample.CreateAlert("a", AlertCode.TooLong, opened: 1)
         );
         await AddAsync(
             "b",
-            Sample.CreateAlert("b", AlertCode.StartMissing, group: Sample.AinDepartment),
-            Sample.CreateAlert("b", AlertCode.TooLong, group: Sample.AinDepartment, closed: 1, mail: AlertMail.None)
+            PermitSample.CreateAlert("b", AlertCode.StartMissing, group: PermitSample.AinDepartment),
+            PermitSample.CreateAlert(
+                "b",
+                AlertCode.TooLong,
+                group: PermitSample.AinDepartment,
+                closed: 1,
+                mail: AlertMail.None
+            )
         );
 
         Assert.Equal(["b 100", "b 103"], await ListKeysAsync(new AlertFilter(Group: "01")));
@@ -59,7 +65,7 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
             await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: true, AlertMail.ToSend))
         );
         Assert.Empty(await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: false, AlertMail.ToSend)));
-        var last = Sample.CreateAlert("a", AlertCode.TooLong, opened: 1);
+        var last = PermitSample.CreateAlert("a", AlertCode.TooLong, opened: 1);
         Assert.Equal(
             ["a 100"],
             (await Alerts.ListAsync(new AlertFilter(IsOpen: true), last, 10, Cancellation)).Select(FormatKey)
@@ -71,12 +77,12 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.CreateAlert("a", AlertCode.StartMissing, opened: 3),
-            Sample.CreateAlert("a", AlertCode.EndMissing, closed: 4),
-            Sample.CreateAlert("a", AlertCode.TooLong)
+            PermitSample.CreateAlert("a", AlertCode.StartMissing, opened: 3),
+            PermitSample.CreateAlert("a", AlertCode.EndMissing, closed: 4),
+            PermitSample.CreateAlert("a", AlertCode.TooLong)
         );
-        await AddAsync("b", Sample.CreateAlert("b", AlertCode.StartMissing, opened: 2));
-        await AddAsync("c", Sample.CreateAlert("c", AlertCode.TooLong, group: Sample.AinDepartment));
+        await AddAsync("b", PermitSample.CreateAlert("b", AlertCode.StartMissing, opened: 2));
+        await AddAsync("c", PermitSample.CreateAlert("c", AlertCode.TooLong, group: PermitSample.AinDepartment));
 
         Assert.Equal(
             [("01", 1L), ("75", 3L)],
@@ -89,12 +95,12 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
     {
         await AddAsync(
             "a",
-            Sample.CreateAlert("a", AlertCode.StartMissing),
-            Sample.CreateAlert("a", AlertCode.EndMissing, closed: 4)
+            PermitSample.CreateAlert("a", AlertCode.StartMissing),
+            PermitSample.CreateAlert("a", AlertCode.EndMissing, closed: 4)
         );
         await AddAsync(
             "b",
-            Sample.CreateAlert("b", group: Sample.AinDepartment) with
+            PermitSample.CreateAlert("b", group: PermitSample.AinDepartment) with
             {
                 HandledAt = null,
                 SnoozedUntil = null,
@@ -109,9 +115,9 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.Empty(await SearchAsync(new("\0")));
 
         async Task<IEnumerable<string>> SearchAsync(AlertSearch search, ListQuery? query = null, int days = 0) =>
-            (await Alerts.SearchAsync(search, query ?? new(), Sample.Noon.AddDays(days), Cancellation)).Items.Select(
-                FormatKey
-            );
+            (
+                await Alerts.SearchAsync(search, query ?? new(), PermitSample.Noon.AddDays(days), Cancellation)
+            ).Items.Select(FormatKey);
     }
 
     private static string FormatKey(PermitAlert alert) => $"{alert.Key} {(int)alert.Code}";
@@ -123,6 +129,9 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
         Assert.True(
             await Storage
                 .GetService<DossierStore>()
-                .WriteAsync(Sample.CreateMinimalDossier(key, group: alerts[0].Group, alerts: [.. alerts]), Cancellation)
+                .WriteAsync(
+                    PermitSample.CreateMinimalDossier(key, group: alerts[0].Group, alerts: [.. alerts]),
+                    Cancellation
+                )
         );
 }

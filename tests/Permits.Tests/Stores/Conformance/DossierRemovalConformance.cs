@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class DossierRemovalConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -16,7 +16,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         var introduction = CreateDecided("1-introduction", DossierState.Closed);
         StoredDossier[] all =
         [
-            Sample.CreateMinimalDossier("1-open"),
+            PermitSample.CreateMinimalDossier("1-open"),
             CreateDecided("1-refused", DossierState.Refused),
             valid with
             {
@@ -24,7 +24,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
             },
             introduction with
             {
-                Permit = Sample.CreatePermit("1-introduction", 1),
+                Permit = PermitSample.CreatePermit("1-introduction", 1),
             },
         ];
         foreach (var dossier in all)
@@ -33,12 +33,12 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         }
 
         var never = DateTimeOffset.MinValue;
-        var later = Sample.Noon.AddYears(1);
+        var later = PermitSample.Noon.AddYears(1);
 
         Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never, never)));
         Assert.Equal("1-refused", await ListExpiredAsync(new(later, never, later, never)));
         Assert.Equal("1-introduction", await ListExpiredAsync(new(later, never, never, later)));
-        Assert.Equal("", await ListExpiredAsync(new(Sample.Noon, later, later, later)));
+        Assert.Equal("", await ListExpiredAsync(new(PermitSample.Noon, later, later, later)));
         Assert.Equal(all.Length, await Dossiers.ReadAllAsync(Cancellation).CountAsync(Cancellation));
     }
 
@@ -48,7 +48,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         await Dossiers.WriteAsync(CreateDecided("1-kept", DossierState.Refused), Cancellation);
         foreach (var kind in Enum.GetValues<DossierRemovalKind>())
         {
-            var removal = new DossierRemoval(kind, Sample.Noon, s_march);
+            var removal = new DossierRemoval(kind, PermitSample.Noon, s_march);
             await Dossiers.WriteAsync(CreateDecided($"1-{kind}", DossierState.Refused), Cancellation);
             Assert.False(await Dossiers.DeleteAsync($"1-{kind}", version: 2, Cancellation, removal));
             Assert.True(await Dossiers.DeleteAsync($"1-{kind}", version: 1, Cancellation, removal));
@@ -56,15 +56,15 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
 
         var decisions = await Reports.ListDecisionsAsync(
             new ReportKey("75", s_march),
-            Sample.Noon,
-            Sample.Noon.AddDays(1),
+            PermitSample.Noon,
+            PermitSample.Noon.AddDays(1),
             Cancellation
         );
         Assert.Equal(["1-kept", "", ""], decisions.Select(decision => decision.Key));
         Assert.Equal(new ReportedDossier("", DossierState.Refused, IsLong: false, ""), decisions[^1]);
         Assert.Equal(s_march, await Reports.FindEarliestRemovedMonthAsync(Cancellation));
-        Assert.Equal(Sample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
-        Assert.Equal(Sample.Noon, await Dossiers.FindExpiryTimeAsync("1-Expired", Cancellation));
+        Assert.Equal(PermitSample.ParisDepartment, Assert.Single(await Reports.ListDepartmentsAsync(Cancellation)));
+        Assert.Equal(PermitSample.Noon, await Dossiers.FindExpiryTimeAsync("1-Expired", Cancellation));
         Assert.Null(await Dossiers.FindExpiryTimeAsync("1-Deleted", Cancellation));
         var missing = await Dossiers.FindMissingKeysAsync(["1-kept", "1-Erased"], Cancellation);
         Assert.Equal("1-Erased", Assert.Single(missing));
@@ -75,11 +75,18 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
     {
         var permits = Storage.GetService<PermitStore>();
         var none = new ReportCategory([], []);
-        var report = new MonthlyReport(Sample.ParisDepartment, s_march, none, none, new(["1-1", "1-2"], []), none);
-        var stored = new StoredReport(report, Revision: 1, Sample.Noon, MailedAt: null);
+        var report = new MonthlyReport(
+            PermitSample.ParisDepartment,
+            s_march,
+            none,
+            none,
+            new(["1-1", "1-2"], []),
+            none
+        );
+        var stored = new StoredReport(report, Revision: 1, PermitSample.Noon, MailedAt: null);
         await Reports.WriteAsync(stored, Cancellation);
-        await permits.AddLookupAsync(new(Sample.Noon, 1, IsValid: true, "a"), Cancellation);
-        await permits.AddLookupAsync(new(Sample.Noon, 2, IsValid: true, "a"), Cancellation);
+        await permits.AddLookupAsync(new(PermitSample.Noon, 1, IsValid: true, "a"), Cancellation);
+        await permits.AddLookupAsync(new(PermitSample.Noon, 2, IsValid: true, "a"), Cancellation);
 
         var anonymised = stored with { Report = report.WithoutKeys(new HashSet<string> { "1-1" }) };
         Assert.True(await Reports.ReplaceContentAsync(anonymised, Cancellation));
@@ -90,7 +97,7 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
     }
 
     private static StoredDossier CreateDecided(string key, DossierState state) =>
-        Sample.CreateMinimalDossier(key, state: state, processed: 0);
+        PermitSample.CreateMinimalDossier(key, state: state, processed: 0);
 
     private async Task<string> ListExpiredAsync(DossierCutoffs cutoffs)
     {

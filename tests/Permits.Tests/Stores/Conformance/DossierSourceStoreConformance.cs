@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class DossierSourceStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -32,7 +32,7 @@ public abstract class DossierSourceStoreConformance<THarness> : StorageConforman
     [Fact]
     public async Task FindCursor_SavedWithOtherSettings_ReturnsNull()
     {
-        var cursor = new SourceCursor(Sample.Noon, PendingDeletions: null, Sample.Noon.AddDays(-1));
+        var cursor = new SourceCursor(PermitSample.Noon, PendingDeletions: null, PermitSample.Noon.AddDays(-1));
         await Source.SaveCursorAsync("old", SourceCursor.Start, completeOrigin: null, Cancellation);
 
         await Source.SaveCursorAsync("new", cursor, completeOrigin: null, Cancellation);
@@ -44,7 +44,7 @@ public abstract class DossierSourceStoreConformance<THarness> : StorageConforman
     [Fact]
     public async Task FindCompleteOrigin_AnotherReadingHasBegun_ReturnsNull()
     {
-        await Source.SaveCursorAsync("old", new SourceCursor(Sample.Noon), "origin", Cancellation);
+        await Source.SaveCursorAsync("old", new SourceCursor(PermitSample.Noon), "origin", Cancellation);
         Assert.Equal("origin", await Source.FindCompleteOriginAsync(Cancellation));
 
         await Source.SaveCursorAsync("new", SourceCursor.Start, completeOrigin: null, Cancellation);

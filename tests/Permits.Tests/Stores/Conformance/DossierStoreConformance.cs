@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class DossierStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -12,10 +12,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         foreach (
             var dossier in new[]
             {
-                Sample.CreateFullDossier("a"),
-                Sample.CreateFullDossier("b"),
-                Sample.CreateMinimalDossier("c"),
-                Sample.CreateMinimalDossier("d", group: Sample.AinDepartment, faults: ["?"]),
+                PermitSample.CreateFullDossier("a"),
+                PermitSample.CreateFullDossier("b"),
+                PermitSample.CreateMinimalDossier("c"),
+                PermitSample.CreateMinimalDossier("d", group: PermitSample.AinDepartment, faults: ["?"]),
             }
         )
         {
@@ -30,20 +30,20 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Write_ThenRead_RoundTrips()
     {
-        var (full, bare) = (Sample.CreateFullDossier("44107-1"), Sample.CreateMinimalDossier("44107-2"));
+        var (full, bare) = (PermitSample.CreateFullDossier("44107-1"), PermitSample.CreateMinimalDossier("44107-2"));
         Assert.True(await Dossiers.WriteAsync(full, Cancellation));
         Assert.True(await Dossiers.WriteAsync(bare, Cancellation));
         Storage.Restart();
 
-        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await Dossiers.ReadAsync("44107-1", Cancellation)));
-        Assert.Equal(Sample.ToJson(bare), Sample.ToJson(await Dossiers.ReadAsync("44107-2", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(full), PermitSample.ToJson(await Dossiers.ReadAsync("44107-1", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(bare), PermitSample.ToJson(await Dossiers.ReadAsync("44107-2", Cancellation)));
         Assert.Null(await Dossiers.ReadAsync("44107-3", Cancellation));
     }
 
     [Fact]
     public async Task Write_TheNextVersion_ReplacesAlertsAndPermit()
     {
-        var first = Sample.CreateFullDossier("1-1");
+        var first = PermitSample.CreateFullDossier("1-1");
         await Dossiers.WriteAsync(first, Cancellation);
         var second = first with
         {
@@ -53,19 +53,19 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             NextLook = null,
             Alerts =
             [
-                Sample.CreateAlert("1-1", AlertCode.MessageAfterAcceptance),
-                Sample.CreateAlert("1-1", AlertCode.MessageAfterRefusal, opened: 7),
+                PermitSample.CreateAlert("1-1", AlertCode.MessageAfterAcceptance),
+                PermitSample.CreateAlert("1-1", AlertCode.MessageAfterRefusal, opened: 7),
             ],
-            Permit = Sample.CreatePermit("1-1", 8, new DateOnly(2027, 1, 1)),
+            Permit = PermitSample.CreatePermit("1-1", 8, new DateOnly(2027, 1, 1)),
         };
         var third = second with { Version = 3, Alerts = [], Permit = null };
 
         Assert.True(await Dossiers.WriteAsync(second, Cancellation));
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(second), PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
         Assert.Equal(8, (await Storage.GetService<PermitStore>().FindAsync(8, Cancellation))?.Number);
         Assert.Null(await Storage.GetService<PermitStore>().FindAsync(first.Permit!.Number, Cancellation));
         Assert.True(await Dossiers.WriteAsync(third, Cancellation));
-        Assert.Equal(Sample.ToJson(third), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(third), PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
         Assert.Empty(
             await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation)
         );
@@ -79,29 +79,31 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [InlineData(4)]
     public async Task Write_UnexpectedVersion_ChangesNothing(long version)
     {
-        var second = Sample.CreateFullDossier("1-1") with { Version = 2 };
+        var second = PermitSample.CreateFullDossier("1-1") with { Version = 2 };
         await Dossiers.WriteAsync(second with { Version = 1 }, Cancellation);
         await Dossiers.WriteAsync(second, Cancellation);
 
         Assert.False(
             await Dossiers.WriteAsync(
-                Sample.CreateMinimalDossier(
+                PermitSample.CreateMinimalDossier(
                     "1-1",
                     version,
-                    alerts: [Sample.CreateAlert("1-1", AlertCode.EndMissing)],
-                    permit: Sample.CreatePermit("1-1", 9)
+                    alerts: [PermitSample.CreateAlert("1-1", AlertCode.EndMissing)],
+                    permit: PermitSample.CreatePermit("1-1", 9)
                 ),
                 Cancellation
             )
         );
 
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(second), PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
     }
 
     [Fact]
     public async Task Write_UpdateOfAMissingDossier_WritesNothing()
     {
-        Assert.False(await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1") with { Version = 2 }, Cancellation));
+        Assert.False(
+            await Dossiers.WriteAsync(PermitSample.CreateFullDossier("1-1") with { Version = 2 }, Cancellation)
+        );
 
         Assert.Null(await Dossiers.ReadAsync("1-1", Cancellation));
         Assert.Empty(
@@ -110,7 +112,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         Assert.Null(
             await Storage
                 .GetService<PermitStore>()
-                .FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
+                .FindAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
         );
     }
 
@@ -125,12 +127,12 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                     .Select(i =>
                         Dossiers
                             .WriteAsync(
-                                Sample.CreateMinimalDossier(
+                                PermitSample.CreateMinimalDossier(
                                     "1-1",
                                     version,
                                     source: $"{i}",
-                                    alerts: [Sample.CreateAlert("1-1", opened: i)],
-                                    permit: Sample.CreatePermit("1-1", i)
+                                    alerts: [PermitSample.CreateAlert("1-1", opened: i)],
+                                    permit: PermitSample.CreatePermit("1-1", i)
                                 ),
                                 Cancellation
                             )
@@ -142,7 +144,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             Assert.Single(written, isWritten => isWritten);
             var stored = (await Dossiers.ReadAsync("1-1", Cancellation))!;
             Assert.Equal(($"{winner}", winner), (stored.Record.SourceId, stored.Permit!.Number));
-            Assert.Equal(Sample.Noon.AddMinutes(winner), Assert.Single(stored.Alerts).OpenedAt);
+            Assert.Equal(PermitSample.Noon.AddMinutes(winner), Assert.Single(stored.Alerts).OpenedAt);
         }
     }
 
@@ -157,17 +159,17 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
                     .Select(i =>
                         Dossiers
                             .WriteAsync(
-                                Sample.CreateMinimalDossier(
+                                PermitSample.CreateMinimalDossier(
                                     $"{i}",
                                     version,
                                     alerts: i % 3 == 0
                                         ?
                                         [
-                                            Sample.CreateAlert($"{i}"),
-                                            Sample.CreateAlert($"{i}", AlertCode.ReceivedTooLong),
+                                            PermitSample.CreateAlert($"{i}"),
+                                            PermitSample.CreateAlert($"{i}", AlertCode.ReceivedTooLong),
                                         ]
                                         : [],
-                                    permit: i % 2 == 0 ? Sample.CreatePermit($"{i}", i * version) : null
+                                    permit: i % 2 == 0 ? PermitSample.CreatePermit($"{i}", i * version) : null
                                 ),
                                 Cancellation
                             )
@@ -191,8 +193,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     [Fact]
     public async Task Delete_MatchingVersion_AlsoRemovesAlertsAndPermit()
     {
-        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-1"), Cancellation);
-        await Dossiers.WriteAsync(Sample.CreateFullDossier("1-2"), Cancellation);
+        await Dossiers.WriteAsync(PermitSample.CreateFullDossier("1-1"), Cancellation);
+        await Dossiers.WriteAsync(PermitSample.CreateFullDossier("1-2"), Cancellation);
 
         Assert.False(await Dossiers.DeleteAsync("1-1", 2, Cancellation));
         Assert.NotNull((await Dossiers.ReadAsync("1-1", Cancellation))!.Permit);
@@ -207,13 +209,13 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             (
                 await Storage
                     .GetService<PermitStore>()
-                    .FindAsync(Sample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
+                    .FindAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
             )?.Key
         );
-        Assert.True(await Dossiers.WriteAsync(Sample.CreateMinimalDossier("1-1"), Cancellation));
+        Assert.True(await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("1-1"), Cancellation));
         Assert.Equal(
-            Sample.ToJson(Sample.CreateMinimalDossier("1-1")),
-            Sample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation))
+            PermitSample.ToJson(PermitSample.CreateMinimalDossier("1-1")),
+            PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation))
         );
     }
 
@@ -221,33 +223,33 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task ListDue_ReturnsEarliestFirst()
     {
         await AddAsync(
-            Sample.CreateMinimalDossier("late", nextCheck: 2),
-            Sample.CreateMinimalDossier("early", nextCheck: -5),
-            Sample.CreateMinimalDossier("never"),
-            Sample.CreateMinimalDossier("now", nextCheck: 0),
-            Sample.CreateMinimalDossier("future", nextCheck: 3)
+            PermitSample.CreateMinimalDossier("late", nextCheck: 2),
+            PermitSample.CreateMinimalDossier("early", nextCheck: -5),
+            PermitSample.CreateMinimalDossier("never"),
+            PermitSample.CreateMinimalDossier("now", nextCheck: 0),
+            PermitSample.CreateMinimalDossier("future", nextCheck: 3)
         );
 
         Assert.Equal(
             ["early", "now", "late"],
-            await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon.AddMinutes(2), 10, Cancellation)
+            await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 10, Cancellation)
         );
         Assert.Equal(
             ["early", "now"],
-            await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon.AddMinutes(2), 2, Cancellation)
+            await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon.AddMinutes(2), 2, Cancellation)
         );
-        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("early", version: 2), Cancellation);
-        Assert.Equal(["now"], await Dossiers.ListKeysDueForEvaluationAsync(Sample.Noon, 10, Cancellation));
+        await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("early", version: 2), Cancellation);
+        Assert.Equal(["now"], await Dossiers.ListKeysDueForEvaluationAsync(PermitSample.Noon, 10, Cancellation));
     }
 
     [Fact]
     public async Task Find_SeveralDossiersWithOneSourceId_ReturnsTheLowestKey()
     {
         await AddAsync(
-            Sample.CreateMinimalDossier("2", source: "s1"),
-            Sample.CreateMinimalDossier("1", source: "s1"),
-            Sample.CreateMinimalDossier("0"),
-            Sample.CreateMinimalDossier("3", source: "s2")
+            PermitSample.CreateMinimalDossier("2", source: "s1"),
+            PermitSample.CreateMinimalDossier("1", source: "s1"),
+            PermitSample.CreateMinimalDossier("0"),
+            PermitSample.CreateMinimalDossier("3", source: "s2")
         );
 
         Assert.Equal("1", await Dossiers.FindKeyBySourceIdAsync("s1", Cancellation));
@@ -259,7 +261,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     {
         // Characters outside the BMP sort last in UTF-8 byte order, but not in UTF-16.
         string[] keys = ["1-10", "1-2", "A", "a", "é", "\uFF21", "😀"];
-        await AddAsync([.. keys.Reverse().Select(key => Sample.CreateMinimalDossier(key))]);
+        await AddAsync([.. keys.Reverse().Select(key => PermitSample.CreateMinimalDossier(key))]);
 
         var listed = new List<string>();
         while (await Dossiers.ListKeysAsync(listed.LastOrDefault(), 2, Cancellation) is { IsEmpty: false } page)
@@ -274,16 +276,16 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task ListProcessed_OrdersByTimeThenKey()
     {
         await AddAsync(
-            Sample.CreateMinimalDossier("d", processed: 3),
-            Sample.CreateMinimalDossier("b", processed: 1),
-            Sample.CreateMinimalDossier("a", processed: 1, group: Sample.AinDepartment),
-            Sample.CreateMinimalDossier("c", processed: 1),
-            Sample.CreateMinimalDossier("open"),
-            Sample.CreateMinimalDossier("before", processed: -1),
-            Sample.CreateMinimalDossier("until", processed: 4),
-            Sample.CreateFullDossier("full")
+            PermitSample.CreateMinimalDossier("d", processed: 3),
+            PermitSample.CreateMinimalDossier("b", processed: 1),
+            PermitSample.CreateMinimalDossier("a", processed: 1, group: PermitSample.AinDepartment),
+            PermitSample.CreateMinimalDossier("c", processed: 1),
+            PermitSample.CreateMinimalDossier("open"),
+            PermitSample.CreateMinimalDossier("before", processed: -1),
+            PermitSample.CreateMinimalDossier("until", processed: 4),
+            PermitSample.CreateFullDossier("full")
         );
-        var (from, until) = (Sample.Noon, Sample.Noon.AddMinutes(4));
+        var (from, until) = (PermitSample.Noon, PermitSample.Noon.AddMinutes(4));
 
         Assert.Equal(
             ["a", "b", "c", "d"],
@@ -304,7 +306,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             ].ProcessedAt,
             await Dossiers.GetEarliestDecisionTimeAsync(Cancellation)
         );
-        var record = Sample.CreateFullDossier("full").Record;
+        var record = PermitSample.CreateFullDossier("full").Record;
         Assert.Equal(
             new DecidedDossier(
                 "full",
@@ -334,7 +336,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         var random = new Random(1);
         var text = new string([.. Enumerable.Range(0, 9_000).Select(_ => (char)random.Next('\u4E00', '\u9FFF'))]);
         var (long1, long2) = ("0123\0" + text, $"{text[..199]}😀");
-        var written = Sample.CreateMinimalDossier(
+        var written = PermitSample.CreateMinimalDossier(
             "a",
             processed: 0,
             source: long1,
@@ -344,9 +346,9 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         written = written with { Record = written.Record with { Nationality = long1 } };
         await AddAsync(written);
 
-        Assert.Equal(Sample.ToJson(written), Sample.ToJson(await Dossiers.ReadAsync("a", Cancellation)));
+        Assert.Equal(PermitSample.ToJson(written), PermitSample.ToJson(await Dossiers.ReadAsync("a", Cancellation)));
         var listed = Assert.Single(
-            await Dossiers.ListDecidedDossiersAsync("75", Sample.Noon, Sample.Noon.AddDays(1), Cancellation)
+            await Dossiers.ListDecidedDossiersAsync("75", PermitSample.Noon, PermitSample.Noon.AddDays(1), Cancellation)
         );
         Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
         Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
@@ -357,19 +359,19 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task ListFaulty_ReturnsOnlyDossiersWithDataErrors()
     {
         await AddAsync(
-            Sample.CreateMinimalDossier("c", faults: ["Third."]),
-            Sample.CreateMinimalDossier("b"),
-            Sample.CreateMinimalDossier("a", faults: ["First.", "Second, “with” marks."]),
-            Sample.CreateMinimalDossier("d", faults: ["Fourth."])
+            PermitSample.CreateMinimalDossier("c", faults: ["Third."]),
+            PermitSample.CreateMinimalDossier("b"),
+            PermitSample.CreateMinimalDossier("a", faults: ["First.", "Second, “with” marks."]),
+            PermitSample.CreateMinimalDossier("d", faults: ["Fourth."])
         );
 
         var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancellation);
 
         Assert.Equal(["a", "c"], listed.Select(faulty => faulty.Key));
-        Assert.Equal((Sample.ParisDepartment, Sample.Noon), (listed[0].Group, listed[0].SavedAt));
+        Assert.Equal((PermitSample.ParisDepartment, PermitSample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
         Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancellation)).Select(faulty => faulty.Key));
-        await Dossiers.WriteAsync(Sample.CreateMinimalDossier("a", version: 2), Cancellation);
+        await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("a", version: 2), Cancellation);
         Assert.Equal(
             ["c", "d"],
             (await Dossiers.ListFaultyAsync(after: null, 10, Cancellation)).Select(faulty => faulty.Key)
@@ -380,37 +382,42 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
     public async Task Count_GroupsByDepartmentAndState()
     {
         await AddAsync(
-            Sample.CreateMinimalDossier("a", state: DossierState.Closed),
-            Sample.CreateMinimalDossier("b", state: DossierState.Received),
-            Sample.CreateMinimalDossier("c", state: DossierState.Closed),
-            Sample.CreateMinimalDossier("d", group: Sample.AinDepartment, state: DossierState.Refused),
-            Sample.CreateMinimalDossier("e", group: new DossierGroup("", ""))
+            PermitSample.CreateMinimalDossier("a", state: DossierState.Closed),
+            PermitSample.CreateMinimalDossier("b", state: DossierState.Received),
+            PermitSample.CreateMinimalDossier("c", state: DossierState.Closed),
+            PermitSample.CreateMinimalDossier("d", group: PermitSample.AinDepartment, state: DossierState.Refused),
+            PermitSample.CreateMinimalDossier("e", group: new DossierGroup("", ""))
         );
 
         Assert.Equal(
             [
                 new DossierCount(new DossierGroup("", ""), DossierState.Initiated, 1),
-                new DossierCount(Sample.AinDepartment, DossierState.Refused, 1),
-                new DossierCount(Sample.ParisDepartment, DossierState.Received, 1),
-                new DossierCount(Sample.ParisDepartment, DossierState.Closed, 2),
+                new DossierCount(PermitSample.AinDepartment, DossierState.Refused, 1),
+                new DossierCount(PermitSample.ParisDepartment, DossierState.Received, 1),
+                new DossierCount(PermitSample.ParisDepartment, DossierState.Closed, 2),
             ],
             await Dossiers.CountByGroupAndStateAsync(Cancellation)
         );
         await Dossiers.WriteAsync(
-            Sample.CreateMinimalDossier("a", version: 2, group: Sample.AinDepartment, state: DossierState.Closed),
+            PermitSample.CreateMinimalDossier(
+                "a",
+                version: 2,
+                group: PermitSample.AinDepartment,
+                state: DossierState.Closed
+            ),
             Cancellation
         );
         await Dossiers.WriteAsync(
-            Sample.CreateMinimalDossier("c", version: 2, state: DossierState.Closed),
+            PermitSample.CreateMinimalDossier("c", version: 2, state: DossierState.Closed),
             Cancellation
         );
         await Dossiers.DeleteAsync("e", 1, Cancellation);
         await Dossiers.DeleteAsync("b", 1, Cancellation);
         Assert.Equal(
             [
-                new DossierCount(Sample.AinDepartment, DossierState.Closed, 1),
-                new DossierCount(Sample.AinDepartment, DossierState.Refused, 1),
-                new DossierCount(Sample.ParisDepartment, DossierState.Closed, 1),
+                new DossierCount(PermitSample.AinDepartment, DossierState.Closed, 1),
+                new DossierCount(PermitSample.AinDepartment, DossierState.Refused, 1),
+                new DossierCount(PermitSample.ParisDepartment, DossierState.Closed, 1),
             ],
             await Dossiers.CountByGroupAndStateAsync(Cancellation)
         );
@@ -430,7 +437,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         static StoredDossier Create(string key, string? origin)
         {
-            var dossier = Sample.CreateMinimalDossier(key);
+            var dossier = PermitSample.CreateMinimalDossier(key);
             return dossier with { Record = dossier.Record with { Origin = origin } };
         }
     }

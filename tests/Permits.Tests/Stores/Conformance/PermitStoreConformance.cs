@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class PermitStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -8,11 +8,11 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheOneWithTheHighestDossierKey()
     {
-        var permit = Sample.CreatePermit("b", 7, new DateOnly(2026, 12, 31));
-        await AddAsync(permit, Sample.CreatePermit("a", 7), Sample.CreatePermit("c", 8));
+        var permit = PermitSample.CreatePermit("b", 7, new DateOnly(2026, 12, 31));
+        await AddAsync(permit, PermitSample.CreatePermit("a", 7), PermitSample.CreatePermit("c", 8));
         Storage.Restart();
 
-        Assert.Equal(Sample.ToJson(permit), Sample.ToJson(await Permits.FindAsync(7, Cancellation)));
+        Assert.Equal(PermitSample.ToJson(permit), PermitSample.ToJson(await Permits.FindAsync(7, Cancellation)));
         Assert.Equal("c", (await Permits.FindAsync(8, Cancellation))?.Key);
         Assert.Null(await Permits.FindAsync(9, Cancellation));
     }
@@ -22,8 +22,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         var last = new DateOnly(2026, 3, 1);
         await AddAsync([
-            .. Enumerable.Range(0, 5).Select(i => Sample.CreatePermit($"{i}", i, last.AddDays(i))),
-            Sample.CreatePermit("introduction", 9),
+            .. Enumerable.Range(0, 5).Select(i => PermitSample.CreatePermit($"{i}", i, last.AddDays(i))),
+            PermitSample.CreatePermit("introduction", 9),
         ]);
 
         Assert.Equal(2, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
@@ -86,15 +86,16 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             await Permits.AddLookupAsync(CreateLookup(i), Cancellation);
         }
 
-        Assert.Equal(2, await Permits.DeleteOldLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
-        Assert.Equal(1, await Permits.DeleteOldLookupsAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(2, await Permits.DeleteOldLookupsAsync(PermitSample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Permits.DeleteOldLookupsAsync(PermitSample.Noon.AddMinutes(3), 2, Cancellation));
         Assert.Equal(
             [CreateLookup(4), CreateLookup(3)],
             (await Permits.ListLookupsAsync(number: null, before: null, 10, Cancellation)).Select(row => row.Lookup)
         );
     }
 
-    private static PermitLookup CreateLookup(int i) => new(Sample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
+    private static PermitLookup CreateLookup(int i) =>
+        new(PermitSample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
 
     private async Task AddAsync(params Permit[] permits)
     {
@@ -103,7 +104,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             Assert.True(
                 await Storage
                     .GetService<DossierStore>()
-                    .WriteAsync(Sample.CreateMinimalDossier(permit.Key, permit: permit), Cancellation)
+                    .WriteAsync(PermitSample.CreateMinimalDossier(permit.Key, permit: permit), Cancellation)
             );
         }
     }

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class ReportStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -10,18 +10,26 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task Write_NextRevision_ReplacesThePreviousOne()
     {
-        var first = CreateReport(s_march, Sample.ParisDepartment, revision: 1, "a");
-        var second = CreateReport(s_march, Sample.ParisDepartment, revision: 2, "b");
+        var first = CreateReport(s_march, PermitSample.ParisDepartment, revision: 1, "a");
+        var second = CreateReport(s_march, PermitSample.ParisDepartment, revision: 2, "b");
         Assert.True(await Reports.WriteAsync(first, Cancellation));
         Storage.Restart();
-        Assert.Equal(Sample.ToJson(first), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation)));
+        Assert.Equal(
+            PermitSample.ToJson(first),
+            PermitSample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation))
+        );
 
         Assert.False(await Reports.WriteAsync(first, Cancellation));
         Assert.False(await Reports.WriteAsync(second with { Revision = 3 }, Cancellation));
         Assert.True(await Reports.WriteAsync(second, Cancellation));
-        Assert.False(await Reports.WriteAsync(CreateReport(s_march, Sample.AinDepartment, revision: 2), Cancellation));
+        Assert.False(
+            await Reports.WriteAsync(CreateReport(s_march, PermitSample.AinDepartment, revision: 2), Cancellation)
+        );
 
-        Assert.Equal(Sample.ToJson(second), Sample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation)));
+        Assert.Equal(
+            PermitSample.ToJson(second),
+            PermitSample.ToJson(await Reports.ReadAsync("75", s_march, Cancellation))
+        );
         Assert.Null(await Reports.ReadAsync("01", s_march, Cancellation));
         Assert.Null(await Reports.ReadAsync("75", s_march.AddMonths(1), Cancellation));
     }
@@ -36,7 +44,10 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
                     .Range(0, 20)
                     .Select(i =>
                         Reports
-                            .WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision, $"{i}"), Cancellation)
+                            .WriteAsync(
+                                CreateReport(s_march, PermitSample.ParisDepartment, revision, $"{i}"),
+                                Cancellation
+                            )
                             .AsTask()
                     )
             );
@@ -52,14 +63,14 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task MarkMailed_AppliesToOneRevision_AndKeepsTheFirstTimestamp()
     {
-        await Reports.WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision: 1), Cancellation);
+        await Reports.WriteAsync(CreateReport(s_march, PermitSample.ParisDepartment, revision: 1), Cancellation);
 
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(1), Cancellation);
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(2), Cancellation);
-        Assert.Equal(Sample.Noon.AddHours(1), (await Reports.ReadAsync("75", s_march, Cancellation))!.MailedAt);
+        await Reports.MarkMailedAsync("75", s_march, 1, PermitSample.Noon.AddHours(1), Cancellation);
+        await Reports.MarkMailedAsync("75", s_march, 1, PermitSample.Noon.AddHours(2), Cancellation);
+        Assert.Equal(PermitSample.Noon.AddHours(1), (await Reports.ReadAsync("75", s_march, Cancellation))!.MailedAt);
 
-        await Reports.WriteAsync(CreateReport(s_march, Sample.ParisDepartment, revision: 2), Cancellation);
-        await Reports.MarkMailedAsync("75", s_march, 1, Sample.Noon.AddHours(3), Cancellation);
+        await Reports.WriteAsync(CreateReport(s_march, PermitSample.ParisDepartment, revision: 2), Cancellation);
+        await Reports.MarkMailedAsync("75", s_march, 1, PermitSample.Noon.AddHours(3), Cancellation);
         Assert.Null((await Reports.ReadAsync("75", s_march, Cancellation))!.MailedAt);
     }
 
@@ -69,11 +80,11 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
         foreach (
             var (months, group) in ((int, DossierGroup)[])
                 [
-                    (1, Sample.ParisDepartment),
-                    (0, Sample.ParisDepartment),
-                    (0, Sample.AinDepartment),
-                    (-1, Sample.AinDepartment),
-                    (2, Sample.AinDepartment),
+                    (1, PermitSample.ParisDepartment),
+                    (0, PermitSample.ParisDepartment),
+                    (0, PermitSample.AinDepartment),
+                    (-1, PermitSample.AinDepartment),
+                    (2, PermitSample.AinDepartment),
                 ]
         )
         {
@@ -98,7 +109,7 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
         return new StoredReport(
             new MonthlyReport(group, month, none, none, some, none),
             revision,
-            Sample.Noon.AddTicks(revision),
+            PermitSample.Noon.AddTicks(revision),
             MailedAt: null
         );
     }

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage.Permits;
+namespace Actors.Permits.Tests.Stores;
 
 public abstract class RunStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -15,7 +15,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
 
         var ended = run with
         {
-            Ended = Sample.Noon.AddMinutes(2),
+            Ended = PermitSample.Noon.AddMinutes(2),
             Done = 5_000_000_000,
             Error = "The source did not answer.",
         };
@@ -51,11 +51,11 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
             await Runs.WriteAsync(CreateRun("alerts", i), Cancellation);
         }
 
-        Assert.Equal(2, await Runs.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
-        Assert.Equal(1, await Runs.DeleteOldAsync(Sample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(2, await Runs.DeleteOldAsync(PermitSample.Noon.AddMinutes(3), 2, Cancellation));
+        Assert.Equal(1, await Runs.DeleteOldAsync(PermitSample.Noon.AddMinutes(3), 2, Cancellation));
         Assert.Equal(2, (await Runs.ListAsync("alerts", 10, Cancellation)).Length);
     }
 
     private static ScheduleRun CreateRun(string schedule, int minutes) =>
-        new(Guid.NewGuid(), schedule, Sample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
+        new(Guid.NewGuid(), schedule, PermitSample.Noon.AddMinutes(minutes), Ended: null, Done: 0, Error: null);
 }

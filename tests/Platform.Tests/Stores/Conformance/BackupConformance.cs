@@ -1,8 +1,7 @@
 using Actors.Privacy;
-using Actors.Silo.Tests.Tallying;
 using Dapper;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>Backup tests that run on both SQLite and PostgreSQL.</summary>
 [Trait("Category", "Gate")]

@@ -1,10 +1,8 @@
 using System.Data;
 using System.Data.Common;
-using Actors.Silo.Tests.Storage.Permits;
-using Actors.Silo.Tests.Tallying;
 using Dapper;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>Creates the sample data for backup tests, and checks that a restore reproduces it.</summary>
 internal static class BackupSample
@@ -17,7 +15,7 @@ internal static class BackupSample
     private static readonly ReportCategory s_emptyCount = new([], []);
     private static readonly StoredReport s_report = new(
         new MonthlyReport(
-            Sample.ParisDepartment,
+            PermitSample.ParisDepartment,
             new DateOnly(2026, 3, 1),
             s_emptyCount,
             s_emptyCount,
@@ -210,10 +208,14 @@ internal static class BackupSample
     private static async Task WriteSamplePermitDataAsync(ServiceProvider source)
     {
         Assert.True(
-            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateFullDossier("1-1"), Cancellation)
+            await source
+                .GetRequiredService<DossierStore>()
+                .WriteAsync(PermitSample.CreateFullDossier("1-1"), Cancellation)
         );
         Assert.True(
-            await source.GetRequiredService<DossierStore>().WriteAsync(Sample.CreateMinimalDossier("1-2"), Cancellation)
+            await source
+                .GetRequiredService<DossierStore>()
+                .WriteAsync(PermitSample.CreateMinimalDossier("1-2"), Cancellation)
         );
         await source
             .GetRequiredService<PermitStore>()
@@ -225,8 +227,8 @@ internal static class BackupSample
     private static async Task CheckPermitsAsync(ServiceProvider restored)
     {
         var dossiers = restored.GetRequiredService<DossierStore>();
-        var full = Sample.CreateFullDossier("1-1");
-        Assert.Equal(Sample.ToJson(full), Sample.ToJson(await dossiers.ReadAsync("1-1", Cancellation)));
+        var full = PermitSample.CreateFullDossier("1-1");
+        Assert.Equal(PermitSample.ToJson(full), PermitSample.ToJson(await dossiers.ReadAsync("1-1", Cancellation)));
         Assert.Equal(["1-2"], await dossiers.ListKeysAsync("1-1", 10, Cancellation));
         Assert.True(await dossiers.WriteAsync(full with { Version = 2 }, Cancellation));
         Assert.Equal(
@@ -247,8 +249,8 @@ internal static class BackupSample
             )
         );
         Assert.Equal(
-            Sample.ToJson(s_report),
-            Sample.ToJson(
+            PermitSample.ToJson(s_report),
+            PermitSample.ToJson(
                 await restored.GetRequiredService<ReportStore>().ReadAsync("75", new DateOnly(2026, 3, 1), Cancellation)
             )
         );

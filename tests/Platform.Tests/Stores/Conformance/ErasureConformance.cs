@@ -1,9 +1,8 @@
 using Actors.Jobs;
 using Actors.Privacy;
-using Actors.Silo.Tests.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Silo.Tests.Privacy;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class ErasureConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

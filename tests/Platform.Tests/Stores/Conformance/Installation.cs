@@ -1,7 +1,7 @@
 using Dapper;
 using Microsoft.Data.Sqlite;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>A data folder and its database, used as the source of a backup or the target of a restore.</summary>
 /// <param name="Database">The PostgreSQL connection string, or null for SQLite.</param>

@@ -1,6 +1,6 @@
 using Actors.Jobs;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class JobSchedulerConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

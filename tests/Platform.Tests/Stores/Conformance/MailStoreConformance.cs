@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class MailStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,6 @@
 using Actors.Organisations;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class OrganisationStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

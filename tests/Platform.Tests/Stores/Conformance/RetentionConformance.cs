@@ -1,10 +1,9 @@
 using Actors.Operations;
 using Actors.Privacy;
-using Actors.Silo.Tests.Storage;
 using Actors.Webhooks;
 using Microsoft.Extensions.Configuration;
 
-namespace Actors.Silo.Tests.Privacy;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class RetentionConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

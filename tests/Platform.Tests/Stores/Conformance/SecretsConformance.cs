@@ -3,7 +3,7 @@ using Actors.Operations;
 using Actors.Webhooks;
 using Dapper;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>Tests of <c>Secrets:Key</c> that run on both SQLite and PostgreSQL.</summary>
 [Trait("Category", "Gate")]

@@ -1,10 +1,9 @@
 using Actors.Outbox;
 using Actors.Privacy;
-using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>Tests the erasure and retention of emails, webhook deliveries, audit events and tokens.</summary>
 public abstract class SharedDataConformance<THarness> : StorageConformance<THarness>

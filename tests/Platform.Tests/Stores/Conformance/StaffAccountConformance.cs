@@ -1,6 +1,6 @@
 using Actors.Privacy;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class StaffAccountConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,6 @@
 using Actors.Operations;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class StatusStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class TokenStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

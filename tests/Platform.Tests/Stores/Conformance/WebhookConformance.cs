@@ -1,10 +1,8 @@
 using Actors.Operations;
 using Actors.Outbox;
-using Actors.Silo.Tests.Storage.Permits;
-using Actors.Silo.Tests.Tallying;
 using Actors.Webhooks;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 public abstract class WebhookConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
@@ -26,7 +24,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         foreach (var code in (AlertCode[])[AlertCode.TooLong, AlertCode.EndMissing])
         {
             // Both iterations write the same dossier version and the same print. The second must queue no event.
-            var dossier = Sample.CreateMinimalDossier("1-1", alerts: [Sample.CreateAlert("1-1", code)]);
+            var dossier = PermitSample.CreateMinimalDossier("1-1", alerts: [PermitSample.CreateAlert("1-1", code)]);
             await Storage
                 .GetService<DossierStore>()
                 .WriteAsync(

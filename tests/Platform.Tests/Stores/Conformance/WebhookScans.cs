@@ -1,6 +1,6 @@
 using Actors.Webhooks;
 
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Platform.Tests.Stores;
 
 /// <summary>Queues scan events as a webhook's grain does.</summary>
 internal static class WebhookScans

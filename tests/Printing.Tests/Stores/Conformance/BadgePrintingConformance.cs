@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 /// <summary>Tests <see cref="BadgePairingStore"/> and <see cref="BadgeJobStore"/>.</summary>
 public abstract class BadgePrintingConformance<THarness> : StorageConformance<THarness>

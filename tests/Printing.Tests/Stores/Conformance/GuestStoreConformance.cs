@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 public abstract class GuestStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 public abstract class MailCodeStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 /// <summary>Tests the queries that find, export, erase and expire the data of members.</summary>
 public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THarness>

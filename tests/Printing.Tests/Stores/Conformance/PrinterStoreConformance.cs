@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Storage;
+namespace Actors.Printing.Tests.Stores;
 
 public abstract class PrinterStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,4 +1,4 @@
-using Actors.Silo.Tests.Storage.Notifications;
+using Actors.Notifications.Tests.Stores;
 
 namespace Actors.SystemTests.Storage;
 

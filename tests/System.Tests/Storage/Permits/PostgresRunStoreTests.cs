@@ -1,4 +1,4 @@
-using Actors.Silo.Tests.Storage.Permits;
+using Actors.Permits.Tests.Stores;
 
 namespace Actors.SystemTests.Storage;
 

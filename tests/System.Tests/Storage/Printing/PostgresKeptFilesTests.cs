@@ -1,4 +1,4 @@
-using Actors.Silo.Tests.Storage;
+using Actors.Printing.Tests.Stores;
 
 namespace Actors.SystemTests.Storage;
 

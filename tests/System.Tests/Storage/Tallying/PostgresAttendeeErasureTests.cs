@@ -1,4 +1,4 @@
-using Actors.Silo.Tests.Tallying;
+using Actors.Tallying.Tests.Stores;
 
 namespace Actors.SystemTests.Storage;
 

@@ -1,7 +1,7 @@
 using Actors.Api.Limits;
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the queue of ticket files, while a gate holds the file that is being drawn.</summary>
 public sealed class TicketFileQueueTests(TallyApi api) : IClassFixture<TallyApi>

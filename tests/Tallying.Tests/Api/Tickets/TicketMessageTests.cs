@@ -1,6 +1,6 @@
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the content of ticket emails, and how staff preview and test them.</summary>
 public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)

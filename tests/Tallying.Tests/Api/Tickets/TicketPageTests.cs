@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the page and the files that an attendee opens with a ticket's link.</summary>
 public sealed class TicketPageTests(SharedApiFactory api)

@@ -1,6 +1,6 @@
 using Actors.Api.Tallying;
 
-namespace Actors.Api.Tests.Tallying;
+namespace Actors.Tallying.Tests.Api;
 
 public sealed class TicketValidityTests
 {

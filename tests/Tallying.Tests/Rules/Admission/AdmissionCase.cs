@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>One case of <c>tests/admission/cases.json</c>, converted to the product's types.</summary>
 internal sealed class AdmissionCase

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>
 /// Runs the table of cases that the scanner page runs too. The variable <c>ADMISSION_CASES</c> can name another table,

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class AdmissionDirectionTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Tests which earlier entry a duplicate names. The door shows its time and its scanner.</summary>
 public sealed class AdmissionEarlierEntryTests

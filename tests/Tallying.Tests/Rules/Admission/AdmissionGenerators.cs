@@ -1,7 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
 
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Generates histories for property tests.</summary>
 internal static class AdmissionGenerators

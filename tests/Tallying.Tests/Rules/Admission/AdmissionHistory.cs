@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>A generated sequence of events at the doors, and the rules and ticket versions that apply to it.</summary>
 /// <param name="Seed">Determines the order in which a test delivers the events again.</param>

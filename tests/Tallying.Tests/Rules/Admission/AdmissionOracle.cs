@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>States what the policies mean in another way than the product does, and shares no logic with it.</summary>
 internal static class AdmissionOracle

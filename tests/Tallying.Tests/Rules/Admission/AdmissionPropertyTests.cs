@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using FsCheck;
 using FsCheck.Fluent;
 
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Checks admission on generated histories. Set <c>ADMISSION_RUNS</c> for more runs.</summary>
 public sealed class AdmissionPropertyTests

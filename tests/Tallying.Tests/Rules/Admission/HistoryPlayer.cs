@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Plays a history with three phones and the API. In the end, every event has been uploaded.</summary>
 internal sealed class HistoryPlayer

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Admission;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Passes the events of one certificate through the product's rules and ledger, without a database.</summary>
 internal sealed class SimulatedCertificate(EntryRulesHistory rules, Func<DateTimeOffset, TicketTerms> getTicketAt)

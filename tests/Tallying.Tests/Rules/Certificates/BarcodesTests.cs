@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 
-namespace Actors.Unit.Tests.Tallying.Certificates;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class BarcodesTests
 {

@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Certificates;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class ClaimsCodecTests
 {

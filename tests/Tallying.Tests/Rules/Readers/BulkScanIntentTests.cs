@@ -1,4 +1,4 @@
-namespace Actors.Unit.Tests.Tallying.Readers;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class BulkScanIntentTests
 {

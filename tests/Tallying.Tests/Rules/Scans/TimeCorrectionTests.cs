@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Actors.Unit.Tests.Tallying.Scans;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class TimeCorrectionTests
 {

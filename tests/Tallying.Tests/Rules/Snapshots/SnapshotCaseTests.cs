@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 
-namespace Actors.Unit.Tests.Tallying.Snapshots;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Runs the cases in <c>tests/snapshot/cases.json</c>, which the scanner page must pass too.</summary>
 public sealed class SnapshotCaseTests

@@ -1,7 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
 
-namespace Actors.Unit.Tests.Tallying.Snapshots;
+namespace Actors.Tallying.Tests.Rules;
 
 public sealed class SnapshotEventsTests
 {

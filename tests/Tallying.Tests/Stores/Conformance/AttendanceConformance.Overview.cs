@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public abstract partial class AttendanceConformance<THarness>
 {

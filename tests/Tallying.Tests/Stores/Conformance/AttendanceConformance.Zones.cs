@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 // This part tests attendance by zone, day and ticket type, and conflicts.
 public abstract partial class AttendanceConformance<THarness>

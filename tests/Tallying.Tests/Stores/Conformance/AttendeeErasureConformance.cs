@@ -1,7 +1,6 @@
 using Actors.Privacy;
-using Actors.Silo.Tests.Storage;
 
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public abstract class AttendeeErasureConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>Tests the SQL that anonymises and deletes campaigns, and that retention reads.</summary>
 public abstract class CampaignErasureStoreConformance<THarness> : StorageConformance<THarness>

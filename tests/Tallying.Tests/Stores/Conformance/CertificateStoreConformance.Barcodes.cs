@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 // This part tests the barcodes of certificates and their index.
 public abstract partial class CertificateStoreConformance<THarness>

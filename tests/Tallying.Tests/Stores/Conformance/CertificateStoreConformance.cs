@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public abstract partial class CertificateStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

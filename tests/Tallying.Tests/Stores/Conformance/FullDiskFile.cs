@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>A temporary file whose asynchronous writes fail as they do on a full disk.</summary>
 internal sealed class FullDiskFile()

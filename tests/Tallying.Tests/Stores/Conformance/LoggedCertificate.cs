@@ -1,4 +1,4 @@
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>Appends the events of one certificate to a real scan log, through the ledger.</summary>
 /// <param name="removesUndone">Whether undone passages leave the index. A silo may stop before that.</param>

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public abstract class PassageStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

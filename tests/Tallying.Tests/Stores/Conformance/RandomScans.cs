@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>Generates answered scans and undos of one certificate, in two zones and under changing policies.</summary>
 [SuppressMessage("Security", "CA5394", Justification = "Seeded, so that a failure can be repeated.")]

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>Tests <see cref="BulkScanStore"/>, <see cref="SpeedWarningStore"/> and <see cref="ImportProgressStore"/>.</summary>
 public abstract class StaffActionStoresConformance<THarness> : StorageConformance<THarness>

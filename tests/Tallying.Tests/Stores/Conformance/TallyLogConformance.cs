@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using Actors.Silo.Tests.Storage;
 
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 public abstract class TallyLogConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()

@@ -1,6 +1,4 @@
-using Actors.Silo.Tests.Storage;
-
-namespace Actors.Silo.Tests.Tallying;
+namespace Actors.Tallying.Tests.Stores;
 
 /// <summary>Tests <see cref="WalkInStore"/>, and the other queries that walk-ins need.</summary>
 public abstract class WalkInStoreConformance<THarness> : StorageConformance<THarness>

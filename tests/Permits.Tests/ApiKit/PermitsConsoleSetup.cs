@@ -1,0 +1,11 @@
+namespace Actors.ApiKit;
+
+/// <summary>Prepares the console tests for this module's pages.</summary>
+internal sealed class PermitsConsoleSetup : ConsoleModule
+{
+    public override async Task AddSamplesAsync(ConsoleHost host, IDictionary<string, string> values)
+    {
+        var dossier = new SampleDossier().WithDates(new DateOnly(2026, 1, 1), ends: null);
+        await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
+    }
+}
