@@ -19,4 +19,6 @@ internal static class ApiModules
     ];
 
     public static IReadOnlyList<IGrainModule> Grains { get; } = [.. All.Select(module => module.Grains)];
+
+    public static AccessCatalog Access { get; } = AccessCatalog.Create(All);
 }

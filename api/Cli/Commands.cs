@@ -13,7 +13,7 @@ internal static class Commands
     };
     public static readonly Option<string[]> ScopeOption = new("--scope")
     {
-        Description = $"The scopes to grant (admin includes all others): {string.Join(", ", Auth.Scopes.All)}",
+        Description = $"The scopes to grant (admin includes all others): {string.Join(", ", ApiModules.Access.AllScopes)}",
         Required = true,
         AllowMultipleArgumentsPerToken = true,
     };

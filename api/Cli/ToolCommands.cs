@@ -140,13 +140,13 @@ internal static class ToolCommands
             return $"The token name must be 1 to {TokenService.MaxNameLength} characters on one line.";
         }
 
-        var knownScopes = string.Join(", ", Scopes.All);
+        var knownScopes = string.Join(", ", ApiModules.Access.AllScopes);
         if (scopes.Length == 0)
         {
             return $"A token needs a scope. Use --scope with one or more of: {knownScopes}.";
         }
 
-        var unknown = Array.Find(scopes, scope => !Scopes.IsKnown(scope));
+        var unknown = Array.Find(scopes, scope => !ApiModules.Access.IsKnown(scope));
         return unknown is null ? null : $"There is no scope '{unknown}'. The scopes are: {knownScopes}.";
     }
 

@@ -8,6 +8,8 @@ namespace Actors.Api.Meetings;
 /// </summary>
 internal sealed class BbbEnvelope : IErrorFormat
 {
+    public ErrorSchema Schema => ErrorSchema.Passerelle;
+
     public static IResult Success(object? data) => SnakeJson.ToResult(new { Err = 0, Data = data });
 
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)

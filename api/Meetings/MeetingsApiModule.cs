@@ -12,6 +12,8 @@ public sealed class MeetingsApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new MeetingsGrainModule();
 
+    public ModuleAccess Access => MeetingScopes.Access;
+
     public IEnumerable<Command> Commands => [new CheckStatusCommand()];
 
     public IModuleDemo Demo { get; } = new MeetingsDemo();
@@ -19,6 +21,7 @@ public sealed class MeetingsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services
+            .AddSingleton(new ApiTopic("meetings"))
             .AddSingleton<MeetingService>()
             .AddSingleton<MeetingLinkService>()
             .AddSingleton<MeetingStaffService>()

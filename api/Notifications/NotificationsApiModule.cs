@@ -10,6 +10,8 @@ public sealed class NotificationsApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new NotificationsGrainModule();
 
+    public ModuleAccess Access => PushScopes.Access;
+
     public IEnumerable<Command> Commands => [new VapidCommand()];
 
     public IModuleDemo Demo { get; } = new NotificationsDemo();
@@ -22,6 +24,9 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<PublikNotificationService>();
         services.AddNotificationsOperations();
+        services.AddSingleton<ICredentialValidator, UserCredentialValidator>();
+        services.AddSingleton(UserTokenAuthentication.Scheme);
+        services.AddSingleton(new ApiTopic("notifications"));
     }
 
     public void UseAuthentication(WebApplication app) => app.UseUserAuthentication();

@@ -1,7 +1,9 @@
+using Actors.Api.Notifications;
+
 namespace Actors.Api.Auth;
 
 /// <summary>Endpoint metadata: the caller needs a user token, which identifies a notification recipient.</summary>
 /// <param name="AllowsDeviceToken">
 /// Whether a device token, which identifies one of the recipient's browsers, is also accepted.
 /// </param>
-internal sealed record RequiresUser(bool AllowsDeviceToken = false);
+internal sealed record RequiresUser(bool AllowsDeviceToken = false) : RequiresModuleToken(UserTokenAuthentication.Scheme);

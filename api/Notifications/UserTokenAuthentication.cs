@@ -5,6 +5,8 @@ internal static class UserTokenAuthentication
 {
     private const string BearerPrefix = "Bearer ";
 
+    public static ModuleTokenScheme Scheme { get; } = new("UserToken", UserTokens.Prefix, "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user.");
+
     /// <summary>Requires a user token. Handlers get the user from <see cref="GetUserCaller"/>.</summary>
     public static TBuilder RequireUserToken<TBuilder>(this TBuilder builder)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new RequiresUser());
@@ -68,6 +70,11 @@ internal static class UserTokenAuthentication
         }
 
         http.Items[typeof(UserCaller)] = caller;
+        if (caller.ExpiresAt is { } expiresAt)
+        {
+            HubCredentialFilter.SetCredential(http, new UserCredential(caller.User, expiresAt, caller.KeyGeneration));
+        }
+
         if (caller.Device is not { } device)
         {
             return null;

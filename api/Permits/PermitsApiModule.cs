@@ -9,6 +9,8 @@ public sealed class PermitsApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new PermitsGrainModule();
 
+    public ModuleAccess Access => PermitScopes.Access;
+
     public IModuleDemo Demo { get; } = new PermitsDemo();
 
     public void AddServices(IServiceCollection services)

@@ -23,7 +23,7 @@ public static class ApiHost
         builder.Services.AddHealth();
         builder.Services.AddProblems();
         builder.Services.AddPages();
-        builder.Services.AddAuthenticationAndScopes();
+        builder.Services.AddAuthenticationAndScopes(AccessCatalog.Create(modules));
         builder.Services.AddStaffAccounts();
         builder.Services.AddAudit();
         builder.Services.AddOperationsServices();

@@ -12,6 +12,9 @@ public interface IApiModule
     /// <summary>The module's entry point in the grains layer.</summary>
     IGrainModule Grains { get; }
 
+    /// <summary>The module's scopes and roles. Settings and commands need them before services exist.</summary>
+    ModuleAccess Access => new();
+
     /// <summary>The commands that the module adds to the command line.</summary>
     /// <remarks>Each is a <see cref="Cli.ServiceCommand"/> or a <see cref="Cli.StandaloneCommand"/>.</remarks>
     IEnumerable<Command> Commands => [];

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.OpenApi;
 
 namespace Actors.Api.Printing;
 
@@ -9,6 +10,11 @@ internal sealed class PrintApiErrorFormat : IErrorFormat
     public static readonly PrintApiErrorFormat Instance = new();
 
     private const string RussianSourceExtension = "russianSource";
+
+    public ErrorSchema Schema { get; } = new("PrintRefusal",                 "A printing error, with messages in English and Russian.",
+                ("status", JsonSchemaType.String),
+                ("message", JsonSchemaType.String),
+                ("ru", JsonSchemaType.String));
 
     /// <summary>
     /// Sets the text to translate for the <c>ru</c> field. By default, the error's detail is translated.

@@ -1,6 +1,6 @@
 namespace Actors.Api.Auth;
 
-/// <summary>The scopes of the Printing module.</summary>
+/// <summary>The scopes and roles of the Printing module.</summary>
 internal static class PrintScopes
 {
     public const string UserCreate = "print.user.create";
@@ -10,4 +10,6 @@ internal static class PrintScopes
     public const string QrTaskGet = "print.qr_task.get";
     public const string FileSend = "print.file.send";
     public const string FileService = "print.file.service";
+
+    public static ModuleAccess Access { get; } = new() { Scopes = [UserCreate, UserUpdate, UserDelete, TerminalService, QrTaskGet, FileSend, FileService], Roles = [new("printing", Translatable("Looks after printing"), FileService, TerminalService, UserCreate, UserUpdate, UserDelete)] };
 }

@@ -12,6 +12,8 @@ public sealed class PrintingApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new PrintingGrainModule();
 
+    public ModuleAccess Access => PrintScopes.Access;
+
     public IModuleDemo Demo { get; } = new PrintingDemo();
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
@@ -64,6 +66,8 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalSocketHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
         services.AddPrintingOperations();
+        services.AddSingleton(PrintApiErrorFormat.Instance.Schema);
+        services.AddSingleton(new ApiTopic("printing"));
     }
 
     public void UseSockets(WebApplication app) => app.UseMiddleware<TerminalSocketMiddleware>();

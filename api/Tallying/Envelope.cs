@@ -14,6 +14,8 @@ internal sealed class Envelope : IErrorFormat
 
     private Envelope() { }
 
+    public ErrorSchema Schema => ErrorSchema.Passerelle;
+
     public ValueTask WriteAsync(HttpContext context, ProblemDetails problem, LocalizableText text)
     {
         var code = problem.Extensions.TryGetValue("code", out var value) && value is string name ? name : "error";

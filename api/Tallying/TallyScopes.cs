@@ -1,6 +1,6 @@
 namespace Actors.Api.Auth;
 
-/// <summary>The scopes of the Tallying module.</summary>
+/// <summary>The scopes and roles of the Tallying module.</summary>
 internal static class TallyScopes
 {
     public const string Admin = "tally.admin";
@@ -9,4 +9,6 @@ internal static class TallyScopes
 
     /// <summary>Allows finding single attendees and checking them in and out, but not listing them.</summary>
     public const string Desk = "tally.desk";
+
+    public static ModuleAccess Access { get; } = new() { LimitableScopes = [Admin, Read, Write, Desk], Roles = [new("tallying", Translatable("Organises events"), Read, Write, Admin), new("desk", Translatable("Finds and checks in attendees"), Desk)] };
 }

@@ -176,7 +176,7 @@ internal sealed class TallyService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) => audit.DoCountedAsync(caller.ForCampaign(campaign), TallyScopes.Write, campaign, uuid, async () =>
+    ) => audit.DoCountedAsync(caller.ForCampaign(TallyScopes.Write, campaign), TallyScopes.Write, campaign, uuid, async () =>
         {
             ThrowIfInvalidSlug(campaign);
             ProblemException.ThrowIfInvalid(certificate);

@@ -12,6 +12,8 @@ public sealed class TallyingApiModule : IApiModule
 
     public IGrainModule Grains { get; } = new TallyingGrainModule();
 
+    public ModuleAccess Access => TallyScopes.Access;
+
     public IModuleDemo Demo { get; } = new TallyingDemo();
 
     public void AddSettings(SettingsCatalog settings) => settings.Add<WalletOptions>();
@@ -70,6 +72,9 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SampleDoors>();
         services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
         services.AddTallyingOperations();
+        services.AddSingleton<ICampaignSource, CampaignSource>();
+        services.AddSingleton<ICredentialValidator, ReaderCredentialValidator>();
+        services.AddSingleton(new ApiTopic("certificates, readers, tallying"));
     }
 
     public void MapEndpoints(IEndpointRouteBuilder app)

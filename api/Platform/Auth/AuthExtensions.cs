@@ -1,3 +1,4 @@
+using Actors.Privacy;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Actors.Api.Auth;
@@ -5,14 +6,21 @@ namespace Actors.Api.Auth;
 /// <summary>Registers token authentication and scope-based authorization.</summary>
 internal static class AuthExtensions
 {
-    public static void AddAuthenticationAndScopes(this IServiceCollection services)
+    public static void AddAuthenticationAndScopes(this IServiceCollection services, AccessCatalog access)
     {
+        services.AddSingleton(access);
+        foreach (var role in access.Roles)
+        {
+            services.AddSingleton(new RoleDescription(role.Name, role.Description));
+        }
+
         services.AddSingleton<LocalAdminToken>();
         services.AddSingleton<CampaignLimitValidator>();
         services.AddSingleton<RoleAssignmentValidator>();
         services.AddSingleton<TokenService>();
         services.AddSingleton<SignedUrlVerifier>();
         services.AddSingleton<InitialAdminToken>();
+        services.AddSingleton<SessionAccess>();
         services.AddSingleton<SessionService>();
         services.AddSingleton<FreshLoginVerifier>();
         services.AddSingleton<ProviderLogout>();
@@ -27,9 +35,9 @@ internal static class AuthExtensions
                 configureOptions: null
             );
         var authorization = services.AddAuthorizationBuilder();
-        foreach (var scope in Scopes.All)
+        foreach (var scope in access.AllScopes)
         {
-            ScopeTarget[] targets = CampaignScopes.CanBeLimited(scope)
+            ScopeTarget[] targets = access.CanBeLimited(scope)
                 ? Enum.GetValues<ScopeTarget>()
                 : [ScopeTarget.Installation];
             foreach (var required in targets.Select(target => new RequiredScope(scope, target)))
@@ -43,11 +51,7 @@ internal static class AuthExtensions
     public static TBuilder RequireScope<TBuilder>(this TBuilder builder, string scope)
         where TBuilder : IEndpointConventionBuilder
     {
-        if (!Scopes.IsKnown(scope))
-        {
-            throw new ArgumentException($"There is no scope '{scope}'.", nameof(scope));
-        }
-
+        builder.Add(endpoint => EnsureDeclared(endpoint, new RequiredScope(scope)));
         return builder.WithMetadata(new RequiredScope(scope)).RequireAuthorization(scope);
     }
 
@@ -86,11 +90,21 @@ internal static class AuthExtensions
     private static TBuilder RequireLimitableScope<TBuilder>(TBuilder builder, RequiredScope required)
         where TBuilder : IEndpointConventionBuilder
     {
-        if (!CampaignScopes.CanBeLimited(required.Scope))
+        builder.Add(endpoint => EnsureDeclared(endpoint, required));
+        return builder.WithMetadata(required).RequireAuthorization(required.ToPolicy());
+    }
+
+    private static void EnsureDeclared(EndpointBuilder endpoint, RequiredScope required)
+    {
+        var access = endpoint.ApplicationServices.GetRequiredService<AccessCatalog>();
+        if (!access.IsKnown(required.Scope))
+        {
+            throw new ArgumentException($"There is no scope '{required.Scope}'.", nameof(required));
+        }
+
+        if (required.Target is not ScopeTarget.Installation && !access.CanBeLimited(required.Scope))
         {
             throw new ArgumentException($"The scope '{required.Scope}' cannot be limited.", nameof(required));
         }
-
-        return builder.WithMetadata(required).RequireAuthorization(required.ToPolicy());
     }
 }

@@ -78,7 +78,7 @@ internal sealed record Caller(
 
     /// <summary>Throws unless the caller has this scope for this campaign or for all campaigns.</summary>
     /// <exception cref="ProblemException">The caller lacks the scope. The campaign may or may not exist.</exception>
-    public void EnsureScope(string scope, string campaign) => ForCampaign(campaign).EnsureScope(scope);
+    public void EnsureScope(string scope, string campaign) => ForCampaign(scope, campaign).EnsureScope(scope);
 
     /// <summary>Throws unless the caller has this scope for at least one campaign.</summary>
     /// <exception cref="ProblemException">The caller lacks the scope.</exception>
@@ -96,14 +96,11 @@ internal sealed record Caller(
             : Translatable("The token lacks the scope {scope}.", scope);
 
     /// <summary>
-    /// Returns a copy in which the scopes that are limited to this campaign count as unlimited. Use it only to check
-    /// access to that campaign, and never pass it to a service.
+    /// Returns a copy in which this scope counts as unlimited if the caller has it for this campaign. Use it only to
+    /// check access to that campaign, and never pass it to a service.
     /// </summary>
-    public Caller ForCampaign(string campaign)
-    {
-        var granted = CampaignScopes.Limitable.Where(scope => HasScope(scope, campaign));
-        return this with { Scopes = Scopes.AddRange(granted) };
-    }
+    public Caller ForCampaign(string scope, string campaign) =>
+        HasScope(scope, campaign) ? this with { Scopes = Scopes.Add(scope) } : this;
 
     /// <summary>Returns whether the caller has this scope for this campaign or for all campaigns.</summary>
     public bool HasScope(string scope, string campaign) =>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Actors.Api.Notifications;
 
 namespace Actors.Api.Auth;
 
@@ -10,8 +9,7 @@ namespace Actors.Api.Auth;
 internal sealed partial class ConnectionRevalidator(
     TokenService tokens,
     SessionService sessions,
-    UserTokenKeys userTokenKeys,
-    IGrainFactory grains,
+    IEnumerable<ICredentialValidator> validators,
     OrganisationProvider organisation,
     TimeProvider time,
     ILogger<ConnectionRevalidator> logger
@@ -98,21 +96,28 @@ internal sealed partial class ConnectionRevalidator(
 
     private async Task CheckCredentialAsync(Credential credential)
     {
-        var isValid = credential switch
-        {
-            ReaderCredential { Reader: var reader } => ReaderRules.GetValidityStatus(
-                await grains.GetReaderGrain(reader).GetAsync(),
-                time.GetUtcNow()
-            ) is ReaderStatus.Usable,
-            UserCredential user => time.GetUtcNow() < user.ExpiresAt
-                && await userTokenKeys.IsValidAsync(user.KeyGeneration, CancellationToken.None),
-            ModuleCredential required => organisation.Current.IsEnabled(required.Module),
-            _ => true,
-        };
-        if (!isValid)
+        if (!await IsValidAsync(credential))
         {
             CloseConnections([credential]);
         }
+    }
+
+    private async ValueTask<bool> IsValidAsync(Credential credential)
+    {
+        if (credential is ModuleCredential required)
+        {
+            return organisation.Current.IsEnabled(required.Module);
+        }
+
+        foreach (var validator in validators)
+        {
+            if (await validator.AcceptsAsync(credential))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private void CloseConnections(IEnumerable<Credential> credentials)

@@ -8,8 +8,6 @@ namespace Actors.Api.Hosting;
 /// <summary>The OpenAPI document at /openapi/v1.json and Swagger UI at /docs.</summary>
 internal static class ApiDocs
 {
-    private const string UserScheme = "UserToken";
-
     public static void AddApiDocs(this IServiceCollection services)
     {
         AddDocument(services);
@@ -32,13 +30,13 @@ internal static class ApiDocs
             options.AddDocumentTransformer(
                 (document, context, _) =>
                 {
-                    document.Info = new OpenApiInfo
+                    var topics = context.ApplicationServices.GetServices<ApiTopic>().Select(topic => topic.Text);
+document.Info = new OpenApiInfo
                     {
                         Title = context.ApplicationServices.GetRequiredService<OrganisationProvider>().Current.Name,
                         Version = "v1",
                         Description =
-                            "The back end of a public counter: certificates, readers, tallying, printing, meetings, "
-                            + "notifications.",
+                            $"The back end of a public counter: {string.Join(", ", topics)}.",
                     };
                     document.Components ??= new OpenApiComponents();
                     var schemes = document.Components.SecuritySchemes ??=
@@ -46,10 +44,12 @@ internal static class ApiDocs
                     schemes[TokenAuthenticationHandler.SchemeName] = CreateBearerScheme(
                         "An API token, created with POST /api/tokens or the command 'token create'."
                     );
-                    schemes[UserScheme] = CreateBearerScheme(
-                        "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
-                    );
-                    OpenApiErrorResponses.AddSchemas(document);
+foreach (var scheme in context.ApplicationServices.GetServices<ModuleTokenScheme>())
+{
+schemes[scheme.Name] = CreateBearerScheme(scheme.Description);
+}
+
+OpenApiErrorResponses.AddSchemas(document, context.ApplicationServices.GetServices<ErrorSchema>());
                     return Task.CompletedTask;
                 }
             );
@@ -77,9 +77,9 @@ internal static class ApiDocs
                         parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
                     }
 
-                    if (metadata.OfType<RequiresUser>().Any())
+                    if (metadata.OfType<RequiresModuleToken>().LastOrDefault() is { } token)
                     {
-                        operation.Security = Secured(UserScheme, []);
+                        operation.Security = Secured(token.Scheme.Name, []);
                     }
 
                     if (metadata.OfType<JsonExampleMetadata>().LastOrDefault() is { } example)

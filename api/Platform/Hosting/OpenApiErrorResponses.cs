@@ -1,4 +1,3 @@
-using Actors.Api.Printing;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
@@ -7,10 +6,6 @@ namespace Actors.Api.Hosting;
 /// <summary>Adds the common error responses and their schemas to the OpenAPI document.</summary>
 internal static class OpenApiErrorResponses
 {
-    private const string ProblemSchema = "Problem";
-    private const string EnvelopeSchema = "Refusal";
-    private const string PrintErrorSchema = "PrintRefusal";
-
     public static void AddTo(OpenApiOperation operation, OpenApiOperationTransformerContext context)
     {
         if (context.Description.RelativePath is "healthz" or "readyz")
@@ -31,7 +26,7 @@ internal static class OpenApiErrorResponses
             commonStatuses.Add("400");
         }
 
-        if (metadata.Any(item => item is RequiredScope or RequiresUser))
+        if (metadata.Any(item => item is RequiredScope or RequiresModuleToken))
         {
             commonStatuses.AddRange(["401", "403", "429"]);
         }
@@ -42,12 +37,9 @@ internal static class OpenApiErrorResponses
             responses.TryAdd(status, new OpenApiResponse());
         }
 
-        var (type, schema) = metadata.OfType<IErrorFormat>().LastOrDefault() switch
-        {
-            null => ("application/problem+json", ProblemSchema),
-            PrintApiErrorFormat => ("application/json", PrintErrorSchema),
-            _ => ("application/json", EnvelopeSchema),
-        };
+        var format = metadata.OfType<IErrorFormat>().LastOrDefault();
+        var type = format is null ? "application/problem+json" : "application/json";
+        var schema = format?.Schema ?? ErrorSchema.ProblemDetails;
         foreach (var (status, response) in responses)
         {
             if (
@@ -59,57 +51,27 @@ internal static class OpenApiErrorResponses
                 problem.Description = Problem.FromStatus(code).Title.English;
                 problem.Content = new Dictionary<string, OpenApiMediaType>
                 {
-                    [type] = new() { Schema = new OpenApiSchemaReference(schema, context.Document) },
+                    [type] = new() { Schema = new OpenApiSchemaReference(schema.Name, context.Document) },
                 };
             }
         }
     }
 
-    public static void AddSchemas(OpenApiDocument document)
+    public static void AddSchemas(OpenApiDocument document, IEnumerable<ErrorSchema> moduleSchemas)
     {
-        document.AddComponent(
-            ProblemSchema,
-            CreateObjectSchema(
-                "Problem details (RFC 9457).",
-                ("type", JsonSchemaType.String),
-                ("title", JsonSchemaType.String),
-                ("status", JsonSchemaType.Integer),
-                ("detail", JsonSchemaType.String),
-                ("code", JsonSchemaType.String),
-                ("traceId", JsonSchemaType.String),
-                ("errors", JsonSchemaType.Object)
-            )
-        );
-        document.AddComponent(
-            EnvelopeSchema,
-            CreateObjectSchema(
-                "An error in the envelope format of Passerelle.",
-                ("err", JsonSchemaType.Integer),
-                ("err_class", JsonSchemaType.String),
-                ("err_desc", JsonSchemaType.String),
-                ("data", JsonSchemaType.Null)
-            )
-        );
-        document.AddComponent(
-            PrintErrorSchema,
-            CreateObjectSchema(
-                "A printing error, with messages in English and Russian.",
-                ("status", JsonSchemaType.String),
-                ("message", JsonSchemaType.String),
-                ("ru", JsonSchemaType.String)
-            )
-        );
+        ErrorSchema[] schemas = [ErrorSchema.ProblemDetails, ErrorSchema.Passerelle, .. moduleSchemas];
+        foreach (var schema in schemas)
+        {
+            document.AddComponent(schema.Name, CreateObjectSchema(schema));
+        }
     }
 
-    private static OpenApiSchema CreateObjectSchema(
-        string description,
-        params (string Name, JsonSchemaType Type)[] members
-    ) =>
+    private static OpenApiSchema CreateObjectSchema(ErrorSchema schema) =>
         new()
         {
             Type = JsonSchemaType.Object,
-            Description = description,
-            Properties = members.ToDictionary(
+            Description = schema.Description,
+            Properties = schema.Members.ToDictionary(
                 member => member.Name,
                 member => (IOpenApiSchema)new OpenApiSchema { Type = member.Type }
             ),

@@ -8,6 +8,12 @@ namespace Actors.Api.Hubs;
 /// </summary>
 internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : IHubFilter
 {
+    /// <summary>
+    /// Records the credential with which a module authenticated a request, in case the request opens a hub connection.
+    /// The module must register an <see cref="ICredentialValidator"/> for it.
+    /// </summary>
+    public static void SetCredential(HttpContext http, Credential credential) => http.Items[typeof(Credential)] = credential;
+
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {
         await next(context);
@@ -40,12 +46,9 @@ internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : I
     /// </summary>
     private static Credential? GetCredential(HttpContext http)
     {
-        if (
-            http.Items.TryGetValue(typeof(UserCaller), out var caller)
-            && caller is UserCaller { ExpiresAt: { } expires } user
-        )
+        if (http.Items.TryGetValue(typeof(Credential), out var item) && item is Credential credential)
         {
-            return new UserCredential(user.User, expires, user.KeyGeneration);
+            return credential;
         }
 
         if (SessionCredential.Find(http.User) is { } session)
@@ -54,11 +57,6 @@ internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : I
         }
 
         var requiresScope = http.GetEndpoint()?.Metadata.GetMetadata<RequiredScope>() is not null;
-        if (requiresScope && Caller.GetId(http.User) is { } token)
-        {
-            return new TokenCredential(token);
-        }
-
-        return Uuids.TryParse(http.Request.Query["reader"], out var reader) ? new ReaderCredential(reader) : null;
+        return requiresScope && Caller.GetId(http.User) is { } token ? new TokenCredential(token) : null;
     }
 }

@@ -10,16 +10,9 @@ internal sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits
     public Task CountExportAsync(Caller caller, CancellationToken cancellationToken) =>
         CountAsync(caller, ActionLimit.ForRequests("exports", limits.Exports), cancellationToken);
 
-    /// <summary>Counts a request to email tickets. Call it inside an audited operation.</summary>
+    /// <summary>Counts a request to send emails. Call it inside an audited operation.</summary>
     public Task CountMailingAsync(Caller caller, CancellationToken cancellationToken) =>
         CountAsync(caller, ActionLimit.ForRequests("mailings", limits.Mailings), cancellationToken);
-
-    /// <summary>
-    /// Counts a test of the ticket email. The limit is low, because a test can go to any address. Call it inside an
-    /// audited operation.
-    /// </summary>
-    public Task CountTestTicketAsync(Caller caller, CancellationToken cancellationToken) =>
-        CountAsync(caller, ActionLimit.ForRequests("test-tickets", max: 10), cancellationToken);
 
     /// <summary>Counts a read, and writes a rejection to the audit log.</summary>
     /// <param name="about">What the audit log shows as the target. It must not contain personal data.</param>

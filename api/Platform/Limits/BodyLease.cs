@@ -7,17 +7,17 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
 
     private const int MaxAnonymousBytes = RequestBodies.MaxEntityBytes;
 
-    private static readonly object s_readerKey = new();
+    private static readonly object s_deviceKey = new();
 
     private string? _callerKey;
     private string? _networkKey;
     private long _heldBytes;
 
     /// <summary>
-    /// Counts the request's body against this reader's share of the body budget, instead of the share for anonymous
-    /// callers. Call it after authenticating the reader.
+    /// Counts the request's body against this device's share of the body budget, instead of the share for anonymous
+    /// callers. Call it after authenticating the device.
     /// </summary>
-    public static void ChargeToReader(HttpContext http, Guid reader) => http.Items[s_readerKey] = reader;
+    public static void ChargeToDevice(HttpContext http, Guid device) => http.Items[s_deviceKey] = device;
 
     /// <summary>Sets the total number of bytes that this lease takes from the budget.</summary>
     /// <exception cref="ProblemException">
@@ -51,14 +51,14 @@ internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposab
     public void Dispose() => SetHeldBytes(0);
 
     /// <summary>
-    /// Returns the key that identifies the caller in the body budget, based on its reader or its token. All anonymous
+    /// Returns the key that identifies the caller in the body budget, based on its device or its token. All anonymous
     /// callers have the same key.
     /// </summary>
     public static string GetCallerKey(HttpContext http)
     {
-        if (http.Items.TryGetValue(s_readerKey, out var reader))
+        if (http.Items.TryGetValue(s_deviceKey, out var device))
         {
-            return $"reader {reader}";
+            return $"device {device}";
         }
 
         return Caller.GetId(http.User) is { } token ? $"token {token}" : AnonymousCallerKey;

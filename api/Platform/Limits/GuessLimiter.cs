@@ -59,11 +59,10 @@ internal sealed class GuessLimiter(
     }
 
     /// <summary>
-    /// Identifies a reader for rate limiting. The reader's UUID is used, so that a new IP address does not reset its
-    /// count.
+    /// Identifies an authenticated device for rate limiting by its own key, so that a new IP address does not reset
+    /// its count.
     /// </summary>
-    public Requester GetReaderRequester(Guid reader, HttpContext http) =>
-        new($"reader {reader:N}", limits.Misses, GetIpAddress(http));
+    public Requester GetDeviceRequester(string key, HttpContext http) => new(key, limits.Misses, GetIpAddress(http));
 
     /// <summary>Evaluates a guess unless the requester is rate-limited, and records it if it is wrong.</summary>
     /// <param name="target">

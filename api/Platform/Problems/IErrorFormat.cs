@@ -5,6 +5,8 @@ namespace Actors.Api.Problems;
 /// <summary>Endpoint metadata: the route uses the error format of a foreign protocol.</summary>
 internal interface IErrorFormat
 {
+    ErrorSchema Schema { get; }
+
     /// <summary>Writes the error body. The status code is already set.</summary>
     /// <param name="problem">The error in English, because existing clients may compare its wording.</param>
     /// <param name="text">

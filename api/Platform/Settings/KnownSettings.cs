@@ -17,7 +17,7 @@ internal static class KnownSettings
             .Add<AuditOptions>()
             .Add<BackupOptions>()
             .Add<Pdf.FontOptions>()
-            .Add<OidcOptions>()
+            .Add<OidcOptions>(oidc => oidc.ValidateRoles(AccessCatalog.Create(modules)))
             .Add<ConsoleSessionOptions>()
             .Add<ProxyOptions>()
             .Add<CorsOptions>()

@@ -109,7 +109,7 @@ internal static class BadgePrinterEndpoints
             return problem!.ToResult();
         }
 
-        BodyLease.ChargeToReader(http, reader.Id);
+        BodyLease.ChargeToDevice(http, reader.Id);
         var body = await RequestBodies.BindAsync<ReprintBadgeRequest>(http, MaxBodyBytes);
         var queued = await printers.ReprintBadgeAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
         return Envelope.Success(queued);

@@ -21,7 +21,7 @@ internal sealed class PeerService(
         var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
         if (reader is not null)
         {
-            BodyLease.ChargeToReader(http, reader.Id);
+            BodyLease.ChargeToDevice(http, reader.Id);
         }
 
         return reader is { Tally: false } ? (null, TallyProblems.ReaderNotTallying) : (reader, problem);

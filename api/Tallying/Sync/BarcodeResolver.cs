@@ -68,7 +68,7 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
     )
     {
         var secret = (await secrets.FindAsync(reader.Campaign))!;
-        var requester = limiter.GetReaderRequester(reader.Id, http);
+        var requester = limiter.GetDeviceRequester($"reader {reader.Id:N}", http);
         requester = requester with { MaxFailedAttempts = requester.MaxFailedAttempts * MissLimitFactor };
 
         // A chunk can contain several failed attempts, so FindOwnersAsync records them itself.

@@ -112,7 +112,7 @@ internal static class PointageEndpoints
             return problem.ToResult();
         }
 
-        BodyLease.ChargeToReader(http, reader);
+        BodyLease.ChargeToDevice(http, reader);
         var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
             SyncRequestParser.TryParse(body, out var read, out var error)
                 ? read
@@ -209,7 +209,7 @@ internal static class PointageEndpoints
 
             var guess = await limiter.EvaluateAsync(
                 TallyGuesses.ShortCodes,
-                limiter.GetReaderRequester(reader.Id, http),
+                limiter.GetDeviceRequester($"reader {reader.Id:N}", http),
                 target: null,
                 FindAsync,
                 static certificate => certificate is null,

@@ -108,7 +108,8 @@ internal sealed class ReadersHub(
             var (reader, problem) = await grainFactory.FindValidReaderAsync(http.Request.Query["reader"], timeProvider);
             if (problem is null)
             {
-                BodyLease.ChargeToReader(http, reader!.Id);
+                BodyLease.ChargeToDevice(http, reader!.Id);
+                HubCredentialFilter.SetCredential(http, new ReaderCredential(reader.Id));
                 await next(http);
                 return;
             }

@@ -12,6 +12,9 @@ internal sealed class TicketMessageService(
     AuditTrail audit
 )
 {
+    /// <summary>The limit is low, because a test can go to any address.</summary>
+    private static readonly ActionLimit s_testLimit = ActionLimit.ForRequests("test-tickets", max: 10);
+
     public async Task<TicketMailPreview> PreviewAsync(Caller caller, string slug, TicketMessage message)
     {
         caller.EnsureScope(TallyScopes.Write, slug);
@@ -52,7 +55,7 @@ internal sealed class TicketMessageService(
                 throw new ProblemException(CodeService.NoMailServer);
             }
 
-            await actions.CountTestTicketAsync(caller, CancellationToken.None);
+            await actions.CountAsync(caller, s_testLimit, CancellationToken.None);
             var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
             var id = $"{UnownedMailIds.TestTicketPrefix}{Guid.NewGuid():N}";
             var mail = ticketMail.Create(id, MailAddresses.Parse(request.To), template, ticket);

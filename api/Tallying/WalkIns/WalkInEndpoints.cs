@@ -31,7 +31,7 @@ internal static class WalkInEndpoints
             return problem!.ToResult();
         }
 
-        BodyLease.ChargeToReader(http, reader.Id);
+        BodyLease.ChargeToDevice(http, reader.Id);
         var body = await RequestBodies.BindAsync<WalkInsRequest>(http, RequestBodies.MaxEntityBytes);
         var outcomes = await walkIns.IssueAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
         return Envelope.Success(new { Outcomes = outcomes });

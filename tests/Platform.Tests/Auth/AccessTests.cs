@@ -670,7 +670,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             new("another campaign's reader", Reader: await other.NewReaderAsync(), IsFromAnotherCampaign: true),
             new("a citizen", user, HasUserToken: true),
         };
-        foreach (var scope in Api.Auth.Scopes.All)
+        foreach (var scope in ApiModules.Access.AllScopes)
         {
             using var client = await api.CreateClientWithScopesAsync(scope);
             var token = client.DefaultRequestHeaders.Authorization!.Parameter;
@@ -678,7 +678,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
             callers.Add(new Caller(scope, token, Cookie: session) { GlobalScopes = [scope] });
         }
 
-        foreach (var role in Api.Auth.Role.All.Where(role => role.CanBeLimited))
+        foreach (var role in ApiModules.Access.Roles.Where(role => ApiModules.Access.CanBeLimited(role)))
         {
             callers.Add(await CreateLimitedCallerAsync(role, campaign.Slug, isFromAnotherCampaign: false));
             callers.Add(await CreateLimitedCallerAsync(role, other.Slug, isFromAnotherCampaign: true));
@@ -707,7 +707,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     {
         // The terminals' scope stays separate, because some routes treat a token that has it as a terminal.
         string[] separate = [Api.Auth.Scopes.Admin, Api.Auth.PrintScopes.QrTaskGet, .. rule.Split(' ', '+', '@')];
-        var unrelated = Api.Auth.Scopes.All.Except(separate, StringComparer.Ordinal).ToArray();
+        var unrelated = ApiModules.Access.AllScopes.Except(separate, StringComparer.Ordinal).ToArray();
         using var client = await api.CreateClientWithScopesAsync(unrelated);
         var token = client.DefaultRequestHeaders.Authorization!.Parameter;
         var cookie = await SessionTests.SignInAsync(api, client);

@@ -132,7 +132,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     public async Task CreateToken_WithALongNameAndAllScopes_RecordsEveryScope()
     {
         var (client, id) = await CreateAdminClientAsync();
-        var token = new { name = new string('n', 100), scopes = Api.Auth.Scopes.All.Reverse() };
+        var token = new { name = new string('n', 100), scopes = ApiModules.Access.AllScopes.Reverse() };
 
         using var created = await client.PostAsJsonAsync("/api/tokens", token, Cancellation);
 

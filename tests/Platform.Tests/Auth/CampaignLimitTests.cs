@@ -72,7 +72,8 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     [Fact]
     public async Task EveryServiceMethod_ForAnotherCampaign_IsDenied()
     {
-        var caller = new Caller("id", "Ada", [.. CampaignScopes.Limit(CampaignScopes.Limitable, ["own"])]);
+        var access = new AccessCatalog(TallyScopes.Access);
+        var caller = new Caller("id", "Ada", [.. access.Limit(access.LimitableScopes, ["own"])]);
         var methods = typeof(TallyService)
             .Assembly.GetTypes()
             .Where(type => type.Namespace == typeof(TallyService).Namespace)

@@ -23,13 +23,12 @@ public sealed class OpenConnectionsTests
                 uses: null!,
                 new LocalAdminToken(),
                 audit: null!,
-                limits: null!,
+                access: null!, limits: null!,
                 notices: null!,
                 _clock
             ),
             sessions: null!,
-            keys,
-            grains: null!,
+            [new UserCredentialValidator(keys, _clock)],
             organisation: null!,
             _clock,
             NullLogger<ConnectionRevalidator>.Instance

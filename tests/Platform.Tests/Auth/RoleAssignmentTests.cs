@@ -6,6 +6,7 @@ namespace Actors.Platform.Tests.Auth;
 public sealed class RoleAssignmentTests
 {
     private static readonly DateTimeOffset s_now = new(2027, 6, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly AccessCatalog s_access = new(TallyScopes.Access);
 
     [Fact]
     public void GetScopes_AtTheExpiry_DropsOnlyThatRole()
@@ -14,16 +15,16 @@ public sealed class RoleAssignmentTests
 
         Assert.Equal(
             "tally.desk@gala tally.desk@fair audit.read",
-            string.Join(' ', RoleAssignments.GetScopes(roles, s_now.AddTicks(-1)))
+            string.Join(' ', s_access.GetScopes(roles, s_now.AddTicks(-1)))
         );
-        Assert.Equal("audit.read", Assert.Single(RoleAssignments.GetScopes(roles, s_now)));
+        Assert.Equal("audit.read", Assert.Single(s_access.GetScopes(roles, s_now)));
     }
 
     [Theory]
     [InlineData("admin")]
     [InlineData("unknown")]
     public void GetScopes_LimitedRoleThatCannotBeLimited_GrantsNothing(string role) =>
-        Assert.Empty(RoleAssignments.GetScopes([new RoleAssignment(role, ["gala"], ExpiresAt: null)], s_now));
+        Assert.Empty(s_access.GetScopes([new RoleAssignment(role, ["gala"], ExpiresAt: null)], s_now));
 
     [Fact]
     public void HasScope_LimitedScope_AppliesOnlyToItsCampaign()
@@ -35,7 +36,8 @@ public sealed class RoleAssignmentTests
         Assert.False(caller.HasScope(TallyScopes.Read));
         Assert.False(caller.HasScope(TallyScopes.Read, "gala-2"));
         Assert.False(caller.HasScope(TallyScopes.Write, "gala"));
-        Assert.False(caller.ForCampaign("admin").HasScope(Scopes.Admin));
+        Assert.False(caller.ForCampaign(Scopes.Admin, "admin").HasScope(Scopes.Admin));
+        Assert.False(caller.ForCampaign(TallyScopes.Admin, "admin").HasScope(Scopes.Admin));
     }
 
     [Fact]
@@ -44,8 +46,8 @@ public sealed class RoleAssignmentTests
         var options = new OidcOptions { Roles = ["stewards=desk@gala", "stewards=tally.read@fair"] };
         var user = new ClaimsPrincipal(new ClaimsIdentity([new Claim("roles", "stewards")]));
 
-        Assert.Empty(options.Validate());
-        Assert.Equal("tally.desk@gala tally.read@fair", string.Join(' ', options.GetGrantedScopes(user)));
+        Assert.Empty(options.ValidateRoles(s_access));
+        Assert.Equal("tally.desk@gala tally.read@fair", string.Join(' ', options.GetGrantedScopes(user, s_access)));
     }
 
     [Theory]
@@ -53,5 +55,5 @@ public sealed class RoleAssignmentTests
     [InlineData("it=desk@")]
     [InlineData("it=desk@gala admin")]
     public void OidcRoles_WithAnInvalidLimit_AreRejected(string mapping) =>
-        Assert.Single(new OidcOptions { Roles = [mapping] }.Validate());
+        Assert.Single(new OidcOptions { Roles = [mapping] }.ValidateRoles(s_access));
 }

@@ -95,7 +95,8 @@ public sealed class CampaignLimitConsoleTests(ConsoleHost host)
 
     private async Task<ClaimsPrincipal> SignInAsync(string role, string campaign)
     {
-        var request = new CreateTokenRequest(role, Role.Find(role)!.GrantedScopes, Campaigns: [campaign]);
+        var scopes = TallyScopes.Access.Roles.Single(known => known.Name == role).GrantedScopes;
+        var request = new CreateTokenRequest(role, scopes, Campaigns: [campaign]);
         return await host.SignInAsync((string)(await host.PostAsync("/api/tokens", request))["token"]!);
     }
 }

@@ -103,7 +103,7 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
         Func<Task<T>> operation,
         Func<T, string>? describe = null,
         [CallerMemberName] string action = ""
-    ) => DoAsync(caller.ForCampaign(campaign), scope, about, operation, describe, action);
+    ) => DoAsync(caller.ForCampaign(scope, campaign), scope, about, operation, describe, action);
 
     /// <summary>
     /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API

@@ -1,7 +1,8 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Validates the campaigns to which a role, a token or a webhook is limited.</summary>
-internal sealed class CampaignLimitValidator(CampaignStore store)
+/// <param name="source">Null if no module has campaigns. Every limit is then rejected.</param>
+internal sealed class CampaignLimitValidator(ICampaignSource? source = null)
 {
     public const int MaxCampaigns = 50;
 
@@ -24,7 +25,7 @@ internal sealed class CampaignLimitValidator(CampaignStore store)
             throw CreateProblem(Translatable("Choose at most {max} events.", MaxCampaigns));
         }
 
-        var existing = (await store.ListAsync(cancellationToken)).Select(campaign => campaign.Slug);
+        var existing = source is null ? [] : await source.ListSlugsAsync(cancellationToken);
         if (campaigns.Except(existing).Except(accepted ?? []).ToList() is [var unknown, ..])
         {
             // The JSON array can contain null.

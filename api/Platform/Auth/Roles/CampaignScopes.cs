@@ -8,19 +8,7 @@ internal static class CampaignScopes
 {
     public const char Separator = '@';
 
-    public static IReadOnlyList<string> Limitable { get; } =
-    [TallyScopes.Admin, TallyScopes.Read, TallyScopes.Write, TallyScopes.Desk];
-
-    public static bool CanBeLimited(string scope) => Limitable.Contains(scope, StringComparer.Ordinal);
-
     public static string Format(string scope, string campaign) => $"{scope}{Separator}{campaign}";
-
-    /// <summary>Limits scopes to campaigns. Scopes that cannot be limited are dropped.</summary>
-    /// <param name="campaigns">The slugs. If there are none, the scopes are returned unchanged.</param>
-    public static IEnumerable<string> Limit(IEnumerable<string> scopes, IReadOnlyList<string> campaigns) =>
-        campaigns.Count == 0
-            ? scopes
-            : scopes.Where(CanBeLimited).SelectMany(scope => campaigns.Select(campaign => Format(scope, campaign)));
 
     /// <summary>Returns the distinct scopes without their limits.</summary>
     public static IReadOnlyList<string> GetNames(IEnumerable<string> scopes) =>

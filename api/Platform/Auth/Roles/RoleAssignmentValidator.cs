@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Validates the roles that an administrator gives to a staff member.</summary>
-internal sealed class RoleAssignmentValidator(CampaignLimitValidator campaigns, TimeProvider time)
+internal sealed class RoleAssignmentValidator(AccessCatalog access, CampaignLimitValidator campaigns, TimeProvider time)
 {
     /// <summary>Validates the assignments. An empty list is valid.</summary>
     /// <param name="current">The account's roles. They may keep a past expiry and deleted campaigns.</param>
@@ -23,9 +23,9 @@ internal sealed class RoleAssignmentValidator(CampaignLimitValidator campaigns, 
                 );
             }
 
-            if (Role.Find(assignment.Role) is not { } role)
+            if (access.FindRole(assignment.Role) is not { } role)
             {
-                var names = string.Join(", ", Role.All.Select(known => known.Name));
+                var names = string.Join(", ", access.Roles.Select(known => known.Name));
                 throw CreateProblem(Translatable("'role' must be one of: {values}.", names));
             }
 
@@ -34,7 +34,7 @@ internal sealed class RoleAssignmentValidator(CampaignLimitValidator campaigns, 
                 throw CreateProblem(Translatable("The role {role} is listed twice. List it once.", role.Name));
             }
 
-            if (assignment.Campaigns.Count > 0 && !role.CanBeLimited)
+            if (assignment.Campaigns.Count > 0 && !access.CanBeLimited(role))
             {
                 throw CreateProblem(Translatable("The role {role} cannot be limited to events.", role.Name));
             }

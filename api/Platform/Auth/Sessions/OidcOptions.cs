@@ -48,10 +48,10 @@ internal sealed class OidcOptions : ISettings
 
     public bool IsActive => Enabled && Authority is not null;
 
-    public ImmutableArray<string> GetGrantedScopes(ClaimsPrincipal user) =>
+    public ImmutableArray<string> GetGrantedScopes(ClaimsPrincipal user, AccessCatalog access) =>
         [
             .. Roles
-                .Select(ParseRoleMapping)
+                .Select(role => ParseRoleMapping(role, access))
                 .Where(role => user.HasClaim(RoleClaim, role.Value))
                 .SelectMany(role => role.Grants)
                 .Distinct(),
@@ -70,28 +70,45 @@ internal sealed class OidcOptions : ISettings
         {
             yield return "Oidc:Authority, Oidc:ClientId and Oidc:Roles (such as it-team=admin) must be set together.";
         }
+    }
 
-        foreach (var invalid in Roles.Where(role => ParseRoleMapping(role) is { Value: "" } or { Grants: [] }))
+    /// <summary>Returns one message for each entry of <see cref="Roles"/> that grants nothing.</summary>
+    public IEnumerable<string> ValidateRoles(AccessCatalog access)
+    {
+        foreach (var invalid in Roles.Where(role => ParseRoleMapping(role, access) is { Value: "" } or { Grants: [] }))
         {
-            var roleNames = string.Join(", ", Role.All.Select(role => role.Name));
-            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}. "
-                + "Only tallying, desk and tally.* can be followed by @ and the slug of a campaign.";
+            var roleNames = string.Join(", ", access.Roles.Select(role => role.Name));
+            yield return $"Oidc:Roles has '{invalid}'. Use value=scope or value=role, with one of: {roleNames}."
+                + DescribeLimits(access);
         }
     }
 
-    private static (string Value, string[] Grants) ParseRoleMapping(string text)
+    private static string DescribeLimits(AccessCatalog access)
+    {
+        if (access.LimitableScopes.Count == 0)
+        {
+            return "";
+        }
+
+        var roles = string.Join(", ", access.Roles.Where(access.CanBeLimited).Select(role => role.Name));
+        var patterns = access.LimitableScopes.Select(scope => $"{scope.Split('.')[0]}.*");
+        var scopes = string.Join(", ", patterns.Distinct(StringComparer.Ordinal));
+        return $" Only {roles} and {scopes} can be followed by @ and the slug of a campaign.";
+    }
+
+    private static (string Value, string[] Grants) ParseRoleMapping(string text, AccessCatalog access)
     {
         var separator = text.LastIndexOf('=');
         var value = text[..Math.Max(separator, 0)].Trim();
         var (name, campaign) = CampaignScopes.Parse(text[(separator + 1)..].Trim());
-        string[] singleScope = Auth.Scopes.IsKnown(name) ? [name] : [];
-        var grants = Role.Find(name)?.GrantedScopes ?? singleScope;
+        string[] singleScope = access.IsKnown(name) ? [name] : [];
+        var grants = access.FindRole(name)?.GrantedScopes ?? singleScope;
         if (campaign is null)
         {
             return (value, grants);
         }
 
-        string[] limited = TextRules.IsSlug(campaign) ? [.. CampaignScopes.Limit(grants, [campaign])] : [];
+        string[] limited = TextRules.IsSlug(campaign) ? [.. access.Limit(grants, [campaign])] : [];
         return (value, limited);
     }
 }

@@ -101,7 +101,8 @@ internal static class OpenIdConnect
             ?? user.FindFirstValue("preferred_username")
             ?? user.FindFirstValue("email")
             ?? subject;
-        var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), provider.GetGrantedScopes(user));
+        var scopes = provider.GetGrantedScopes(user, http.RequestServices.GetRequiredService<AccessCatalog>());
+        var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), scopes);
         context.HandleResponse();
         if (caller.Scopes.IsEmpty)
         {

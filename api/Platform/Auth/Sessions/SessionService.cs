@@ -13,8 +13,7 @@ internal sealed partial class SessionService(
     AuditTrail audit,
     PublicUrlProvider address,
     ConsoleSessionOptions options,
-    AccountOptions accountOptions,
-    OidcOptions provider,
+    SessionAccess access,
     TimeProvider time,
     ILogger<SessionService> logger
 )
@@ -59,7 +58,7 @@ internal sealed partial class SessionService(
         }
 
         var session = await store.FindAsync([.. TokenSecret.Hash(secret)], http.RequestAborted);
-        if (session is null || !IsSignInMethodEnabled(session))
+        if (session is null || !access.IsSignInMethodEnabled(session))
         {
             return null;
         }
@@ -71,7 +70,7 @@ internal sealed partial class SessionService(
             await RecordActivityAsync(session.Id);
         }
 
-        var caller = new Caller(session.Subject, session.Name, GetScopes(session)).WithRequest(http);
+        var caller = new Caller(session.Subject, session.Name, access.GetScopes(session)).WithRequest(http);
         var user = caller.ToPrincipal("Session");
         user.Identities.First()
             .AddClaims([
@@ -89,7 +88,7 @@ internal sealed partial class SessionService(
     )
     {
         var valid = await store.FindValidAsync(ids, cancellationToken);
-        return [.. valid.Select(session => SessionCredential.Create(session.Id, GetScopes(session)))];
+        return [.. valid.Select(session => SessionCredential.Create(session.Id, access.GetScopes(session)))];
     }
 
     /// <summary>Restarts the idle timeout. A failure is only logged, because the next activity retries.</summary>
@@ -124,7 +123,7 @@ internal sealed partial class SessionService(
     /// <param name="account">The account as it was when its credential was checked.</param>
     public async Task SignInAsync(HttpContext http, StaffAccount account)
     {
-        var caller = new Caller(account.Id, account.Name, RoleAssignments.GetScopes(account.Roles, time.GetUtcNow()));
+        var caller = new Caller(account.Id, account.Name, access.GetScopes(account));
         var session = CreateSession(http, caller) with { Scopes = [], AccountStamp = account.Stamp };
         await accounts.RecordSignInAsync(account.Id, http.RequestAborted);
         await OpenAsync(http, caller, session, login: null);
@@ -163,7 +162,7 @@ internal sealed partial class SessionService(
         caller.EnsureScope(Scopes.Admin);
         await audit.AddAccessAsync(caller, "sessions");
         var page = await store.ListAsync(query, cancellationToken);
-        return page.Select(session => session with { Scopes = GetScopes(session) });
+        return page.Select(session => session with { Scopes = access.GetScopes(session) });
     }
 
     /// <summary>
@@ -193,14 +192,6 @@ internal sealed partial class SessionService(
         await store.DeleteAsync(session.Id, cancellationToken);
         await audit.AddAsync(caller, StatusCodes.Status200OK, $"session {session.Id} ended");
     }
-
-    private bool IsSignInMethodEnabled(StaffSession session) =>
-        StaffAccount.IsAccountId(session.Subject)
-            ? accountOptions.Enabled
-            : provider.Enabled || !OpenIdConnect.IsCallerId(session.Subject);
-
-    private ImmutableArray<string> GetScopes(StaffSession session) =>
-        session.Roles is { } roles ? RoleAssignments.GetScopes(roles, time.GetUtcNow()) : [.. session.Scopes];
 
     private StaffSession CreateSession(HttpContext http, Caller caller) =>
         new(

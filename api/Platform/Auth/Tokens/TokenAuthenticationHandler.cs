@@ -1,5 +1,4 @@
 using System.Text.Encodings.Web;
-using Actors.Api.Notifications;
 using Microsoft.AspNetCore.Authentication;
 
 namespace Actors.Api.Auth;
@@ -34,10 +33,10 @@ internal sealed class TokenAuthenticationHandler(
 
     /// <summary>
     /// Returns the API token in the request, without verifying it. Returns null if there is none, or if the request has
-    /// a notification recipient's user token instead.
+    /// a token of a <see cref="ModuleTokenScheme"/> instead.
     /// </summary>
     public static string? ReadApiToken(HttpRequest request) =>
-        ReadAnyToken(request) is { } secret && !secret.StartsWith(UserTokens.Prefix, StringComparison.Ordinal)
+        ReadAnyToken(request) is { } secret && !IsModuleToken(request, secret)
             ? secret
             : null;
 
@@ -116,6 +115,9 @@ internal sealed class TokenAuthenticationHandler(
         Response.Headers.WWWAuthenticate = $"Bearer realm=\"actors\", error=\"insufficient_scope\", scope=\"{scope}\"";
         await Context.WriteProblemAsync(Problem.MissingScope, caller.ExplainMissingScope(scope), ("scope", scope));
     }
+
+    private static bool IsModuleToken(HttpRequest request, string secret) =>
+        request.HttpContext.RequestServices.GetServices<ModuleTokenScheme>().Any(scheme => secret.StartsWith(scheme.Prefix, StringComparison.Ordinal));
 
     private static string? ReadAnyToken(HttpRequest request)
     {

@@ -9,6 +9,7 @@ internal sealed class TokenService(
     TokenUses uses,
     LocalAdminToken machine,
     AuditTrail audit,
+    AccessCatalog access,
     CampaignLimitValidator limits,
     CredentialNotices notices,
     TimeProvider time
@@ -133,14 +134,14 @@ internal sealed class TokenService(
     )
     {
         // Other scopes would defeat the limit. For example, admin can read every campaign, and audit.read names them.
-        if (campaigns.Count > 0 && scopes.FirstOrDefault(scope => !CampaignScopes.CanBeLimited(scope)) is { } other)
+        if (campaigns.Count > 0 && scopes.FirstOrDefault(scope => !access.CanBeLimited(scope)) is { } other)
         {
             var error = Translatable("The scope {scope} cannot be limited to events. Use a separate API key.", other);
             throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["scopes"] = [error] });
         }
 
         await limits.EnsureValidAsync(campaigns, cancellationToken);
-        return CampaignScopes.Limit(scopes, campaigns);
+        return access.Limit(scopes, campaigns);
     }
 
     /// <summary>
@@ -163,7 +164,7 @@ internal sealed class TokenService(
         var now = time.GetUtcNow();
         var account = await accounts.FindAsync(caller.Id, cancellationToken);
         var latest = (account?.Roles ?? [])
-            .Where(role => (caller with { Scopes = RoleAssignments.GetScopes([role], now) }).HasScope(scope))
+            .Where(role => (caller with { Scopes = access.GetScopes([role], now) }).HasScope(scope))
             .Select(role => role.ExpiresAt ?? DateTimeOffset.MaxValue)
             .Append(now)
             .Max();
@@ -336,10 +337,10 @@ internal sealed class TokenService(
         return revoked;
     }
 
-    private static Dictionary<string, LocalizableText[]>? Validate(CreateTokenRequest token)
+    private Dictionary<string, LocalizableText[]>? Validate(CreateTokenRequest token)
     {
         var unknown = token
-            .Scopes.Where(scope => !Auth.Scopes.IsKnown(scope))
+            .Scopes.Where(scope => !access.IsKnown(scope))
             .Select(scope => Translatable("There is no scope '{scope}'.", scope))
             .ToArray();
         if (!IsValidName(token.Name))
@@ -362,7 +363,7 @@ internal sealed class TokenService(
                 ["scopes"] =
                 [
                     .. unknown,
-                    Translatable("The scopes are: {scopes}.", string.Join(", ", Auth.Scopes.All)),
+                    Translatable("The scopes are: {scopes}.", string.Join(", ", access.AllScopes)),
                 ],
             };
         }

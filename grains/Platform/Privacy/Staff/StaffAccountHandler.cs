@@ -1,7 +1,7 @@
 namespace Actors.Privacy;
 
 /// <summary>Finds, exports and erases staff accounts.</summary>
-public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore passkeys, SessionStore sessions)
+public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore passkeys, SessionStore sessions, IEnumerable<RoleDescription> roles)
     : IPersonalDataHandler
 {
     public const string KindName = "staff-account";
@@ -95,9 +95,11 @@ public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore
             new("deactivatedAt", Translatable("Deactivated"), account.DeactivatedAt),
         ];
 
-    private static IReadOnlyList<PersonalDataField> DescribeRole(RoleAssignment role) =>
+    private LocalizableText GetRoleText(string role) => roles.FirstOrDefault(known => known.Role == role)?.Text ?? Verbatim(role);
+
+    private IReadOnlyList<PersonalDataField> DescribeRole(RoleAssignment role) =>
         [
-            new("role", Translatable("Name"), role.Role, RoleTexts.Describe(role.Role)),
+            new("role", Translatable("Name"), role.Role, GetRoleText(role.Role)),
             new("campaigns", Translatable("Events"), string.Join(", ", role.Campaigns)),
             new("expiresAt", Translatable("Expires"), role.ExpiresAt),
         ];

@@ -183,7 +183,7 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         var tokens = Storage.GetService<TokenStore>();
         var createdBy = $"{ada.Name} ({ada.Id}), kiosk pairing";
         await tokens.InsertAsync(new("t", "Kiosk", ["admin"], [1], Now, null, null, createdBy), Cancellation);
-        var handler = new StaffAccountHandler(Accounts, Passkeys, Sessions);
+        var handler = new StaffAccountHandler(Accounts, Passkeys, Sessions, roles: []);
         Assert.Equal(ada.Id, Assert.Single(await handler.FindAsync(new("muller ADA"), Cancellation)).Id);
         Assert.Equal(ada.Id, Assert.Single(await handler.FindAsync(new("ADA@example.org"), Cancellation)).Id);
         Assert.All((await handler.ExportAsync(ada.Id, Cancellation))!, section => Assert.Single(section.Items));
