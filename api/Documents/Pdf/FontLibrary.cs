@@ -29,7 +29,7 @@ internal sealed class FontLibrary
 
     public FontLibrary(FontOptions options) => _installed = new(() => OpenInstalled(options));
 
-    public static string BundledFolder => Path.Combine(StaticPages.WebRootPath, "fonts");
+    public static string BundledFolder => Path.Combine(AppContext.BaseDirectory, "wwwroot", "fonts");
 
     /// <summary>Returns the best font that has all characters of a grapheme cluster, or null.</summary>
     /// <param name="language">A BCP 47 tag, which decides between Chinese, Japanese and Korean fonts.</param>

@@ -20,7 +20,7 @@ internal sealed class SheetOutline
     /// <summary>Marks a row, unless it has a mark already or is too far down to be imported.</summary>
     public void Mark(long row, RowMark mark)
     {
-        if (row <= ImportFile.MaxRowNumber)
+        if (row <= SheetReader.MaxRowNumber)
         {
             _marks.TryAdd(row, mark);
         }

@@ -9,7 +9,7 @@ public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
 
     internal RowMark Mark { get; init; }
 
-    /// <summary>Whether a cell was cut off at <see cref="ImportFile.MaxCellLength"/>.</summary>
+    /// <summary>Whether a cell was cut off at <see cref="SheetReader.MaxCellLength"/>.</summary>
     internal bool HasOversizedCell { get; init; }
 
     internal int FilledCount => Cells.Count(cell => cell.Length > 0);

@@ -56,7 +56,7 @@ internal sealed partial class WorkbookInspector
     private WorkbookInspector() { }
 
     /// <summary>Scans a workbook and enforces the limits.</summary>
-    /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
+    /// <exception cref="SheetException">The workbook exceeds a limit.</exception>
     /// <exception cref="RecordTooLongException">A single XML node exceeds its limit.</exception>
     /// <exception cref="InvalidDataException">The file is not a zip archive.</exception>
     public static WorkbookInspector Inspect(Stream file)
@@ -65,8 +65,8 @@ internal sealed partial class WorkbookInspector
         var allowedBytes = Math.Clamp(file.Length * MaxCompressionRatio, AlwaysAllowedUnpackedBytes, MaxUnpackedBytes);
 
         // The declared lengths can be trusted, because ZipArchive never unpacks more than an entry declares.
-        ImportFile.EnsureWithinLimit(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
-        ImportFile.EnsureWithinLimit(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
+        SheetReader.EnsureWithinLimit(zip.Entries.All(entry => entry.Length is >= 0 and <= MaxUnpackedBytes));
+        SheetReader.EnsureWithinLimit(zip.Entries.Sum(entry => entry.Length) <= allowedBytes);
 
         // Scan every zip entry, because a worksheet can be stored under any name. Worksheets refer to the styles and
         // the shared strings, so those come first.
@@ -79,7 +79,7 @@ internal sealed partial class WorkbookInspector
         // Reject sheets that share a zip entry. ExcelDataReader would parse that entry once per sheet, but the size
         // checks above count it only once.
         var parts = scan._sheetIds.Select(scan._zipEntriesById.GetValueOrDefault).OfType<string>().ToList();
-        ImportFile.EnsureWithinLimit(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
+        SheetReader.EnsureWithinLimit(parts.Distinct(StringComparer.OrdinalIgnoreCase).Count() == parts.Count);
         return scan;
     }
 
@@ -134,7 +134,7 @@ internal sealed partial class WorkbookInspector
                 {
                     _textLength += xml.Value.Length;
                     _copiedCharacters += _textLength;
-                    ImportFile.EnsureWithinLimit(_copiedCharacters <= MaxCopiedCharacters);
+                    SheetReader.EnsureWithinLimit(_copiedCharacters <= MaxCopiedCharacters);
                 }
             }
 
@@ -149,19 +149,19 @@ internal sealed partial class WorkbookInspector
 
     private void InspectElement(XmlReader xml)
     {
-        ImportFile.EnsureWithinLimit(xml.Depth <= MaxDepth);
+        SheetReader.EnsureWithinLimit(xml.Depth <= MaxDepth);
         switch (xml.LocalName)
         {
             case "sheet" when IsCurrentZipEntry("xl/workbook.xml"):
                 _sheetIds.Add(xml.GetAttribute("id", RelationshipsNamespace) ?? "");
-                ImportFile.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
+                SheetReader.EnsureWithinLimit(_sheetIds.Count <= MaxSheets);
                 break;
             case "Relationship" when IsCurrentZipEntry("xl/_rels/workbook.xml.rels"):
                 _zipEntriesById[xml.GetAttribute("Id") ?? ""] = ToZipEntryName(xml.GetAttribute("Target") ?? "");
                 break;
             case "xf" or "font" or "numFmt" or "col" or "mergeCell":
                 _formatCount++;
-                ImportFile.EnsureWithinLimit(_formatCount <= MaxFormats);
+                SheetReader.EnsureWithinLimit(_formatCount <= MaxFormats);
                 break;
             case "si" when IsSpreadsheetElement(xml, depth: 1):
                 _textLength = 0;
@@ -228,7 +228,7 @@ internal sealed partial class WorkbookInspector
     {
         _columnNumber = ParseColumn(reference) ?? _columnNumber + 1;
         _cellsInRow++;
-        ImportFile.EnsureWithinLimit(_columnNumber <= MaxColumn && _cellsInRow <= MaxColumn);
+        SheetReader.EnsureWithinLimit(_columnNumber <= MaxColumn && _cellsInRow <= MaxColumn);
     }
 
     /// <summary>

@@ -42,7 +42,7 @@ internal sealed class XlsInspector
     private XlsInspector() { }
 
     /// <summary>Returns the outline of each worksheet, in the workbook's order.</summary>
-    /// <exception cref="ProblemException">The workbook exceeds a limit.</exception>
+    /// <exception cref="SheetException">The workbook exceeds a limit.</exception>
     /// <exception cref="InvalidDataException">The workbook is damaged or has a password.</exception>
     public static SheetOutline[] Inspect(byte[] records)
     {
@@ -57,7 +57,7 @@ internal sealed class XlsInspector
         }
 
         // A sheet must start at a record that was inspected, and must not be read several times.
-        ImportFile.EnsureWithinLimit(scan._sheetOffsets.Distinct().Count() == scan._sheetOffsets.Count);
+        SheetReader.EnsureWithinLimit(scan._sheetOffsets.Distinct().Count() == scan._sheetOffsets.Count);
         return
         [
             .. scan._sheetOffsets.Select(sheet =>
@@ -83,10 +83,10 @@ internal sealed class XlsInspector
                 break;
             case BoundSheet when record[5] == 0:
                 _sheetOffsets.Add(BinaryPrimitives.ReadInt32LittleEndian(record));
-                ImportFile.EnsureWithinLimit(_sheetOffsets.Count <= WorkbookInspector.MaxSheets);
+                SheetReader.EnsureWithinLimit(_sheetOffsets.Count <= WorkbookInspector.MaxSheets);
                 break;
             case SharedStrings:
-                ImportFile.EnsureWithinLimit(BinaryPrimitives.ReadUInt32LittleEndian(record[4..]) <= MaxSharedStrings);
+                SheetReader.EnsureWithinLimit(BinaryPrimitives.ReadUInt32LittleEndian(record[4..]) <= MaxSharedStrings);
                 break;
             case Font:
                 _isFontStruck.Add((record[2] & 0x08) != 0);
@@ -129,7 +129,7 @@ internal sealed class XlsInspector
     private void CountFormats(int count)
     {
         _formatCount += count;
-        ImportFile.EnsureWithinLimit(_formatCount <= WorkbookInspector.MaxFormats);
+        SheetReader.EnsureWithinLimit(_formatCount <= WorkbookInspector.MaxFormats);
     }
 
     private void AddCell(ReadOnlySpan<byte> record, int lastColumn)

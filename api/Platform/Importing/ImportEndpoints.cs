@@ -1,46 +1,15 @@
 using System.Buffers;
-using Actors.Api.Printing;
-using Actors.Api.Tallying;
 using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Importing;
 
-/// <summary>The HTTP endpoints that import CSV and Excel exports from ticket shops and spreadsheets.</summary>
+/// <summary>Reads the requests and writes the responses of the endpoints that import CSV and Excel files.</summary>
 internal static class ImportEndpoints
 {
     private const int MaxReportedRows = 1_000;
 
-    public static void MapPeopleImport(this IEndpointRouteBuilder app)
-    {
-        app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
-            .RequireCampaignScope(TallyScopes.Write)
-            .AcceptsImportFile()
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithTags("Certificates")
-            .WithName("importPeople")
-            .WithSummary("Imports attendees from the CSV, XLSX or XLS file in the body, and updates existing ones.")
-            .WithDescription("A file that raises questions is refused with `questions_open` until they are answered.");
-        app.MapGet("/api/campaigns/{slug}/import", GetProgressAsync)
-            .RequireCampaignScope(TallyScopes.Write)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithTags("Certificates")
-            .WithName("getImportProgress")
-            .WithSummary("Returns how many rows the campaign's latest file import has saved.")
-            .WithDescription("To resume an import that has not finished and makes no progress, send the file again.");
-    }
-
-    public static void MapMemberImport(this IEndpointRouteBuilder api) =>
-        api.MapPost("/members/import", ImportMembersAsync)
-            .AcceptsImportFile()
-            .RequireScope(PrintScopes.UserCreate)
-            .RequireScope(PrintScopes.UserUpdate)
-            .RequireScope(PrintScopes.UserDelete)
-            .WithName("importMembers")
-            .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
-            .WithDescription("A row replaces the existing member with the same union or student number.");
-
-    private static RouteHandlerBuilder AcceptsImportFile(this RouteHandlerBuilder route) =>
+    public static RouteHandlerBuilder AcceptsImportFile(this RouteHandlerBuilder route) =>
         route
             .WithMetadata(new RequestSizeLimitAttribute(ImportFile.MaxBytes))
             .DisableBodyTimeout()
@@ -48,42 +17,7 @@ internal static class ImportEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status413PayloadTooLarge);
 
-    private static async Task<IResult> ImportPeopleAsync(
-        HttpContext http,
-        Caller caller,
-        PeopleImport people,
-        string slug,
-        [AsParameters] ImportQuery query
-    )
-    {
-        var table = await ReadTableAsync(http, query, AttendeeFields.All);
-        var result = query.Preview is true
-            ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
-            : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
-        return await CreateResponseAsync(http, query, result);
-    }
-
-    private static async Task<ImportProgress> GetProgressAsync(
-        Caller caller,
-        PeopleImport people,
-        string slug,
-        CancellationToken cancellationToken
-    ) =>
-        await people.FindProgressAsync(caller, slug, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
-
-    private static async Task<IResult> ImportMembersAsync(
-        HttpContext http,
-        Caller caller,
-        MemberImport members,
-        [AsParameters] ImportQuery query
-    )
-    {
-        var table = await ReadTableAsync(http, query, MemberImport.Fields);
-        var result = query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
-        return await CreateResponseAsync(http, query, result);
-    }
-
-    private static async Task<ImportTable> ReadTableAsync(
+    public static async Task<ImportTable> ReadTableAsync(
         HttpContext http,
         ImportQuery query,
         IReadOnlyList<ImportField> fields
@@ -162,7 +96,7 @@ internal static class ImportEndpoints
         }
     }
 
-    private static async Task<IResult> CreateResponseAsync(HttpContext http, ImportQuery query, ImportResult result)
+    public static async Task<IResult> CreateResponseAsync(HttpContext http, ImportQuery query, ImportResult result)
     {
         var language = http.FindRequestedLanguage(area: null) ?? Language.English;
         if (query.Format == "xlsx")

@@ -14,7 +14,7 @@ public sealed partial record ImportTable(
     ImmutableDictionary<ImportField, int> Columns
 )
 {
-    internal const int MaxHeaderLine = 30;
+    internal const int MaxHeaderLine = SheetReader.MaxHeaderLine;
     private const int MinPartlyShownSecretLength = 12;
     private const int ShownSecretCharacters = 3;
 
@@ -155,7 +155,7 @@ public sealed partial record ImportTable(
     {
         if (row.HasOversizedCell)
         {
-            return new("too_long", Translatable("A value is longer than {max} characters.", ImportFile.MaxCellLength));
+            return new("too_long", Translatable("A value is longer than {max} characters.", SheetReader.MaxCellLength));
         }
 
         if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))

@@ -1,0 +1,352 @@
+using System.Text.RegularExpressions;
+using Actors.Spreadsheets;
+using CsvHelper;
+using CsvHelper.Configuration;
+using ExcelDataReader;
+
+namespace Actors.Api.Importing;
+
+/// <summary>
+/// Reads a CSV, XLSX or XLS file into rows of text cells. Line breaks in a cell become spaces. The file format is
+/// detected from the content.
+/// </summary>
+internal sealed partial class SheetReader(CancellationToken cancellationToken)
+{
+    public const int MaxBytes = 32 << 20;
+    public const int MaxRows = 100_000;
+    public const int MaxHeaderLine = 30;
+    public const int MaxCellLength = 32_767;
+    private const int MaxRowBytes = 4 << 20;
+    private const int MaxColumns = 1_024;
+    private const int MaxCells = 6_000_000;
+    private const int MaxCharacters = 2 * MaxBytes;
+    private const int DelimiterSampleLength = 64 << 10;
+
+    /// <summary>Spreadsheets store 15 significant digits, so they round whole numbers from this one on.</summary>
+    private const double FirstRoundedNumber = 1e15;
+
+    /// <summary>The highest row number allowed. A sheet with a value further down is rejected.</summary>
+    public const int MaxRowNumber = 2 * MaxRows;
+
+    /// <summary>
+    /// How often the bytes of an XLS file may be read. ExcelDataReader needs a few passes for an ordinary file, but one
+    /// pass per 32 rows if the cells are stored out of order.
+    /// </summary>
+    private const long MaxXlsPasses = 50;
+
+    /// <summary>The maximum number of cells to read in a workbook, including empty cells.</summary>
+    private const int MaxVisitedCells = 5 * MaxCells;
+
+    /// <summary>
+    /// How many formatted columns cost as much to read as one cell. ExcelDataReader spends a little time on every
+    /// formatted column of every row, even if it is empty. This cost counts towards <see cref="MaxVisitedCells"/>.
+    /// </summary>
+    private const int FormattedColumnsPerVisitedCell = 64;
+
+    /// <summary>
+    /// The timeout for reading a file. It catches files that are within all size limits but still slow to read.
+    /// </summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
+
+    private long _visitedCells;
+    private (int Lines, long Cells, long Characters) _totals;
+
+    /// <summary>Reads a file and returns its visible, non-empty sheets. Throws if there are none.</summary>
+    /// <exception cref="SheetException">The file is too large or cannot be read.</exception>
+    public static Sheet[] Read(byte[] content, Charset charset, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            timeout.CancelAfter(s_timeout);
+            var sheets = new SheetReader(timeout.Token).ReadAnyFormat(content, charset);
+            var nonEmpty = sheets.Where(sheet => sheet.Rows.Count > 0).ToArray();
+            return nonEmpty.Length > 0 ? nonEmpty : throw new SheetException(SheetError.Unreadable);
+        }
+        catch (Exception exception) when (exception is not SheetException)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+
+            // Catch everything, because CsvHelper and ExcelDataReader throw many exception types for a damaged file.
+            var isTooLarge = exception is OperationCanceledException or RecordTooLongException;
+            throw new SheetException(isTooLarge ? SheetError.TooLarge : SheetError.Unreadable);
+        }
+    }
+
+    private List<Sheet> ReadAnyFormat(byte[] content, Charset charset)
+    {
+        if (CompoundFile.HasSignature(content))
+        {
+            return ReadXls(new CompoundFile(content));
+        }
+
+        var hasZipSignature = content is [0x50, 0x4B, 3, 4, ..];
+        return hasZipSignature ? ReadXlsx(content) : [ReadCsv(content, charset)];
+    }
+
+    private List<Sheet> ReadXlsx(byte[] content)
+    {
+        using var file = new CancellableStream(content, long.MaxValue, cancellationToken);
+        var scan = WorkbookInspector.Inspect(file);
+        using var book = ExcelReaderFactory.CreateOpenXmlReader(file);
+        return ReadSheets(book, scan.FindOutline);
+    }
+
+    private List<Sheet> ReadXls(CompoundFile container)
+    {
+        // Excel 95 names the stream "Book". An XLSX file with a password is a compound file that has neither.
+        var records = container.FindStream("Workbook")
+            ?? container.FindStream("Book")
+            ?? throw new SheetException(SheetError.Unreadable);
+        if (records is not [0x09, 0x08, ..])
+        {
+            throw new SheetException(SheetError.Unreadable);
+        }
+
+        var outlines = XlsInspector.Inspect(records);
+        using var file = new CancellableStream(records, MaxXlsPasses * records.Length, cancellationToken);
+        using var book = ExcelReaderFactory.CreateBinaryReader(file);
+        return ReadSheets(book, index => outlines.ElementAtOrDefault(index));
+    }
+
+    private List<Sheet> ReadSheets(IExcelDataReader book, Func<int, SheetOutline?> findOutline)
+    {
+        var sheets = new List<Sheet>();
+        var index = 0;
+        do
+        {
+            if (book.VisibleState == "visible")
+            {
+                sheets.Add(ReadSheet(book, findOutline(index)));
+            }
+
+            index++;
+        } while (book.NextResult());
+
+        return sheets;
+    }
+
+    private Sheet ReadSheet(IExcelDataReader book, SheetOutline? outline)
+    {
+        var lastRow = outline?.LastRow ?? book.RowCount;
+        var lastColumn = Math.Min(book.FieldCount, outline?.LastColumn ?? book.FieldCount);
+        _visitedCells += lastRow * (lastColumn + (book.FieldCount / FormattedColumnsPerVisitedCell));
+        if (lastRow > MaxRowNumber || lastColumn > MaxColumns || _visitedCells > MaxVisitedCells)
+        {
+            var columnName = SpreadCheetah.SpreadsheetUtility.GetColumnName(lastColumn);
+            throw CreateSheetTooLargeException(book.Name, lastRow, columnName);
+        }
+
+        var rows = new List<SheetRow>();
+        for (var line = 1; line <= lastRow && book.Read(); line++)
+        {
+            var cells = Enumerable.Range(0, lastColumn).Select(column => ReadCell(book, column));
+            AddRow(rows, line, [.. cells], outline?.GetMark(line) ?? RowMark.None);
+        }
+
+        return new(book.Name, rows);
+    }
+
+    private static SheetException CreateSheetTooLargeException(string sheet, long row, string column) =>
+        new(
+            SheetError.TooLarge,
+            Translatable(
+                "The sheet “{name}” extends to row {row} and column {column}, which is too large. Delete any "
+                    + "cells outside the table, or copy the table into a new workbook.",
+                ColumnText.Truncate(sheet),
+                row,
+                column
+            )
+        );
+
+    private static string ReadCell(IExcelDataReader book, int column)
+    {
+#pragma warning disable RS0030 // This reader is a spreadsheet, whose columns have no names.
+        var value = book.GetValue(column);
+#pragma warning restore RS0030
+        return value switch
+        {
+            null => "",
+            DateTime time => time.ToString(time == time.Date ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm:ss"),
+            double number => FormatNumber(number, book.GetNumberFormatString(column)),
+            int number => FormatNumber(number, book.GetNumberFormatString(column)),
+            var other => $"{other}",
+        };
+    }
+
+    private static string FormatNumber(double number, string? format)
+    {
+        if (number >= FirstRoundedNumber)
+        {
+            // Written out, the number would end in zeros that look like its real digits.
+            return number.ToString("0.##############E+0");
+        }
+
+        // Preserve leading zeros: the number format "000" displays 7 as 007.
+        var isPadded = double.IsInteger(number) && format is { Length: < 100 } && DigitPatternRegex().IsMatch(format);
+        return number.ToString(isPadded ? format : "0.###############");
+    }
+
+    private Sheet ReadCsv(byte[] content, Charset charset)
+    {
+        var isKnown = charset.TryConvertBody(new(content), out var utf8);
+        var isBinary = utf8.Span.Contains((byte)0) || utf8.Span.StartsWith("%PDF"u8);
+        if (!isKnown || isBinary)
+        {
+            throw new SheetException(isBinary ? SheetError.Unreadable : SheetError.CharsetUnknown);
+        }
+
+        var text = Encoding.UTF8.GetString(utf8.Span);
+        if (MarkupRegex().IsMatch(text))
+        {
+            // Some shops give an HTML or XML table the extension .xls. Its lines must not become attendees.
+            throw new SheetException(SheetError.Unreadable);
+        }
+
+        // Choose the delimiter that occurs in the most lines. CsvHelper's own detection needs the delimiter in every
+        // line, so it fails on files with title rows.
+        var sample = QuotedTextRegex()
+            .Replace(text[..Math.Min(text.Length, DelimiterSampleLength)], "")
+            .Split('\r', '\n');
+        var delimiter = "\t;,".MaxBy(character =>
+            sample.Count(line => line.Contains(character, StringComparison.Ordinal))
+        );
+        foreach (var line in text.AsSpan().EnumerateLines())
+        {
+            EnsureWithinLimit(line.Count(delimiter) < MaxColumns);
+        }
+
+        using var limited = new RecordLimitStream(new MemoryStream(utf8.ToArray()), MaxRowBytes);
+        using var csv = new CsvParser(
+            new StreamReader(limited),
+            new CsvConfiguration(CultureInfo.InvariantCulture)
+            {
+                Delimiter = $"{delimiter}",
+                IgnoreBlankLines = false,
+                BadDataFound = RejectUnclosedQuote,
+            }
+        );
+        var rows = new List<SheetRow>();
+        try
+        {
+            while (csv.Read())
+            {
+                limited.EndRecord();
+                AddRow(rows, csv.Row, [.. csv.Record!.Select(cell => CsvFormulas.Unescape(cell))], RowMark.None);
+            }
+        }
+        catch (RecordTooLongException) when (csv.RawRow > csv.Row)
+        {
+            // A row that is too long and spans several lines is probably caused by an unclosed quotation mark.
+            throw CreateUnclosedQuoteException(csv.Row);
+        }
+
+        return new("CSV", rows);
+    }
+
+    /// <summary>
+    /// Throws if a CSV field has an unclosed quotation mark, which would merge the following rows into it. A stray
+    /// quotation mark in a single-line field is accepted as text.
+    /// </summary>
+    private static void RejectUnclosedQuote(BadDataFoundArgs bad)
+    {
+        if (bad.Field.AsSpan().ContainsAny('\r', '\n'))
+        {
+            throw CreateUnclosedQuoteException(bad.Context.Parser!.Row);
+        }
+    }
+
+    private static SheetException CreateUnclosedQuoteException(int line) =>
+        new(
+            SheetError.Unreadable,
+            Translatable("A quotation mark in line {line} is not closed. Remove it and choose the file again.", line)
+        );
+
+    private void AddRow(List<SheetRow> rows, int line, string[] cells, RowMark mark)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        _totals.Characters += cells.Sum(cell => (long)cell.Length);
+        EnsureWithinLimit(_totals.Characters <= MaxCharacters);
+
+        // An oversized cell refuses only its row. It is cut off, so that the row can still be shown and exported.
+        var isOversized = Array.Exists(cells, cell => cell.Length > MaxCellLength);
+        var kept = isOversized ? Array.ConvertAll(cells, cell => ColumnText.Truncate(cell, MaxCellLength)) : cells;
+        ImmutableArray<string> texts = [.. kept.Select(NormalizeCellText)];
+        if (texts.Any(text => text.Length > 0))
+        {
+            var exact = Array.ConvertAll(kept, TrimInvisibleCharacters);
+            rows.Add(
+                new(line, texts)
+                {
+                    ExactCells = texts.SequenceEqual(exact) ? null : exact,
+                    Mark = mark,
+                    HasOversizedCell = isOversized,
+                }
+            );
+            _totals.Cells += texts.Length;
+        }
+
+        // Count empty rows too. The limit on this count is high, because a formatted sheet can have a million of them.
+        _totals.Lines++;
+        EnsureWithinLimit(
+            _totals.Lines <= 2 * Workbook.MaxRows
+                && _totals.Cells <= MaxCells
+                && texts.Length <= MaxColumns
+                && rows.Count <= MaxRows + MaxHeaderLine
+        );
+    }
+
+    private static string TrimInvisibleCharacters(string text) => text.Trim().Trim('\u200B', '\uFEFF').Trim();
+
+    private static string NormalizeCellText(string cell) =>
+        cell.Length == 0 ? cell : WhiteSpaceRegex().Replace(cell, " ").Trim();
+
+    /// <summary>Throws <see cref="SheetError.TooLarge"/> unless the condition holds.</summary>
+    /// <exception cref="SheetException">A limit is exceeded.</exception>
+    public static void EnsureWithinLimit(bool isWithinLimit)
+    {
+        if (!isWithinLimit)
+        {
+            throw new SheetException(SheetError.TooLarge);
+        }
+    }
+
+    [GeneratedRegex("\"[^\"]*\"", RegexOptions.NonBacktracking)]
+    private static partial Regex QuotedTextRegex();
+
+    [GeneratedRegex(@"[\s\p{Cc}\u200B\uFEFF]+", RegexOptions.NonBacktracking)]
+    private static partial Regex WhiteSpaceRegex();
+
+    /// <summary>Matches number formats that consist of zeros and fixed text, such as 00000 or "T-"000\-000.</summary>
+    [GeneratedRegex(
+        """^(\\.|"[^"]*"|[ (+-])*0(0|\\.|"[^"]*"|[ ()-])*$""",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex DigitPatternRegex();
+
+    [GeneratedRegex(
+        @"^[\s\uFEFF]*<(\?xml|!doctype|html|head|meta|style|table)",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+    )]
+    private static partial Regex MarkupRegex();
+
+    /// <summary>
+    /// A stream whose reads throw once the import is cancelled. This is the only way to interrupt ExcelDataReader,
+    /// which parses a whole sheet before it returns the first row.
+    /// </summary>
+    private sealed class CancellableStream(byte[] content, long maxBytesRead, CancellationToken cancellationToken)
+        : MemoryStream(content, writable: false)
+    {
+        private long _bytesRead;
+
+        // Read(Span<byte>) needs no override, because MemoryStream forwards it to this method in derived classes.
+        public override int Read(byte[] buffer, int offset, int count)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var read = base.Read(buffer, offset, count);
+            _bytesRead += read;
+            EnsureWithinLimit(_bytesRead <= maxBytesRead);
+            return read;
+        }
+    }
+}

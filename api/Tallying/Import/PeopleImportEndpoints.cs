@@ -1,0 +1,49 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The endpoints that import attendees from a CSV or Excel file.</summary>
+internal static class PeopleImportEndpoints
+{
+    public static void MapPeopleImport(this IEndpointRouteBuilder app)
+    {
+        app.MapPost("/api/campaigns/{slug}/import", ImportPeopleAsync)
+            .RequireCampaignScope(TallyScopes.Write)
+            .AcceptsImportFile()
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Certificates")
+            .WithName("importPeople")
+            .WithSummary("Imports attendees from the CSV, XLSX or XLS file in the body, and updates existing ones.")
+            .WithDescription("A file that raises questions is refused with `questions_open` until they are answered.");
+        app.MapGet("/api/campaigns/{slug}/import", GetProgressAsync)
+            .RequireCampaignScope(TallyScopes.Write)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Certificates")
+            .WithName("getImportProgress")
+            .WithSummary("Returns how many rows the campaign's latest file import has saved.")
+            .WithDescription("To resume an import that has not finished and makes no progress, send the file again.");
+    }
+
+    private static async Task<IResult> ImportPeopleAsync(
+        HttpContext http,
+        Caller caller,
+        PeopleImport people,
+        string slug,
+        [AsParameters] ImportQuery query
+    )
+    {
+        var table = await ImportEndpoints.ReadTableAsync(http, query, AttendeeFields.All);
+        var result = query.Preview is true
+            ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
+            : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
+        return await ImportEndpoints.CreateResponseAsync(http, query, result);
+    }
+
+    private static async Task<ImportProgress> GetProgressAsync(
+        Caller caller,
+        PeopleImport people,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        await people.FindProgressAsync(caller, slug, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
+}
