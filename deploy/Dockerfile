@@ -58,7 +58,7 @@ COPY --from=pages /src/api/wwwroot api/wwwroot
 RUN --mount=type=cache,target=/root/.nuget/packages \
     dotnet publish api --use-current-runtime --self-contained --disable-build-servers -o /out \
         -p:BuildWeb=false -p:RestoreLockedMode=true -p:RunAnalyzers=false \
-    && rm -rf artifacts /out/*.xml \
+    && rm -rf artifacts \
     && install LICENSE deploy/healthcheck /out \
     && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
     && chmod -R a+rX /out

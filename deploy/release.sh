@@ -35,7 +35,6 @@ for platform; do
     echo "building $name"
     dotnet publish api -r "$platform" --self-contained -o "$out/$name" -v q --nologo \
         -p:ContinuousIntegrationBuild=true -p:RestoreLockedMode=true -p:RunAnalyzers=false
-    rm -f "$out/$name"/Actors.*.xml
     node deploy/notices/generate.mjs "$out/$name" "$version"
     cp "$out/$name/sbom.cdx.json" "$out/$name.cdx.json"
     cp -r LICENSE SECURITY.md README.md CHANGELOG.md docs "$out/$name"

@@ -27,6 +27,9 @@ internal static class ApiDocs
 
     private static void AddDocument(IServiceCollection services) => services.AddOpenApi("v1", options =>
         {
+            var summaries = new XmlSummaryTransformer();
+            options.AddSchemaTransformer(summaries);
+            options.AddOperationTransformer(summaries);
             options.AddDocumentTransformer(
                 (document, context, _) =>
                 {

@@ -71,6 +71,21 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task OpenApiDocument_DescribesSchemasAndParametersWithTheirXmlSummaries()
+    {
+        using var client = api.CreateClient();
+        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), Cancellation);
+
+        var document = await response.ReadJsonAsync();
+        var schema = document["components"]!["schemas"]!["CreateTokenRequest"]!;
+        Assert.Equal("A request to create a token.", (string?)schema["description"]);
+        Assert.Contains("such as `forms.example.org`.", (string?)schema["properties"]!["orig"]!["description"], StringComparison.Ordinal);
+        var parameters = document["paths"]!["/api/campaigns/{slug}/import"]!["post"]!["parameters"]!.AsArray();
+        var sheet = Assert.Single(parameters, parameter => (string?)parameter!["name"] is "sheet");
+        Assert.Equal("The name of the worksheet to import.", (string?)sheet!["description"]);
+    }
+
+    [Fact]
     public async Task OpenApiDocument_DescribesAuthenticationAndTheErrorResponsesOfEveryRoute()
     {
         using var client = api.CreateClient();
