@@ -13,7 +13,8 @@ internal static class Commands
     };
     public static readonly Option<string[]> ScopeOption = new("--scope")
     {
-        Description = $"The scopes to grant (admin includes all others): {string.Join(", ", ApiModules.Access.AllScopes)}",
+        Description =
+            $"The scopes to grant (admin includes all others): {string.Join(", ", ApiModules.Access.AllScopes)}",
         Required = true,
         AllowMultipleArgumentsPerToken = true,
     };

@@ -7,5 +7,10 @@ internal static class MeetingScopes
     public const string Write = "meetings.write";
     public const string Manage = "meetings.manage";
 
-    public static ModuleAccess Access { get; } = new() { Scopes = [Read, Write, Manage], Roles = [new("meetings", Translatable("Arranges meetings"), Read, Write, Manage)] };
+    public static ModuleAccess Access { get; } =
+        new()
+        {
+            Scopes = [Read, Write, Manage],
+            Roles = [new("meetings", Translatable("Arranges meetings"), Read, Write, Manage)],
+        };
 }

@@ -7,5 +7,10 @@ internal static class PushScopes
     public const string Send = "push.send";
     public const string Manage = "push.manage";
 
-    public static ModuleAccess Access { get; } = new() { Scopes = [User, Send, Manage], Roles = [new("notifications", Translatable("Sends notifications"), Send, Manage, Scopes.ConsoleRead)] };
+    public static ModuleAccess Access { get; } =
+        new()
+        {
+            Scopes = [User, Send, Manage],
+            Roles = [new("notifications", Translatable("Sends notifications"), Send, Manage, Scopes.ConsoleRead)],
+        };
 }

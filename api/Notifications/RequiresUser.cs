@@ -6,4 +6,5 @@ namespace Actors.Api.Auth;
 /// <param name="AllowsDeviceToken">
 /// Whether a device token, which identifies one of the recipient's browsers, is also accepted.
 /// </param>
-internal sealed record RequiresUser(bool AllowsDeviceToken = false) : RequiresModuleToken(UserTokenAuthentication.Scheme);
+internal sealed record RequiresUser(bool AllowsDeviceToken = false)
+    : RequiresModuleToken(UserTokenAuthentication.Scheme);

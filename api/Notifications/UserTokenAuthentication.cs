@@ -5,7 +5,12 @@ internal static class UserTokenAuthentication
 {
     private const string BearerPrefix = "Bearer ";
 
-    public static ModuleTokenScheme Scheme { get; } = new("UserToken", UserTokens.Prefix, "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user.");
+    public static ModuleTokenScheme Scheme { get; } =
+        new(
+            "UserToken",
+            UserTokens.Prefix,
+            "A token for one user, created with POST /api/users/{id}/tokens, or a device token of the user."
+        );
 
     /// <summary>Requires a user token. Handlers get the user from <see cref="GetUserCaller"/>.</summary>
     public static TBuilder RequireUserToken<TBuilder>(this TBuilder builder)

@@ -7,5 +7,10 @@ internal static class PermitScopes
     public const string Write = "permits.write";
     public const string Admin = "permits.admin";
 
-    public static ModuleAccess Access { get; } = new() { Scopes = [Read, Write, Admin], Roles = [new("permits", Translatable("Handles permits"), Read, Write, Admin)] };
+    public static ModuleAccess Access { get; } =
+        new()
+        {
+            Scopes = [Read, Write, Admin],
+            Roles = [new("permits", Translatable("Handles permits"), Read, Write, Admin)],
+        };
 }

@@ -11,10 +11,14 @@ internal sealed class PrintApiErrorFormat : IErrorFormat
 
     private const string RussianSourceExtension = "russianSource";
 
-    public ErrorSchema Schema { get; } = new("PrintRefusal",                 "A printing error, with messages in English and Russian.",
-                ("status", JsonSchemaType.String),
-                ("message", JsonSchemaType.String),
-                ("ru", JsonSchemaType.String));
+    public ErrorSchema Schema { get; } =
+        new(
+            "PrintRefusal",
+            "A printing error, with messages in English and Russian.",
+            ("status", JsonSchemaType.String),
+            ("message", JsonSchemaType.String),
+            ("ru", JsonSchemaType.String)
+        );
 
     /// <summary>
     /// Sets the text to translate for the <c>ru</c> field. By default, the error's detail is translated.

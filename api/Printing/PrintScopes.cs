@@ -11,5 +11,21 @@ internal static class PrintScopes
     public const string FileSend = "print.file.send";
     public const string FileService = "print.file.service";
 
-    public static ModuleAccess Access { get; } = new() { Scopes = [UserCreate, UserUpdate, UserDelete, TerminalService, QrTaskGet, FileSend, FileService], Roles = [new("printing", Translatable("Looks after printing"), FileService, TerminalService, UserCreate, UserUpdate, UserDelete)] };
+    public static ModuleAccess Access { get; } =
+        new()
+        {
+            Scopes = [UserCreate, UserUpdate, UserDelete, TerminalService, QrTaskGet, FileSend, FileService],
+            Roles =
+            [
+                new(
+                    "printing",
+                    Translatable("Looks after printing"),
+                    FileService,
+                    TerminalService,
+                    UserCreate,
+                    UserUpdate,
+                    UserDelete
+                ),
+            ],
+        };
 }

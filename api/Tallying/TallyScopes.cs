@@ -10,5 +10,14 @@ internal static class TallyScopes
     /// <summary>Allows finding single attendees and checking them in and out, but not listing them.</summary>
     public const string Desk = "tally.desk";
 
-    public static ModuleAccess Access { get; } = new() { LimitableScopes = [Admin, Read, Write, Desk], Roles = [new("tallying", Translatable("Organises events"), Read, Write, Admin), new("desk", Translatable("Finds and checks in attendees"), Desk)] };
+    public static ModuleAccess Access { get; } =
+        new()
+        {
+            LimitableScopes = [Admin, Read, Write, Desk],
+            Roles =
+            [
+                new("tallying", Translatable("Organises events"), Read, Write, Admin),
+                new("desk", Translatable("Finds and checks in attendees"), Desk),
+            ],
+        };
 }

@@ -176,22 +176,29 @@ internal sealed class TallyService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) => audit.DoCountedAsync(caller.ForCampaign(TallyScopes.Write, campaign), TallyScopes.Write, campaign, uuid, async () =>
-        {
-            ThrowIfInvalidSlug(campaign);
-            ProblemException.ThrowIfInvalid(certificate);
-            var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            await grains.EnsureCampaignIsEditableAsync(campaign);
-            var command = await certificate.ToCommandAsync(campaign, secrets, expected);
-            var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
-            cache.Invalidate(caller);
-            if (TallyProblems.FromOutcome(outcome) is { } problem)
+    ) =>
+        audit.DoCountedAsync(
+            caller.ForCampaign(TallyScopes.Write, campaign),
+            TallyScopes.Write,
+            campaign,
+            uuid,
+            async () =>
             {
-                throw new ProblemException(problem);
-            }
+                ThrowIfInvalidSlug(campaign);
+                ProblemException.ThrowIfInvalid(certificate);
+                var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
+                await grains.EnsureCampaignIsEditableAsync(campaign);
+                var command = await certificate.ToCommandAsync(campaign, secrets, expected);
+                var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
+                cache.Invalidate(caller);
+                if (TallyProblems.FromOutcome(outcome) is { } problem)
+                {
+                    throw new ProblemException(problem);
+                }
 
-            return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
-        });
+                return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
+            }
+        );
 
     /// <summary>
     /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.

@@ -1,5 +1,4 @@
 using Actors.Api.Demo;
-using Actors.Api.Importing;
 using Actors.Api.Pdf;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

@@ -24,7 +24,8 @@ internal sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
         new("admin", Translatable("Administers everything"), Scopes.Admin),
     ];
 
-    public static AccessCatalog Create(IEnumerable<IApiModule> modules) => new([.. modules.Select(module => module.Access)]);
+    public static AccessCatalog Create(IEnumerable<IApiModule> modules) =>
+        new([.. modules.Select(module => module.Access)]);
 
     public bool IsKnown(string scope) => AllScopes.Contains(scope, StringComparer.Ordinal);
 
@@ -39,7 +40,9 @@ internal sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
     public IEnumerable<string> Limit(IEnumerable<string> scopes, IReadOnlyList<string> campaigns) =>
         campaigns.Count == 0
             ? scopes
-            : scopes.Where(CanBeLimited).SelectMany(scope => campaigns.Select(campaign => CampaignScopes.Format(scope, campaign)));
+            : scopes
+                .Where(CanBeLimited)
+                .SelectMany(scope => campaigns.Select(campaign => CampaignScopes.Format(scope, campaign)));
 
     /// <summary>Returns the scopes of the assignments that have not expired. An unknown role grants nothing.</summary>
     public ImmutableArray<string> GetScopes(IEnumerable<RoleAssignment> assignments, DateTimeOffset now) =>

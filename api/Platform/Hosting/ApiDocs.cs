@@ -34,12 +34,11 @@ internal static class ApiDocs
                 (document, context, _) =>
                 {
                     var topics = context.ApplicationServices.GetServices<ApiTopic>().Select(topic => topic.Text);
-document.Info = new OpenApiInfo
+                    document.Info = new OpenApiInfo
                     {
                         Title = context.ApplicationServices.GetRequiredService<OrganisationProvider>().Current.Name,
                         Version = "v1",
-                        Description =
-                            $"The back end of a public counter: {string.Join(", ", topics)}.",
+                        Description = $"The back end of a public counter: {string.Join(", ", topics)}.",
                     };
                     document.Components ??= new OpenApiComponents();
                     var schemes = document.Components.SecuritySchemes ??=
@@ -47,12 +46,12 @@ document.Info = new OpenApiInfo
                     schemes[TokenAuthenticationHandler.SchemeName] = CreateBearerScheme(
                         "An API token, created with POST /api/tokens or the command 'token create'."
                     );
-foreach (var scheme in context.ApplicationServices.GetServices<ModuleTokenScheme>())
-{
-schemes[scheme.Name] = CreateBearerScheme(scheme.Description);
-}
+                    foreach (var scheme in context.ApplicationServices.GetServices<ModuleTokenScheme>())
+                    {
+                        schemes[scheme.Name] = CreateBearerScheme(scheme.Description);
+                    }
 
-OpenApiErrorResponses.AddSchemas(document, context.ApplicationServices.GetServices<ErrorSchema>());
+                    OpenApiErrorResponses.AddSchemas(document, context.ApplicationServices.GetServices<ErrorSchema>());
                     return Task.CompletedTask;
                 }
             );

@@ -12,11 +12,17 @@ internal sealed class XmlSummaryTransformer : IOpenApiSchemaTransformer, IOpenAp
 {
     private readonly XmlSummaries _summaries = new();
 
-    public Task TransformAsync(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellationToken)
+    public Task TransformAsync(
+        OpenApiSchema schema,
+        OpenApiSchemaTransformerContext context,
+        CancellationToken cancellationToken
+    )
     {
         schema.Description = _summaries.Find(context.JsonTypeInfo.Type) ?? schema.Description;
-        if (context.JsonPropertyInfo?.AttributeProvider is PropertyInfo { DeclaringType: { } owner } property
-            && _summaries.Find(owner, property.Name) is { } summary)
+        if (
+            context.JsonPropertyInfo?.AttributeProvider is PropertyInfo { DeclaringType: { } owner } property
+            && _summaries.Find(owner, property.Name) is { } summary
+        )
         {
             DescribeProperty(schema, summary);
         }
@@ -25,12 +31,18 @@ internal sealed class XmlSummaryTransformer : IOpenApiSchemaTransformer, IOpenAp
     }
 
     /// <summary>Describes the parameters that are bound to properties with <c>[AsParameters]</c>.</summary>
-    public Task TransformAsync(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
+    public Task TransformAsync(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var bound in context.Description.ParameterDescriptions)
         {
-            if (bound.ModelMetadata is { ContainerType: { } owner, PropertyName: { } property }
-                && operation.Parameters?.FirstOrDefault(item => item.Name == bound.Name) is OpenApiParameter parameter)
+            if (
+                bound.ModelMetadata is { ContainerType: { } owner, PropertyName: { } property }
+                && operation.Parameters?.FirstOrDefault(item => item.Name == bound.Name) is OpenApiParameter parameter
+            )
             {
                 parameter.Description = _summaries.Find(owner, property) ?? parameter.Description;
             }
@@ -42,7 +54,11 @@ internal sealed class XmlSummaryTransformer : IOpenApiSchemaTransformer, IOpenAp
     private static void DescribeProperty(OpenApiSchema schema, string summary)
     {
         // A schema with an id becomes a shared component, so the property's text belongs on the reference to it.
-        if (schema.Metadata is { } metadata && metadata.TryGetValue("x-schema-id", out var id) && id is string { Length: > 0 })
+        if (
+            schema.Metadata is { } metadata
+            && metadata.TryGetValue("x-schema-id", out var id)
+            && id is string { Length: > 0 }
+        )
         {
             metadata["x-ref-description"] = summary;
         }

@@ -12,7 +12,8 @@ internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : I
     /// Records the credential with which a module authenticated a request, in case the request opens a hub connection.
     /// The module must register an <see cref="ICredentialValidator"/> for it.
     /// </summary>
-    public static void SetCredential(HttpContext http, Credential credential) => http.Items[typeof(Credential)] = credential;
+    public static void SetCredential(HttpContext http, Credential credential) =>
+        http.Items[typeof(Credential)] = credential;
 
     public async Task OnConnectedAsync(HubLifetimeContext context, Func<HubLifetimeContext, Task> next)
     {

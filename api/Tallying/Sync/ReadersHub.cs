@@ -115,7 +115,9 @@ internal sealed class ReadersHub(
             }
 
             var wait =
-                problem == TallyProblems.ReaderUnknown ? await http.CountFailedAttemptAsync(TallyGuesses.Readers) : null;
+                problem == TallyProblems.ReaderUnknown
+                    ? await http.CountFailedAttemptAsync(TallyGuesses.Readers)
+                    : null;
             var result = wait is null ? problem.ToResult() : http.CreateTooManyAttemptsResult(wait.Value);
             await result.ExecuteAsync(http);
         };

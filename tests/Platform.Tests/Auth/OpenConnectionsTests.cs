@@ -23,7 +23,8 @@ public sealed class OpenConnectionsTests
                 uses: null!,
                 new LocalAdminToken(),
                 audit: null!,
-                access: null!, limits: null!,
+                access: null!,
+                limits: null!,
                 notices: null!,
                 _clock
             ),

@@ -78,5 +78,15 @@ public sealed class TokenServiceTests
     }
 
     private TokenService CreateService() =>
-        new(_store, accounts: null!, uses: null!, _localAdminToken, audit: null!, limits: null!, notices: null!, _time);
+        new(
+            _store,
+            accounts: null!,
+            uses: null!,
+            _localAdminToken,
+            audit: null!,
+            access: null!,
+            limits: null!,
+            notices: null!,
+            _time
+        );
 }

@@ -71,7 +71,9 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     )]
     public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
     {
-        var user = await host.SignInWithScopesAsync(ApiModules.Access.Roles.Single(known => known.Name == role).GrantedScopes);
+        var user = await host.SignInWithScopesAsync(
+            ApiModules.Access.Roles.Single(known => known.Name == role).GrantedScopes
+        );
         await using var start = await host.OpenPageAsync("/console", user: user);
 
         Assert.Equal($"Home, {entries}", string.Join(", ", start.GetTexts("#menu a")));

@@ -79,7 +79,11 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         var document = await response.ReadJsonAsync();
         var schema = document["components"]!["schemas"]!["CreateTokenRequest"]!;
         Assert.Equal("A request to create a token.", (string?)schema["description"]);
-        Assert.Contains("such as `forms.example.org`.", (string?)schema["properties"]!["orig"]!["description"], StringComparison.Ordinal);
+        Assert.Contains(
+            "such as `forms.example.org`.",
+            (string?)schema["properties"]!["orig"]!["description"],
+            StringComparison.Ordinal
+        );
         var parameters = document["paths"]!["/api/campaigns/{slug}/import"]!["post"]!["parameters"]!.AsArray();
         var sheet = Assert.Single(parameters, parameter => (string?)parameter!["name"] is "sheet");
         Assert.Equal("The name of the worksheet to import.", (string?)sheet!["description"]);

@@ -1,7 +1,12 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Decides what a session may do now, given the current settings and roles.</summary>
-internal sealed class SessionAccess(AccessCatalog access, AccountOptions accountOptions, OidcOptions provider, TimeProvider time)
+internal sealed class SessionAccess(
+    AccessCatalog access,
+    AccountOptions accountOptions,
+    OidcOptions provider,
+    TimeProvider time
+)
 {
     public bool IsSignInMethodEnabled(StaffSession session) =>
         StaffAccount.IsAccountId(session.Subject)

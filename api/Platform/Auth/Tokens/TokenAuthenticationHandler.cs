@@ -36,9 +36,7 @@ internal sealed class TokenAuthenticationHandler(
     /// a token of a <see cref="ModuleTokenScheme"/> instead.
     /// </summary>
     public static string? ReadApiToken(HttpRequest request) =>
-        ReadAnyToken(request) is { } secret && !IsModuleToken(request, secret)
-            ? secret
-            : null;
+        ReadAnyToken(request) is { } secret && !IsModuleToken(request, secret) ? secret : null;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
@@ -117,7 +115,9 @@ internal sealed class TokenAuthenticationHandler(
     }
 
     private static bool IsModuleToken(HttpRequest request, string secret) =>
-        request.HttpContext.RequestServices.GetServices<ModuleTokenScheme>().Any(scheme => secret.StartsWith(scheme.Prefix, StringComparison.Ordinal));
+        request
+            .HttpContext.RequestServices.GetServices<ModuleTokenScheme>()
+            .Any(scheme => secret.StartsWith(scheme.Prefix, StringComparison.Ordinal));
 
     private static string? ReadAnyToken(HttpRequest request)
     {

@@ -1,8 +1,12 @@
 namespace Actors.Privacy;
 
 /// <summary>Finds, exports and erases staff accounts.</summary>
-public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore passkeys, SessionStore sessions, IEnumerable<RoleDescription> roles)
-    : IPersonalDataHandler
+public sealed class StaffAccountHandler(
+    StaffAccountStore accounts,
+    PasskeyStore passkeys,
+    SessionStore sessions,
+    IEnumerable<RoleDescription> roles
+) : IPersonalDataHandler
 {
     public const string KindName = "staff-account";
     private const int MaxSessions = 1_000;
@@ -95,7 +99,8 @@ public sealed class StaffAccountHandler(StaffAccountStore accounts, PasskeyStore
             new("deactivatedAt", Translatable("Deactivated"), account.DeactivatedAt),
         ];
 
-    private LocalizableText GetRoleText(string role) => roles.FirstOrDefault(known => known.Role == role)?.Text ?? Verbatim(role);
+    private LocalizableText GetRoleText(string role) =>
+        roles.FirstOrDefault(known => known.Role == role)?.Text ?? Verbatim(role);
 
     private IReadOnlyList<PersonalDataField> DescribeRole(RoleAssignment role) =>
         [
