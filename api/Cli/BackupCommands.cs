@@ -62,12 +62,14 @@ internal static class BackupCommands
 
         var data = settings.GetSettings<DataOptions>();
         var database = settings.GetSettings<ConnectionStringsOptions>().Actors;
-        var printing = settings.GetSettings<PrintingOptions>();
+        var schemas = ApiModules.Grains.GetSchemas();
+        await using var boundSettings = settings.BuildServiceProvider();
         var passphrase = settings.GetSettings<BackupOptions>().Passphrase;
         var backups = new BackupService(
+            schemas,
             data.FullPath,
             database,
-            printing.StaticFolder ?? printing.StaticPath,
+            UploadStorage.Find(schemas)?.GetFolder(boundSettings),
             passphrase,
             TimeProvider.System
         )

@@ -38,7 +38,7 @@ internal sealed class UserTokenKeys(SecretStore secrets, TimeProvider time)
     public async Task<UserTokenKeyRing> ReadAsync(CancellationToken cancellationToken)
     {
         var stored = await secrets.GetOrCreateAsync(
-            SecretSetting.UserTokenKeys,
+            NotificationSecrets.UserTokenKeys,
             UserTokenKeyRing.CreateKey,
             cancellationToken
         );
@@ -56,7 +56,7 @@ internal sealed class UserTokenKeys(SecretStore secrets, TimeProvider time)
     public async Task<UserTokenKeyRing> RotateAsync(TimeSpan grace, CancellationToken cancellationToken)
     {
         await secrets.ChangeAsync(
-            SecretSetting.UserTokenKeys,
+            NotificationSecrets.UserTokenKeys,
             UserTokenKeyRing.CreateKey,
             stored => UserTokenKeyRing.Parse(stored).Rotate(time.GetUtcNow(), grace).Serialize(),
             cancellationToken

@@ -5,6 +5,8 @@ namespace Actors.Meetings;
 /// <summary>Registers the settings, stores and jobs for meetings.</summary>
 public sealed class MeetingsGrainModule : IGrainModule
 {
+    public ModuleSchema Schema { get; } = new("meetings", typeof(MeetingsGrainModule).Assembly);
+
     public void AddSettings(SettingsCatalog settings) =>
         settings.Add<MeetingOptions>().AddRemovedSettings("Bbb:IdlePollInterval", "Bbb:Patience");
 
@@ -48,6 +50,8 @@ public sealed class MeetingsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(MeetingSecrets.KeySetting)
+            .AddSingleton(BbbServerStore.SettingsColumn)
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.
             .AddSingleton(new SecretGrainState(MeetingState.Name, typeof(MeetingState)))
             .AddSingleton<MeetingList>()

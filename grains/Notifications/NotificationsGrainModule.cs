@@ -6,6 +6,8 @@ namespace Actors.Notifications;
 /// <summary>Registers the settings, stores and jobs for notifications.</summary>
 public sealed class NotificationsGrainModule : IGrainModule
 {
+    public ModuleSchema Schema { get; } = new("notifications", typeof(NotificationsGrainModule).Assembly);
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<PushOptions>()
@@ -40,6 +42,8 @@ public sealed class NotificationsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(NotificationSecrets.UserTokenKeys)
+            .AddSingleton(NotificationSecrets.VapidKey)
             .AddSingleton<MessageStore>()
             .AddSingleton<NotificationStore>()
             .AddSingleton<PushHistory>()

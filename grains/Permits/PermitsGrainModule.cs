@@ -5,6 +5,8 @@ namespace Actors.Permits;
 /// <summary>Registers the settings, stores and jobs for permits.</summary>
 public sealed class PermitsGrainModule : IGrainModule
 {
+    public ModuleSchema Schema { get; } = new("permits", typeof(PermitsGrainModule).Assembly);
+
     public void AddSettings(SettingsCatalog settings) =>
         settings.Add<PermitOptions>().AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval");
 
@@ -37,6 +39,7 @@ public sealed class PermitsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(DossierSourceStore.TokenColumn)
             .AddSingleton<DossierStore>()
             .AddSingleton<DossierSourceStore>()
             .AddSingleton<AlertStore>()

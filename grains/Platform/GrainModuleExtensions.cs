@@ -11,6 +11,11 @@ public static class GrainModuleExtensions
     public static IServiceCollection AddStores(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
     {
         services.AddPrivacyStores().AddStaffPrivacy();
+        foreach (var schema in modules.GetSchemas())
+        {
+            services.AddSingleton(schema);
+        }
+
         foreach (var module in modules)
         {
             module.AddStores(services);
@@ -19,8 +24,15 @@ public static class GrainModuleExtensions
         return services.AddWebhookStores().AddSharedRetentionRules().AddSingleton<StatusStore>();
     }
 
+    /// <summary>Returns the schemas of the modules that have tables.</summary>
+    public static IReadOnlyList<ModuleSchema> GetSchemas(this IEnumerable<IGrainModule> modules) =>
+        [.. modules.Select(module => module.Schema).OfType<ModuleSchema>()];
+
     /// <summary>Adds the services that both silos and API processes use.</summary>
-    public static IServiceCollection AddModuleServices(this IServiceCollection services, IReadOnlyList<IGrainModule> modules)
+    public static IServiceCollection AddModuleServices(
+        this IServiceCollection services,
+        IReadOnlyList<IGrainModule> modules
+    )
     {
         foreach (var module in modules)
         {

@@ -3,6 +3,9 @@ namespace Actors;
 /// <summary>A module's entry point in the grains layer. Shared code knows a module only by what it registers here.</summary>
 public interface IGrainModule
 {
+    /// <summary>The module's tables, whose scripts are in its <c>Schema</c> folder. Null if it has none.</summary>
+    ModuleSchema? Schema => null;
+
     /// <summary>Declares the configuration sections that both silos and API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }
 

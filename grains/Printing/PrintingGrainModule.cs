@@ -6,6 +6,8 @@ namespace Actors.Printing;
 /// <summary>Registers the settings, stores and jobs for printing.</summary>
 public sealed class PrintingGrainModule : IGrainModule
 {
+    public ModuleSchema Schema => PrintingSchema.Definition;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings.Add<PrintingOptions>().AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime");
 
@@ -28,7 +30,6 @@ public sealed class PrintingGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services)
     {
-        UseUploadFolder(services);
         services
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()
@@ -68,20 +69,4 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton(PrintRetention.Printers)
             .AddSingleton(PrintRetention.MailCodes)
             .AddSingleton(PrintRetention.Mailbox);
-
-    /// <summary>Replaces the default file store with the configured upload folder, if there is one.</summary>
-    private static void UseUploadFolder(IServiceCollection services)
-    {
-        var createDefault = services
-            .Single(service => service.ServiceType == typeof(IFileStore))
-            .ImplementationFactory!;
-        services.Replace(
-            ServiceDescriptor.Singleton(provider =>
-            {
-                var options = provider.GetService<IOptions<PrintingOptions>>()?.Value;
-                var folder = options?.StaticFolder ?? options?.StaticPath;
-                return folder is null ? (IFileStore)createDefault(provider) : new FolderFileStore(folder);
-            })
-        );
-    }
 }

@@ -5,6 +5,8 @@ namespace Actors.Tallying;
 /// <summary>Registers the settings, stores and jobs for check-in.</summary>
 public sealed class TallyingGrainModule : IGrainModule
 {
+    public ModuleSchema Schema { get; } = new("tallying", typeof(TallyingGrainModule).Assembly);
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<TallyingOptions>()

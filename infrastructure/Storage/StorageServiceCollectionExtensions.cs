@@ -22,7 +22,12 @@ public static class StorageServiceCollectionExtensions
         services.TryAddSingleton(TimeProvider.System);
         return services
             .AddSingleton(provider =>
-                SqliteDatabase.Open(dataPath, exclusive, provider.GetService<ILogger<SqliteDatabase>>())
+                SqliteDatabase.Open(
+                    dataPath,
+                    [.. provider.GetServices<ModuleSchema>()],
+                    exclusive,
+                    provider.GetService<ILogger<SqliteDatabase>>()
+                )
             )
             .AddSingleton<OrleansDatabase>(provider => new SqliteOrleansDatabase(
                 provider.GetRequiredService<SqliteDatabase>().StateFile
@@ -40,8 +45,8 @@ public static class StorageServiceCollectionExtensions
             ))
             .AddSingleton(new ErasureFile(Path.Combine(dataPath, ErasureFile.DefaultName)))
             .AddSharedStores()
-            .AddSingleton<IFileStore>(_ => new FolderFileStore(
-                Path.Combine(dataPath, FolderFileStore.DefaultFolderName)
+            .AddSingleton<IFileStore>(provider => new FolderFileStore(
+                GetUploads(provider).GetFolder(provider) ?? Path.Combine(dataPath, FolderFileStore.DefaultFolderName)
             ));
     }
 
@@ -64,6 +69,7 @@ public static class StorageServiceCollectionExtensions
                 new PostgresOptions
                 {
                     ConnectionString = connectionString,
+                    Modules = [.. provider.GetServices<ModuleSchema>()],
                     Cluster = cluster,
                     CanConvert = canConvert,
                     StartupTimeout = TimeSpan.FromMinutes(1),
@@ -80,16 +86,27 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<StorageScrubber>()
             .AddSingleton<MembershipCopyStore>()
             .AddSharedStores()
-            .AddSingleton<IFileStore>(provider => new TableFileStore(
-                provider.GetRequiredService<Tables>(),
-                dataPath,
-                provider.GetRequiredService<TimeProvider>()
-            ));
+            .AddSingleton<IFileStore>(provider =>
+            {
+                var uploads = GetUploads(provider);
+                return uploads.GetFolder(provider) is { } folder
+                    ? new FolderFileStore(folder)
+                    : new TableFileStore(
+                        provider.GetRequiredService<Tables>(),
+                        uploads,
+                        dataPath,
+                        provider.GetRequiredService<TimeProvider>()
+                    );
+            });
     }
 
     /// <summary>Adds the service that follows the database's epoch. Call it in processes that serve requests.</summary>
     public static IServiceCollection AddEpochMonitor(this IServiceCollection services) =>
         services.AddHostedService<EpochMonitor>();
+
+    private static UploadStorage GetUploads(IServiceProvider provider) =>
+        UploadStorage.Find(provider.GetServices<ModuleSchema>())
+        ?? throw new InvalidOperationException("No module declares uploads in its schema.");
 
     private static IServiceCollection AddSharedStores(this IServiceCollection services) =>
         services

@@ -3,6 +3,8 @@ namespace Actors.Meetings;
 /// <summary>Stores the BigBlueButton servers that were added at run time.</summary>
 public sealed class BbbServerStore(Tables tables, SecretCipher cipher)
 {
+    public static SecretColumn SettingsColumn { get; } = new("bbb_server", "name", "settings", "bbb-server");
+
     public ValueTask<ImmutableArray<RuntimeBbbServer>> ListAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             "SELECT name, pool, settings FROM bbb_server ORDER BY name",
@@ -52,14 +54,14 @@ public sealed class BbbServerStore(Tables tables, SecretCipher cipher)
             {
                 server.Name,
                 server.Pool,
-                settings = cipher.Protect(SecretColumns.BbbServer, ColumnTypes.ToJson(server.Settings)),
+                settings = cipher.Protect(SettingsColumn.Purpose, ColumnTypes.ToJson(server.Settings)),
             },
             cancellationToken
         ) == 1;
 
     private RuntimeBbbServer ToServer(ServerRow row)
     {
-        var json = cipher.Unprotect(SecretColumns.BbbServer, row.Settings);
+        var json = cipher.Unprotect(SettingsColumn.Purpose, row.Settings);
         return new(row.Name, row.Pool, ColumnTypes.FromJson<BbbServerOptions>(json));
     }
 

@@ -10,6 +10,8 @@ public sealed class MeetingSecrets(SecretStore secrets)
 
     private byte[]? _masterKey;
 
+    public static SecretSetting KeySetting { get; } = new("meetings-key");
+
     /// <summary>
     /// Derives one of a meeting's secrets, as 32 lowercase hexadecimal digits. <paramref name="purpose"/> says which
     /// one, such as <c>join-user</c>.
@@ -36,7 +38,7 @@ public sealed class MeetingSecrets(SecretStore secrets)
     private async ValueTask<byte[]> HashAsync(string text, CancellationToken cancellationToken)
     {
         _masterKey ??= await secrets.GetOrCreateAsync(
-            SecretSetting.MeetingsKey,
+            KeySetting,
             static () => RandomNumberGenerator.GetBytes(32),
             cancellationToken
         );

@@ -24,13 +24,13 @@ public sealed class VapidKeyProvider(IOptions<PushOptions> settings, SecretStore
         }
 
         var secret = await store.GetOrCreateAsync(
-            SecretSetting.VapidKey,
+            NotificationSecrets.VapidKey,
             VapidKeyPair.GeneratePrivateKey,
             cancellationToken
         );
         return VapidKeyPair.FromPrivateKey(secret)
             ?? throw new InvalidDataException(
-                $"The setting {SecretSetting.VapidKey.Name} in the database is not a valid P-256 key."
+                $"The setting {NotificationSecrets.VapidKey.Name} in the database is not a valid P-256 key."
             );
     }
 }

@@ -3,6 +3,8 @@ namespace Actors.Permits;
 /// <summary>Stores the source and the mapping that were entered in the console, and the source's cursor.</summary>
 public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
 {
+    public static SecretColumn TokenColumn { get; } = new("permit_source", "name", "token", "dossier-source-token");
+
     /// <summary>Returns the connection to démarche numérique, or null if there is none.</summary>
     public async Task<DemarcheConnection?> ReadConnectionAsync(CancellationToken cancellationToken)
     {
@@ -16,7 +18,7 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
             return null;
         }
 
-        var token = cipher.Unprotect(SecretColumns.DossierSourceToken, row.Token);
+        var token = cipher.Unprotect(TokenColumn.Purpose, row.Token);
         return new DemarcheConnection(new Uri(row.Address), row.ProcedureNumber, token);
     }
 
@@ -50,7 +52,7 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
             {
                 address = connection?.Address.AbsoluteUri,
                 procedureNumber = connection?.ProcedureNumber,
-                token = connection is null ? null : cipher.Protect(SecretColumns.DossierSourceToken, connection.Token),
+                token = connection is null ? null : cipher.Protect(TokenColumn.Purpose, connection.Token),
                 mapping = Encoding.UTF8.GetString(DossierCodec.Encode(mapping)),
             },
             cancellationToken

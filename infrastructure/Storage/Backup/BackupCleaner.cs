@@ -12,17 +12,24 @@ internal static class BackupCleaner
     /// signed in again, and a link that has set a password would work again. Emails with such links go too, because
     /// their secrets could still be used on the running installation.
     /// </summary>
-    public static void DeleteTransientRows(SqliteConnection copy) =>
+    public static void DeleteTransientRows(SqliteConnection copy, UploadStorage? uploads)
+    {
         copy.Execute(
             $"""
             DELETE FROM cluster_process;
             DELETE FROM console_session;
             DELETE FROM staff_link;
             DELETE FROM staff_challenge;
-            DELETE FROM mail WHERE id LIKE '{StaffLink.MailIdPrefix}%';
-            DELETE FROM print_chunk WHERE name NOT IN (SELECT name FROM print_content)
+            DELETE FROM mail WHERE id LIKE '{StaffLink.MailIdPrefix}%'
             """
         );
+        if (uploads is not null)
+        {
+            copy.Execute(
+                $"DELETE FROM {uploads.ChunkTable} WHERE name NOT IN (SELECT name FROM {uploads.ContentTable})"
+            );
+        }
+    }
 
     /// <summary>
     /// Rebuilds the database files from their live rows, because deleted rows remain in unused space. The files must be

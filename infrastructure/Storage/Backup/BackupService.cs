@@ -14,6 +14,7 @@ namespace Actors.Storage;
 /// <param name="connectionString">The PostgreSQL connection string, or null for the embedded database.</param>
 /// <param name="uploadFolder">The configured upload folder, or null for the default.</param>
 public sealed class BackupService(
+    IReadOnlyList<ModuleSchema> modules,
     string dataPath,
     string? connectionString,
     string? uploadFolder,
@@ -27,6 +28,7 @@ public sealed class BackupService(
     private const int StatementTimeoutSeconds = 3_600;
 
     private readonly string _workFolder = Path.Combine(dataPath, WorkFolderName);
+    private readonly UploadStorage? _uploads = UploadStorage.Find(modules);
 
     /// <summary>The upload folder, or null if uploads are stored in the database.</summary>
     private readonly string? _uploadFolder = uploadFolder
@@ -61,7 +63,7 @@ public sealed class BackupService(
             var createdAt = time.GetUtcNow();
             if (connectionString is null)
             {
-                SqliteSnapshot.Write(dataPath, _workFolder);
+                SqliteSnapshot.Write(dataPath, _workFolder, modules);
             }
             else
             {
@@ -75,7 +77,7 @@ public sealed class BackupService(
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
             {
-                BackupCleaner.DeleteTransientRows(copy);
+                BackupCleaner.DeleteTransientRows(copy, _uploads);
                 if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
                 {
                     throw new InvalidDataException(
@@ -118,14 +120,14 @@ public sealed class BackupService(
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
             ConvertUnpackedBackup();
-            using (var unpacked = SqliteDatabase.Open(_workFolder, exclusive: false))
+            using (var unpacked = SqliteDatabase.Open(_workFolder, modules, exclusive: false))
             {
                 WorkSecrets.CheckAndUnprotect();
                 using var tables = new SqliteTables(unpacked.TablesConnectionString, new StorageHealth());
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
-            var erasures = new ErasureRestorer(AdditionalErasures);
+            var erasures = new ErasureRestorer(AdditionalErasures, modules);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
@@ -207,9 +209,9 @@ public sealed class BackupService(
     /// Throws if the database schema belongs to another program version. A backup must not migrate the schema, because
     /// running processes are still using it.
     /// </summary>
-    internal static void ThrowIfSchemaDiffers(DbConnection connection)
+    internal static void ThrowIfSchemaDiffers(DbConnection connection, IReadOnlyList<ModuleSchema> expected)
     {
-        if (!Schema.IsCurrent(connection))
+        if (!Schema.IsCurrent(connection, expected))
         {
             throw new InvalidDataException(
                 "The database was written by another version of this program, and was not modified. "
@@ -338,15 +340,17 @@ public sealed class BackupService(
     {
         var rows = TableCopier
             .GetTableNames(copy)
-            .Where(table => table is not ("print_content" or "print_chunk"))
+            .Where(table => table != _uploads?.ContentTable && table != _uploads?.ChunkTable)
             .Sum(table => copy.ExecuteScalar<long>($"SELECT count(*) FROM {table}"));
-        var uploads =
-            copy.ExecuteScalar<long>("SELECT count(*) FROM print_content") + ListFileNames(WorkUploadFolder).Count;
-        var waiting = copy.ExecuteScalar<long>(
-            "SELECT count(*) FROM print_file WHERE expires_at > @at",
-            new { at = ColumnTypes.ToTicks(createdAt) }
-        );
-        return new(createdAt, rows, uploads, Math.Max(0, waiting - uploads))
+        long uploads = ListFileNames(WorkUploadFolder).Count;
+        long expected = 0;
+        if (_uploads is not null)
+        {
+            uploads += copy.ExecuteScalar<long>($"SELECT count(*) FROM {_uploads.ContentTable}");
+            expected = copy.ExecuteScalar<long>(_uploads.CountExpectedSql, new { at = ColumnTypes.ToTicks(createdAt) });
+        }
+
+        return new(createdAt, rows, uploads, Math.Max(0, expected - uploads))
         {
             HasEncryptedSecrets = BackupSecrets.AreEncrypted(copy),
         };
@@ -369,8 +373,8 @@ public sealed class BackupService(
             throw new InvalidDataException("The database in ConnectionStrings:Actors contains no Actors data.");
         }
 
-        ThrowIfSchemaDiffers(postgres);
-        SqliteDatabase.Open(_workFolder, exclusive: false).Dispose();
+        ThrowIfSchemaDiffers(postgres, modules);
+        SqliteDatabase.Open(_workFolder, modules, exclusive: false).Dispose();
         using var copy = OpenWorkDatabase();
         new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
     }
@@ -391,6 +395,7 @@ public sealed class BackupService(
             new PostgresOptions
             {
                 ConnectionString = settings.ConnectionString,
+                Modules = modules,
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );
@@ -430,8 +435,13 @@ public sealed class BackupService(
     /// </summary>
     private async Task ConvertUploadsAsync(Tables tables, CancellationToken cancellationToken)
     {
-        var tableStore = new TableFileStore(tables, _workFolder, time);
-        var uploads = await ListUploadsToConvertAsync(tables, cancellationToken);
+        if (_uploads is null)
+        {
+            return;
+        }
+
+        var tableStore = new TableFileStore(tables, _uploads, _workFolder, time);
+        var uploads = await ListUploadsToConvertAsync(tables, _uploads.ContentTable, cancellationToken);
         foreach (var (name, savedAt) in uploads.Where(upload => FolderFileStore.IsSafeName(upload.Name)))
         {
             var path = Path.Combine(OwnerOnlyFile.CreateFolder(WorkUploadFolder), name);
@@ -472,7 +482,7 @@ public sealed class BackupService(
         if (_uploadFolder is not null)
         {
             await tables.WriteAsync(
-                "DELETE FROM print_content; DELETE FROM print_chunk",
+                $"DELETE FROM {_uploads.ContentTable}; DELETE FROM {_uploads.ChunkTable}",
                 parameters: null,
                 cancellationToken
             );
@@ -481,6 +491,7 @@ public sealed class BackupService(
 
     private async Task<ImmutableArray<(string Name, DateTimeOffset SavedAt)>> ListUploadsToConvertAsync(
         Tables tables,
+        string contentTable,
         CancellationToken cancellationToken
     )
     {
@@ -490,7 +501,7 @@ public sealed class BackupService(
         }
 
         return await tables.ListAsync(
-            "SELECT name, saved_at FROM print_content",
+            $"SELECT name, saved_at FROM {contentTable}",
             parameters: null,
             (UploadRow row) => (row.Name, row.SavedAt),
             cancellationToken

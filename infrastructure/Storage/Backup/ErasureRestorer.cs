@@ -8,25 +8,11 @@ namespace Actors.Storage;
 
 /// <summary>Collects the known erasures during a restore, and makes them pending in the restored data.</summary>
 /// <remarks>An unreadable list causes only a warning, because damaged data is the usual reason for a restore.</remarks>
-internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given)
+internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnlyList<ModuleSchema> modules)
 {
     private const string Savepoint = "erasures";
     private const string UnreadableDatabaseWarning =
         "The replaced database is damaged, so its list of erasures could not be read.";
-
-    /// <summary>
-    /// Keeps a new member from getting the ID of one who was added and erased after the backup. The pending erasure
-    /// would erase the new member. Made-up IDs are ignored, because they could use up all remaining ones.
-    /// </summary>
-    private const string RetireMemberIdsSql = """
-        INSERT INTO main.sqlite_sequence (name, seq) SELECT 'print_member', 0
-        WHERE NOT EXISTS (SELECT 1 FROM main.sqlite_sequence WHERE name = 'print_member')
-          AND EXISTS (SELECT 1 FROM erasure WHERE kind = 'print-member');
-        UPDATE main.sqlite_sequence SET seq = max(seq, (
-          SELECT coalesce(max(CAST(record_id AS integer)), 0) FROM erasure
-          WHERE kind = 'print-member' AND CAST(record_id AS integer) <= 2147483647))
-        WHERE name = 'print_member'
-        """;
 
     private readonly List<string> _warnings = [];
     private readonly List<KnownErasure> _inFiles = [];
@@ -111,7 +97,11 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given)
             Known.Select(ErasureRow.From).ToList(),
             transaction
         );
-        copy.Execute(RetireMemberIdsSql, transaction: transaction);
+        foreach (var sql in modules.Select(module => module.AfterRestoredErasuresSql).OfType<string>())
+        {
+            copy.Execute(sql, transaction: transaction);
+        }
+
         transaction.Commit();
     }
 

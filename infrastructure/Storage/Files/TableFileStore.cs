@@ -4,7 +4,8 @@ namespace Actors.Storage;
 /// Stores uploads in the database, in chunks, so that every process of a cluster can read them and database backups
 /// include them.
 /// </summary>
-internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvider time) : IFileStore
+internal sealed class TableFileStore(Tables tables, UploadStorage uploads, string dataPath, TimeProvider time)
+    : IFileStore
 {
     private const int ChunkBytes = 256 << 10;
     private const int DeleteBatchSize = 64;
@@ -46,7 +47,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
             }
 
             await tables.WriteAsync(
-                "INSERT INTO print_chunk (name, ordinal, content, saved_at) "
+                $"INSERT INTO {uploads.ChunkTable} (name, ordinal, content, saved_at) "
                     + "VALUES (@name, @chunks, @content, @savedAt) ON CONFLICT DO NOTHING",
                 new
                 {
@@ -62,7 +63,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
         }
 
         await tables.WriteAsync(
-            "INSERT INTO print_content (name, length, chunks, saved_at) "
+            $"INSERT INTO {uploads.ContentTable} (name, length, chunks, saved_at) "
                 + "VALUES (@name, @length, @chunks, @savedAt) ON CONFLICT DO NOTHING",
             new
             {
@@ -78,7 +79,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     public async ValueTask<Stream?> OpenAsync(string name, CancellationToken cancellationToken) =>
         FolderFileStore.IsSafeName(name)
             ? await tables.FindAsync(
-                "SELECT length, chunks FROM print_content WHERE name = @name",
+                $"SELECT length, chunks FROM {uploads.ContentTable} WHERE name = @name",
                 new { name },
                 (ContentRow row) =>
                     new ChunkStream(row.Length, row.Chunks, (ordinal, cancel) => ReadChunkAsync(name, ordinal, cancel)),
@@ -88,7 +89,8 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
 
     public async ValueTask DeleteAsync(string name, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "DELETE FROM print_content WHERE name = @name; DELETE FROM print_chunk WHERE name = @name",
+            $"DELETE FROM {uploads.ContentTable} WHERE name = @name; "
+                + $"DELETE FROM {uploads.ChunkTable} WHERE name = @name",
             new { name },
             cancellationToken
         );
@@ -96,12 +98,12 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
     public async ValueTask<int> DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
     {
         var contents = await DeleteAllAsync(
-            "DELETE FROM print_content WHERE name IN "
-                + "(SELECT name FROM print_content WHERE saved_at < @before LIMIT @limit)"
+            $"DELETE FROM {uploads.ContentTable} WHERE name IN "
+                + $"(SELECT name FROM {uploads.ContentTable} WHERE saved_at < @before LIMIT @limit)"
         );
         await DeleteAllAsync(
-            "DELETE FROM print_chunk WHERE (name, ordinal) IN "
-                + "(SELECT name, ordinal FROM print_chunk WHERE saved_at < @before LIMIT @limit)"
+            $"DELETE FROM {uploads.ChunkTable} WHERE (name, ordinal) IN "
+                + $"(SELECT name, ordinal FROM {uploads.ChunkTable} WHERE saved_at < @before LIMIT @limit)"
         );
         return contents;
 
@@ -114,7 +116,7 @@ internal sealed class TableFileStore(Tables tables, string dataPath, TimeProvide
 
     private async ValueTask<byte[]> ReadChunkAsync(string name, int ordinal, CancellationToken cancellationToken) =>
         await tables.FindAsync<byte[]>(
-            "SELECT content FROM print_chunk WHERE name = @name AND ordinal = @ordinal",
+            $"SELECT content FROM {uploads.ChunkTable} WHERE name = @name AND ordinal = @ordinal",
             new { name, ordinal },
             cancellationToken
         ) ?? throw new IOException("The file was deleted while it was being read.");

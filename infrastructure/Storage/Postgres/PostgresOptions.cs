@@ -6,6 +6,9 @@ public sealed record PostgresOptions
     /// <summary>An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</summary>
     public required string ConnectionString { get; init; }
 
+    /// <summary>The modules whose tables are migrated along with those of the platform.</summary>
+    public IReadOnlyList<ModuleSchema> Modules { get; init; } = [];
+
     public int MaxConnections { get; init; } = 8;
 
     public int WriteBufferBytes { get; init; } = 8 << 10;

@@ -41,7 +41,7 @@ internal static partial class PostgresSetup
                     ConnectionPoolerCheck.ThrowIfSessionsAreShared(options);
                     using var connection = source.OpenConnection();
                     ValidateConfiguration(connection);
-                    Schema.Upgrade(source);
+                    Schema.Upgrade(source, options.Modules);
                     guard.Initialize(connection);
                     break;
                 }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Reflection;
 using Dapper;
 using DbUp;
 using DbUp.Builder;
@@ -16,7 +17,7 @@ namespace Actors.Storage;
 internal static class Schema
 {
     /// <summary>The script folder for the tables that SQLite and PostgreSQL have in common.</summary>
-    public const string TablesFolder = "tables";
+    private const string TablesFolder = "tables";
 
     /// <summary>
     /// Precedes every script on PostgreSQL. The pool's settings suit short requests, but a script may read or index a
@@ -37,48 +38,18 @@ internal static class Schema
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_lockRetryDelay = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Migrates a SQLite database.</summary>
-    /// <param name="file">The database file. It is created if it is missing.</param>
-    /// <param name="scripts">The script folder to apply.</param>
-    /// <exception cref="InvalidDataException">
-    /// The file belongs to an incompatible version or another program.
-    /// </exception>
-    public static void Upgrade(string file, string scripts)
-    {
-        using var schemaLock = LockFolder(Path.GetDirectoryName(file)!);
-        // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
-        // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
-        if (!File.Exists(file))
-        {
-            // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
-            OwnerOnlyFile.Open(file, FileShare.ReadWrite).Dispose();
-        }
+    /// <summary>Migrates the SQLite file with the tables of the platform and the modules.</summary>
+    public static void UpgradeTablesFile(string file, IReadOnlyList<ModuleSchema> modules) =>
+        UpgradeFile(file, LoadTableScripts(modules));
 
-        var connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString();
-        try
-        {
-            InitializeOrValidate(connection, file);
-            var target = DeployChanges.To.SqliteDatabase(connection);
-            RunPendingScripts(
-                target,
-                "integer PRIMARY KEY AUTOINCREMENT",
-                "text",
-                "blob",
-                "blob",
-                [.. LoadScripts(scripts)]
-            );
-        }
-        catch (SqliteException exception)
-        {
-            throw new IOException($"The database {file} cannot be opened: {exception.Message}", exception);
-        }
-    }
+    /// <summary>Migrates the SQLite file with grain state and reminders.</summary>
+    public static void UpgradeStateFile(string file) => UpgradeFile(file, LoadPlatformScripts("sqlite-orleans"));
 
     /// <summary>Migrates the cluster's PostgreSQL database.</summary>
     /// <exception cref="DependencyUnavailableException">
     /// A script could not lock its tables and was rolled back. Another call continues with that script.
     /// </exception>
-    public static void Upgrade(NpgsqlDataSource source)
+    public static void Upgrade(NpgsqlDataSource source, IReadOnlyList<ModuleSchema> modules)
     {
         using var lockConnection = source.OpenConnection();
         // Wait for the migration lock without a timeout. Another process may be migrating, which can take a long time
@@ -93,8 +64,8 @@ internal static class Schema
         try
         {
             var target = DeployChanges.To.PostgresqlDatabase(new PostgresqlConnectionManager(source));
-            var scripts = LoadScripts("postgres")
-                .Concat(LoadScripts(TablesFolder))
+            var scripts = LoadPlatformScripts("postgres")
+                .Concat(LoadTableScripts(modules))
                 .Select(script => new SqlScript(script.Name, $"{PostgresScriptSettings}\n{script.Contents}"));
             RunPendingScripts(
                 target,
@@ -114,11 +85,11 @@ internal static class Schema
     /// <summary>
     /// Returns whether the applied table migrations are exactly those of this program version. Does not migrate.
     /// </summary>
-    public static bool IsCurrent(DbConnection connection) =>
+    public static bool IsCurrent(DbConnection connection, IReadOnlyList<ModuleSchema> modules) =>
         connection
             .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{TablesFolder}/%'")
             .ToHashSet(StringComparer.Ordinal)
-            .SetEquals(LoadScripts(TablesFolder).Select(script => script.Name));
+            .SetEquals(LoadTableScripts(modules).Select(script => script.Name));
 
     /// <summary>
     /// Waits for the lock file that lets only one process migrate at a time. A CLI command and the API process may
@@ -143,6 +114,35 @@ internal static class Schema
                 Thread.Sleep(s_lockRetryDelay);
 #pragma warning restore RS0030
             }
+        }
+    }
+
+    /// <summary>Migrates a SQLite database.</summary>
+    /// <param name="file">The database file. It is created if it is missing.</param>
+    /// <exception cref="InvalidDataException">
+    /// The file belongs to an incompatible version or another program.
+    /// </exception>
+    private static void UpgradeFile(string file, IEnumerable<SqlScript> scripts)
+    {
+        using var schemaLock = LockFolder(Path.GetDirectoryName(file)!);
+        // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
+        // locks on it, including SQLite's. On macOS, FileStream's own lock would also conflict with SQLite's.
+        if (!File.Exists(file))
+        {
+            // Create the file with owner-only permissions. SQLite copies them to the -wal and -shm files.
+            OwnerOnlyFile.Open(file, FileShare.ReadWrite).Dispose();
+        }
+
+        var connection = new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ToString();
+        try
+        {
+            InitializeOrValidate(connection, file);
+            var target = DeployChanges.To.SqliteDatabase(connection);
+            RunPendingScripts(target, "integer PRIMARY KEY AUTOINCREMENT", "text", "blob", "blob", [.. scripts]);
+        }
+        catch (SqliteException exception)
+        {
+            throw new IOException($"The database {file} cannot be opened: {exception.Message}", exception);
         }
     }
 
@@ -209,13 +209,23 @@ internal static class Schema
         }
     }
 
-    private static IEnumerable<SqlScript> LoadScripts(string folder)
+    private static IEnumerable<SqlScript> LoadTableScripts(IReadOnlyList<ModuleSchema> modules) =>
+        modules
+            .SelectMany(module => LoadScripts(module.Assembly, $"{TablesFolder}/{module.Name}-"))
+            .Concat(LoadPlatformScripts(TablesFolder));
+
+    private static List<SqlScript> LoadPlatformScripts(string folder) =>
+        LoadScripts(typeof(Schema).Assembly, $"{folder}/");
+
+    private static List<SqlScript> LoadScripts(Assembly assembly, string prefix)
     {
-        var assembly = typeof(Schema).Assembly;
-        return assembly
+        var scripts = assembly
             .GetManifestResourceNames()
-            .Where(name => name.StartsWith($"schema/{folder}/", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal)
-            .Select(name => SqlScript.FromStream(name["schema/".Length..], assembly.GetManifestResourceStream(name)!));
+            .Where(name => name.StartsWith($"schema/{prefix}", StringComparison.Ordinal))
+            .Select(name => SqlScript.FromStream(name["schema/".Length..], assembly.GetManifestResourceStream(name)!))
+            .ToList();
+        return scripts.Count > 0
+            ? scripts
+            : throw new InvalidOperationException($"{assembly.GetName().Name} embeds no script schema/{prefix}*.sql.");
     }
 }

@@ -12,6 +12,8 @@ internal sealed class SecretConverter(
     Tables tables,
     SettingStore settings,
     OrleansDatabase states,
+    IEnumerable<SecretSetting> secretSettings,
+    IEnumerable<SecretColumn> moduleColumns,
     IEnumerable<SecretGrainState> secretStates
 )
 {
@@ -22,7 +24,7 @@ internal sealed class SecretConverter(
     /// <summary>Reads each secret with <paramref name="from"/> and writes it with <paramref name="to"/>.</summary>
     public async Task ConvertAsync(SecretCipher from, SecretCipher to, CancellationToken cancellationToken)
     {
-        foreach (var name in SecretSetting.All.Select(secret => secret.Name))
+        foreach (var name in secretSettings.Select(secret => secret.Name))
         {
             if (await settings.ReadAsync(name, cancellationToken) is { } stored)
             {
@@ -31,7 +33,7 @@ internal sealed class SecretConverter(
             }
         }
 
-        foreach (var (table, keyColumn, column, purpose) in SecretColumns.All)
+        foreach (var (table, keyColumn, column, purpose) in SecretColumns.Platform.Concat(moduleColumns))
         {
             await ConvertColumnAsync(table, keyColumn, column, CreateConversion(purpose), cancellationToken);
         }

@@ -14,6 +14,8 @@ public static class SecretsServiceCollectionExtensions
 
     internal static IServiceCollection AddSecretStores(this IServiceCollection services) =>
         services
+            .AddSingleton(SecretSetting.ClusterCertificate)
+            .AddSingleton(SecretSetting.DataProtectionKey)
             .AddSingleton<SecretConverter>()
             .AddSingleton<DataKeyManager>()
             .AddSingleton(provider => OpenCipher(provider, applySettings: false))

@@ -52,7 +52,12 @@ internal sealed class SqliteDatabase : IDisposable
     /// <exception cref="InvalidDataException">
     /// One of the two database files has been lost, or they belong to an unsupported version.
     /// </exception>
-    public static SqliteDatabase Open(string dataPath, bool exclusive = true, ILogger? logger = null)
+    public static SqliteDatabase Open(
+        string dataPath,
+        IReadOnlyList<ModuleSchema> modules,
+        bool exclusive = true,
+        ILogger? logger = null
+    )
     {
         var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
         try
@@ -66,9 +71,9 @@ internal sealed class SqliteDatabase : IDisposable
 
             database.ThrowIfTablesFileLost();
             SqliteConverter.Convert(dataPath, canConvert: exclusive, logger ?? NullLogger.Instance);
-            Schema.Upgrade(database._tablesFile, Schema.TablesFolder);
+            Schema.UpgradeTablesFile(database._tablesFile, modules);
             database.ThrowIfStateFileLost();
-            Schema.Upgrade(database.StateFile, "sqlite-orleans");
+            Schema.UpgradeStateFile(database.StateFile);
             return database;
         }
         catch

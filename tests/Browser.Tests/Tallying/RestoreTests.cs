@@ -1,3 +1,4 @@
+using Actors.Silo;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;
@@ -14,7 +15,14 @@ public sealed class RestoreTests
         var (certificate, code) = await door.AddCertificateAsync("Ada Lovelace", Cancellation);
         var north = await door.AddReaderAsync("Porte nord", Cancellation);
         var south = await door.AddReaderAsync("Porte sud", Cancellation);
-        var backups = new BackupService(api.DataPath, null, null, null, TimeProvider.System);
+        var backups = new BackupService(
+            SiloModules.All.GetSchemas(),
+            api.DataPath,
+            null,
+            null,
+            null,
+            TimeProvider.System
+        );
         using var backup = new MemoryStream();
         await backups.WriteAsync(backup, Cancellation);
         await using var phone = await Phone.CreateAsync();

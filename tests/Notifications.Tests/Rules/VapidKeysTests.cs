@@ -65,7 +65,7 @@ public sealed class VapidKeysTests
     public async Task Get_InvalidStoredKey_ThrowsNamingTheKey()
     {
         var store = TestStorage.CreateStore<SecretStore>();
-        await store.GetOrCreateAsync(SecretSetting.VapidKey, () => new byte[32], Cancellation);
+        await store.GetOrCreateAsync(NotificationSecrets.VapidKey, () => new byte[32], Cancellation);
 
         var exception = await Assert.ThrowsAsync<InvalidDataException>(async () =>
             await CreateKeys(new PushOptions(), store).GetAsync(Cancellation)

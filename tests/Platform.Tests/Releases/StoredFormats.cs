@@ -115,13 +115,14 @@ internal static class StoredFormats
             lines.Add($"enum {member.DeclaringType!.FullName} {name}", $"{member.GetRawConstantValue()}");
         }
 
-        foreach (
-            var name in typeof(Schema)
-                .Assembly.GetManifestResourceNames()
-                .Where(name => name.StartsWith("schema/", StringComparison.Ordinal))
-        )
+        var scripts =
+            from assembly in s_productTypes.Select(type => type.Assembly).Distinct()
+            from name in assembly.GetManifestResourceNames()
+            where name.StartsWith("schema/", StringComparison.Ordinal)
+            select (assembly, name);
+        foreach (var (assembly, name) in scripts)
         {
-            using var script = typeof(Schema).Assembly.GetManifestResourceStream(name)!;
+            using var script = assembly.GetManifestResourceStream(name)!;
             lines.Add($"script {name}", Convert.ToHexStringLower(SHA256.HashData(script))[..16]);
         }
 

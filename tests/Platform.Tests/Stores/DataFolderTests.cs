@@ -16,15 +16,17 @@ public sealed class DataFolderTests : IDisposable
     [Fact]
     public void Open_ByASecondProcess_FailsNamingTheFolderAndProcess()
     {
-        using var server = SqliteDatabase.Open(DataPath);
+        using var server = SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas());
 
-        var exception = Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(DataPath));
+        var exception = Assert.Throws<DataFolderInUseException>(() =>
+            SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas())
+        );
 
         Assert.Equal(Environment.ProcessId, exception.ProcessId);
         Assert.Contains(DataPath, exception.Message, StringComparison.Ordinal);
         Assert.Contains($"process {Environment.ProcessId}", exception.Message, StringComparison.Ordinal);
         server.Dispose();
-        SqliteDatabase.Open(DataPath).Dispose();
+        SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();
     }
 
     [Fact]
@@ -91,7 +93,7 @@ public sealed class DataFolderTests : IDisposable
     [InlineData("PRAGMA user_version=6", "old version")]
     public void Open_DatabaseOfAnotherProgramOrVersion_IsRejected(string change, string expected)
     {
-        SqliteDatabase.Open(DataPath).Dispose();
+        SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();
         using (
             var connection = new SqliteConnection($"Data Source={Path.Combine(DataPath, "actors.db")};Pooling=false")
         )
@@ -103,7 +105,9 @@ public sealed class DataFolderTests : IDisposable
 
         Assert.Contains(
             expected,
-            Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath)).Message,
+            Assert
+                .Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()))
+                .Message,
             StringComparison.Ordinal
         );
     }
@@ -111,10 +115,10 @@ public sealed class DataFolderTests : IDisposable
     [Fact]
     public void Open_FileIsNotADatabase_ThrowsIOException()
     {
-        SqliteDatabase.Open(DataPath).Dispose();
+        SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();
         File.WriteAllText(Path.Combine(DataPath, "actors.db"), new string('x', 10_000));
 
-        Assert.Throws<IOException>(() => SqliteDatabase.Open(DataPath));
+        Assert.Throws<IOException>(() => SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()));
     }
 
     [Theory]
@@ -130,21 +134,23 @@ public sealed class DataFolderTests : IDisposable
         var file = Path.Combine(DataPath, name);
         File.Delete(file);
 
-        var exception = Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath));
+        var exception = Assert.Throws<InvalidDataException>(() =>
+            SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas())
+        );
         Assert.Contains($"{name} is missing or empty", exception.Message, StringComparison.Ordinal);
         Assert.False(File.Exists(file));
 
         await File.WriteAllBytesAsync(file, [], Cancellation);
-        Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath));
+        Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()));
     }
 
     [Fact]
     public void Open_AfterAnInterruptedFirstStart_CreatesTheStateFile()
     {
-        SqliteDatabase.Open(DataPath).Dispose();
+        SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();
         File.Delete(Path.Combine(DataPath, SqliteDatabase.StateFileName));
 
-        using var database = SqliteDatabase.Open(DataPath);
+        using var database = SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas());
 
         Assert.True(File.Exists(database.StateFile));
     }

@@ -31,6 +31,7 @@ public sealed class EncryptedBackupTests(EncryptedBackupTests.Fixture backup)
         // The count in the first packet (RFC 4880, 5.3): after the header, four one-byte fields and the salt.
         const int CostOffset = 2 + 4 + 8;
         var service = new BackupService(
+            SiloModules.All.GetSchemas(),
             _folder.Path,
             connectionString: null,
             uploadFolder: null,

@@ -38,7 +38,9 @@ public sealed class SqliteBackupTests : BackupConformance
         await Assert.ThrowsAsync(expected, () => target.RestoreAsync(backup));
         Assert.Contains(
             "Run it again",
-            Assert.Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder)).Message,
+            Assert
+                .Throws<InvalidDataException>(() => SqliteDatabase.Open(target.Folder, SiloModules.All.GetSchemas()))
+                .Message,
             StringComparison.Ordinal
         );
 
@@ -73,6 +75,7 @@ public sealed class SqliteBackupTests : BackupConformance
         }
 
         var contents = await new BackupService(
+            SiloModules.All.GetSchemas(),
             source.Folder,
             connectionString: null,
             uploadFolder: null,

@@ -10,7 +10,7 @@ public sealed class SqliteDiskFullTests : IDisposable
     private readonly TemporaryFolder _folder = new();
     private readonly SqliteDatabase _database;
 
-    public SqliteDiskFullTests() => _database = SqliteDatabase.Open(_folder.Path);
+    public SqliteDiskFullTests() => _database = SqliteDatabase.Open(_folder.Path, SiloModules.All.GetSchemas());
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

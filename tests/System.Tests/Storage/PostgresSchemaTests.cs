@@ -1,3 +1,4 @@
+using Actors.Silo;
 using Dapper;
 using Npgsql;
 
@@ -14,6 +15,7 @@ public sealed class PostgresSchemaTests
         {
             ConnectionString = await server.CreateDatabaseAsync(),
             ConnectTimeoutSeconds = 60,
+            Modules = SiloModules.All.GetSchemas(),
         };
 
         var ids = await Task.WhenAll(
@@ -30,8 +32,11 @@ public sealed class PostgresSchemaTests
 
         Assert.Single(ids.Distinct());
         using var after = PostgresSetup.Open(options);
-        var scripts = typeof(PostgresOptions)
-            .Assembly.GetManifestResourceNames()
+        var scripts = options
+            .Modules.Select(module => module.Assembly)
+            .Append(typeof(PostgresOptions).Assembly)
+            .Distinct()
+            .SelectMany(assembly => assembly.GetManifestResourceNames())
             .Count(name =>
                 name.StartsWith("schema/postgres/", StringComparison.Ordinal)
                 || name.StartsWith("schema/tables/", StringComparison.Ordinal)

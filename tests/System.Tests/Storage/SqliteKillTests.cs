@@ -27,7 +27,9 @@ public sealed class SqliteKillTests
             }
 
             Assert.Equal(WritesBeforeKill, lines.Count);
-            Assert.Throws<DataFolderInUseException>(() => SqliteDatabase.Open(folder.Path));
+            Assert.Throws<DataFolderInUseException>(() =>
+                SqliteDatabase.Open(folder.Path, SiloModules.All.GetSchemas())
+            );
         }
         finally
         {

@@ -208,6 +208,7 @@ public abstract class ConversionTests : IDisposable
         var target = await CreateVersion1Async();
         var before = DescribeContents(target);
         var backups = new BackupService(
+            SiloModules.All.GetSchemas(),
             target.Folder,
             target.Database,
             uploadFolder: null,
@@ -235,7 +236,7 @@ public abstract class ConversionTests : IDisposable
     protected static void AssertIsConverted(Installation installation)
     {
         using var connection = installation.Connect();
-        Assert.True(Schema.IsCurrent(connection));
+        Assert.True(Schema.IsCurrent(connection, SiloModules.All.GetSchemas()));
     }
 
     protected void AssertIsRefused(Installation installation, string messagePattern, Action open)

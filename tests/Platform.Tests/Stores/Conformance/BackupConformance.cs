@@ -145,6 +145,7 @@ public abstract class BackupConformance : IDisposable
 
         await Assert.ThrowsAnyAsync<IOException>(() =>
             new BackupService(
+                SiloModules.All.GetSchemas(),
                 target.Folder,
                 target.Database,
                 uploads,
@@ -171,6 +172,7 @@ public abstract class BackupConformance : IDisposable
         }
 
         var backups = new BackupService(
+            SiloModules.All.GetSchemas(),
             installation.Folder,
             installation.Database,
             uploadFolder: null,

@@ -66,7 +66,7 @@ public sealed record Installation(string Folder, string? Database)
         CreateBackupService(passphrase).RestoreAsync(new MemoryStream(backup), replace, Cancellation);
 
     private BackupService CreateBackupService(string? passphrase) =>
-        new(Folder, Database, uploadFolder: null, passphrase, TimeProvider.System)
+        new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null, passphrase, TimeProvider.System)
         {
             Secrets = Secrets,
             KeyDerivationCost = KeyDerivationCost,

@@ -16,6 +16,14 @@ public abstract class SecretsConformance : IDisposable
     private const string StateJson = $$"""{"Name":"{{Marker}}"}""";
 
     private static readonly byte[] s_markerBytes = Encoding.UTF8.GetBytes(Marker);
+    private static readonly SecretSetting[] s_secretSettings =
+    [
+        SecretSetting.ClusterCertificate,
+        SecretSetting.DataProtectionKey,
+        MeetingSecrets.KeySetting,
+        NotificationSecrets.UserTokenKeys,
+        NotificationSecrets.VapidKey,
+    ];
     private static readonly BbbServerOptions s_bbb = new() { Url = new("https://bbb.example.org/"), Secret = Marker };
 
     private readonly TemporaryFolder _folder = new();
@@ -110,7 +118,7 @@ public abstract class SecretsConformance : IDisposable
     {
         await using var services = installation.OpenStorageServices();
         var secrets = services.GetRequiredService<SecretStore>();
-        foreach (var secret in SecretSetting.All)
+        foreach (var secret in s_secretSettings)
         {
             await secrets.GetOrCreateAsync(secret, () => s_markerBytes, Cancellation);
         }
@@ -150,7 +158,7 @@ public abstract class SecretsConformance : IDisposable
     {
         await using var services = installation.OpenStorageServices();
         var secrets = services.GetRequiredService<SecretStore>();
-        foreach (var secret in SecretSetting.All)
+        foreach (var secret in s_secretSettings)
         {
             Assert.Equal(s_markerBytes, await secrets.ReadAsync(secret, Cancellation));
         }

@@ -1,0 +1,18 @@
+using System.Reflection;
+
+namespace Actors.Storage;
+
+/// <summary>Describes a module's tables for migrations, backups and restores.</summary>
+/// <param name="Name">The prefix of the module's scripts, which are named <c>name-NNN-subject.sql</c>.</param>
+/// <param name="Assembly">The assembly that embeds the scripts under <c>schema/tables/</c>.</param>
+public sealed record ModuleSchema(string Name, Assembly Assembly)
+{
+    /// <summary>Where the module keeps uploaded files. At most one module can have uploads.</summary>
+    public UploadStorage? Uploads { get; init; }
+
+    /// <summary>
+    /// SQLite statements that a restore runs on the unpacked backup, in the transaction that adds the later erasures to
+    /// the table <c>erasure</c>.
+    /// </summary>
+    public string? AfterRestoredErasuresSql { get; init; }
+}
