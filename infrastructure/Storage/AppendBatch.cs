@@ -28,10 +28,10 @@ public sealed record AppendBatch(
 )
 {
     /// <summary>
-    /// The campaign of all the rows, in a batch for the scan log. On PostgreSQL, the campaign's own counter replaces
-    /// <see cref="Counter"/> (see <see cref="ScanLogCounters"/>).
+    /// The partition of all the rows, if the log is partitioned. On PostgreSQL, the partition's own counter replaces
+    /// <see cref="Counter"/> (see <see cref="PartitionedLog"/>).
     /// </summary>
-    public string? Campaign { get; init; }
+    public string? Partition { get; init; }
 
     /// <summary>The comma-separated column names, with the position column last.</summary>
     public string ColumnNames { get; } = $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";

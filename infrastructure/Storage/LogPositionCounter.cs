@@ -10,9 +10,7 @@ namespace Actors.Storage;
 /// </remarks>
 public sealed class LogPositionCounter(string name)
 {
-    // The counters for tally_event, tally_certificate and audit_event, in that order. See also ScanLogCounters.
-    public static readonly LogPositionCounter ScanLog = new("log");
-    public static readonly LogPositionCounter Certificates = new("certificates");
+    /// <summary>The counter of <c>audit_event</c>.</summary>
     public static readonly LogPositionCounter Audit = new("audit");
 
     /// <summary>SQL that selects the last assigned log position.</summary>

@@ -19,7 +19,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 
     /// <summary>Returns a text that changes with every commit to the scan log.</summary>
     public ValueTask<string?> GetLogVersionAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync<string>(ScanLogCounters.SelectVersionSql, parameters: null, cancellationToken);
+        tables.FindAsync<string>(PartitionedLog.SelectVersionSql, parameters: null, cancellationToken);
 
     /// <summary>Lists the campaigns that have scans after a webhook's cursor.</summary>
     public ValueTask<ImmutableArray<UnreadScans>> ListUnreadAsync(string hook, CancellationToken cancellationToken) =>

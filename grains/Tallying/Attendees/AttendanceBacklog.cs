@@ -21,8 +21,8 @@ public sealed class AttendanceBacklog(Tables tables)
         (
             await tables.ListAsync<NewestPositions>(
                 $"""
-                SELECT ({LogPositionCounter.Certificates.SelectSql}) AS change,
-                  ({ScanLogCounters.SelectHighestSql}) AS position, ({ScanLogCounters.SelectVersionSql}) AS log_version
+                SELECT ({TallyCounters.Certificates.SelectSql}) AS change,
+                  ({PartitionedLog.SelectHighestSql}) AS position, ({PartitionedLog.SelectVersionSql}) AS log_version
                 """,
                 parameters: null,
                 cancellationToken

@@ -46,7 +46,7 @@ public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
         // Every writer of certificates locks the counter first, which prevents deadlocks between their batches.
         await tables.WriteAsync(
             $"""
-            {LogPositionCounter.Certificates.AdvanceSql};
+            {TallyCounters.Certificates.AdvanceSql};
             UPDATE tally_certificate SET import_baseline = item.baseline
             FROM {tables.JsonRowsSql("@rows", "wanted uuid, baseline text")}
             WHERE certificate = item.wanted AND NOT erased

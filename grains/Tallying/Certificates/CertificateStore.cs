@@ -130,7 +130,7 @@ public class CertificateStore : IDisposable
         // Only an erased certificate replaces a revoked or an erased one, and it never lifts a revocation.
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
-                LogPositionCounter.Certificates,
+                TallyCounters.Certificates,
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",

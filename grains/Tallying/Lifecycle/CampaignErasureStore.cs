@@ -143,12 +143,12 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         var personalRows = tables.JsonRowsSql("@personal", "wanted uuid, step int");
         await tables.WriteAsync(
             $"""
-            {LogPositionCounter.Certificates.AdvanceSql};
+            {TallyCounters.Certificates.AdvanceSql};
             {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
             UPDATE tally_certificate
             SET data = '[]', metadata = '[]', qr_text = '', note = NULL, barcodes = NULL, erased = TRUE,
               import_baseline = NULL,
-              revision = revision + 1, change = ({LogPositionCounter.Certificates.SelectSql}) - item.step
+              revision = revision + 1, change = ({TallyCounters.Certificates.SelectSql}) - item.step
             FROM {personalRows} WHERE certificate = item.wanted;
             UPDATE tally_attendee
             SET name = '', email = NULL, reference = NULL, name_key = '', surname_key = '', search_key = ''

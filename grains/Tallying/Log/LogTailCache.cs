@@ -126,7 +126,7 @@ internal sealed class LogTailCache : IDisposable
         if (!tail.IsInitialized)
         {
             var end = await _tables.FindAsync<long>(
-                ScanLogCounters.SelectEndSql,
+                TallyCounters.SelectLogEndSql,
                 new { campaign },
                 CancellationToken.None
             );

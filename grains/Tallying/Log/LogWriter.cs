@@ -64,7 +64,7 @@ internal sealed class LogWriter : IDisposable
         var knownEnd = _campaign is null ? _lastPosition : Math.Max(_lastPosition, _tails.GetKnownEnd(_campaign));
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
-                LogPositionCounter.ScanLog,
+                PartitionedLog.Counter,
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_event",
                 "id",
@@ -73,7 +73,7 @@ internal sealed class LogWriter : IDisposable
                 rows.ConvertAll(row => row.Values)
             )
             {
-                Campaign = _campaign,
+                Partition = _campaign,
             }
         );
         if (written.PreviousPosition < knownEnd)

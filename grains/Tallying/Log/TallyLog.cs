@@ -115,7 +115,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         ) ?? after;
 
     public async Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
-        await _tables.FindAsync<long>(ScanLogCounters.SelectEndSql, new { campaign }, cancellationToken);
+        await _tables.FindAsync<long>(TallyCounters.SelectLogEndSql, new { campaign }, cancellationToken);
 
     public async Task<long> DeleteBeforeAsync(
         DateTimeOffset before,

@@ -351,3 +351,6 @@ CREATE TABLE tally_attendee_cursor (
   change   bigint NOT NULL,
   place    bigint NOT NULL
 );
+
+-- The counter that orders the changes of tally_certificate.
+INSERT INTO log_head (name, place, previous) VALUES ('certificates', 0, 0);

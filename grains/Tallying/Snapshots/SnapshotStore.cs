@@ -45,8 +45,8 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
     {
         var rows = await tables.ListAsync<BacklogRow>(
             $"""
-            SELECT ({ScanLogCounters.SelectEndSql}) AS log_end,
-              ({LogPositionCounter.Certificates.SelectSql}) AS feed_end,
+            SELECT ({TallyCounters.SelectLogEndSql}) AS log_end,
+              ({TallyCounters.Certificates.SelectSql}) AS feed_end,
               (SELECT count(*) FROM (SELECT id FROM tally_event
                 WHERE campaign = @campaign AND id > @Log ORDER BY id LIMIT @limit) AS later) AS log_rows,
               (SELECT count(*) FROM (SELECT change FROM tally_certificate

@@ -147,8 +147,8 @@ internal sealed class TableCopier(SqliteConnection sqlite, NpgsqlConnection post
             }
         }
 
-        // The embedded database has one counter for all campaigns.
-        sqlite.Execute(ScanLogCounters.JoinSql);
+        // The embedded database has one counter for all partitions.
+        sqlite.Execute(PartitionedLog.JoinSql);
         transaction.Commit();
     }
 

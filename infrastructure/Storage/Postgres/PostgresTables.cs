@@ -76,10 +76,10 @@ internal sealed class PostgresTables : Tables, IDisposable
         }
 
         var advanceSql = rows.Counter.AdvanceSql;
-        if (rows.Campaign is not null)
+        if (rows.Partition is not null)
         {
-            advanceSql = ScanLogCounters.AdvanceSql;
-            parameters.Add("counter_campaign", rows.Campaign);
+            advanceSql = PartitionedLog.AdvanceSql;
+            parameters.Add("counter_partition", rows.Partition);
         }
 
         var arrayList = string.Join(", ", arrays);

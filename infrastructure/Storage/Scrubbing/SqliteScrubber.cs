@@ -106,12 +106,12 @@ internal sealed partial class SqliteScrubber(
     private async Task<bool> IsQuietAsync(CancellationToken cancellationToken)
     {
         // A log position is the time of its write, in microseconds.
-        var lastScan = await tables.FindAsync<long>(
-            LogPositionCounter.ScanLog.SelectSql,
+        var lastAppend = await tables.FindAsync<long>(
+            PartitionedLog.Counter.SelectSql,
             parameters: null,
             cancellationToken
         );
-        var distance = Math.Abs(LogPositionCounter.GetPositionAt(time.GetUtcNow()) - lastScan);
+        var distance = Math.Abs(LogPositionCounter.GetPositionAt(time.GetUtcNow()) - lastAppend);
         return distance >= s_quietPeriod.TotalMicroseconds;
     }
 

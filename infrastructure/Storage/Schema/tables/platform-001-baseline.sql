@@ -7,16 +7,16 @@
 -- Storage -------------------------------------------------------------------------------------------------------------
 
 -- The counters that assign log positions, in microseconds since the Unix epoch. A writer locks the row until it
--- commits, so positions follow commit order. See LogPositionCounter and ScanLogCounters.
+-- commits, so positions follow commit order. See LogPositionCounter and PartitionedLog.
 -- place: the last assigned position. previous: its value before the last write.
--- The row 'log' orders all scans on SQLite. On PostgreSQL, it is the floor of each campaign's row, 'log:' and its slug.
+-- The row 'log' orders all partitions on SQLite. On PostgreSQL, it is the floor of their rows, 'log:' and the name.
 CREATE TABLE log_head (
   name     $key$  NOT NULL PRIMARY KEY,
   place    bigint NOT NULL,
   previous bigint NOT NULL
 );
 
-INSERT INTO log_head (name, place, previous) VALUES ('log', 0, 0), ('certificates', 0, 0), ('audit', 0, 0);
+INSERT INTO log_head (name, place, previous) VALUES ('log', 0, 0), ('audit', 0, 0);
 
 -- Each row is a point at which the database may have lost its newest writes, such as a failover or a restore. The row
 -- with the highest number is the current epoch. A database without rows is in its initial epoch.
