@@ -1,0 +1,18 @@
+using Actors.Meetings;
+
+namespace Actors;
+
+/// <summary>Returns references to the meeting grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+public static class MeetingsGrainKeys
+{
+    public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrainCached<IMeetingGrain>($"meeting:{id:D}");
+
+    /// <summary>Returns a grain that tests the BigBlueButton servers.</summary>
+    public static IBbbProbeGrain GetBbbProbeGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrainCached<IBbbProbeGrain>($"probe:{id:N}");
+
+    /// <summary>Gets a BigBlueButton server by its configured name.</summary>
+    public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
+        grains.GetGrainCached<IBbbServerGrain>("bbb-server:" + name);
+}

@@ -1,0 +1,17 @@
+using Actors.Permits;
+
+namespace Actors;
+
+/// <summary>Returns references to the permit grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+public static class PermitsGrainKeys
+{
+    /// <summary>Gets a dossier by its key in the source system, in the form <c>{procedure}-{dossier}</c>.</summary>
+    public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
+        grains.GetGrainCached<IDossierGrain>("dossier:" + key);
+
+    public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
+        grains.GetGrainCached<IScheduleGrain>("schedule:" + name);
+
+    public static IReportGrain GetReportGrain(this IGrainFactory grains, ReportKey key) =>
+        grains.GetGrainCached<IReportGrain>(key.ToString());
+}

@@ -1,0 +1,45 @@
+using Actors.Tallying;
+
+namespace Actors;
+
+/// <summary>Returns references to the check-in grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+public static class TallyingGrainKeys
+{
+    public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrainCached<ICampaignGrain>("campaign:" + slug);
+
+    /// <summary>Gets the grain that creates a campaign as a copy. Pass the slug of the copy.</summary>
+    public static ICampaignCopyGrain GetCampaignCopyGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ICampaignCopyGrain>(GrainId.Create("campaigncopy", "campaign:" + slug));
+
+    public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
+
+    /// <summary>Gets the grain that lists a campaign's readers.</summary>
+    public static IReaderDirectoryGrain GetReaderDirectoryGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrainCached<IReaderDirectoryGrain>("campaign:" + slug);
+
+    /// <summary>Gets the grain through which a campaign's phones find each other for direct connections.</summary>
+    public static IPeerDirectoryGrain GetPeerDirectoryGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrainCached<IPeerDirectoryGrain>("campaign:" + slug);
+
+    public static IMetadataQuotaGrain GetMetadataQuotaGrain(this IGrainFactory grains, Guid reader) =>
+        grains.GetGrainCached<IMetadataQuotaGrain>($"reader:{reader:N}");
+
+    public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
+
+    public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
+        grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
+
+    /// <summary>Gets the grain that voids a reader's scans. Pass the reader's public ID.</summary>
+    public static IBulkScanGrain GetVoidGrain(this IGrainFactory grains, string slug, Guid readerId) =>
+        grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"void:{slug}:{readerId:N}"));
+
+    /// <summary>Gets the grain that checks everybody out of a zone, or out of all zones if it is null.</summary>
+    public static IBulkScanGrain GetCheckOutGrain(this IGrainFactory grains, string slug, string? zone) =>
+        grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));
+
+    public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
+        grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
+}
