@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Actors.Privacy;
 
 namespace Actors.Meetings;
@@ -50,6 +51,7 @@ public sealed class MeetingsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)
             // BigBlueButton's response, which the state keeps, contains the conference's passwords.

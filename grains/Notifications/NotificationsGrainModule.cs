@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Actors.Http;
 using Actors.Privacy;
 
@@ -42,6 +43,7 @@ public sealed class NotificationsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new WebhookEventType(DeliveryWebhookEvents.EventType, Translatable("Message failed")))
             .AddSingleton(NotificationSecrets.UserTokenKeys)
             .AddSingleton(NotificationSecrets.VapidKey)
             .AddSingleton<MessageStore>()

@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Actors.Privacy;
 
 namespace Actors.Permits;
@@ -39,6 +40,7 @@ public sealed class PermitsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new WebhookEventType(AlertWebhookEvents.EventType, Translatable("Alert opened")))
             .AddSingleton(DossierSourceStore.TokenColumn)
             .AddSingleton<DossierStore>()
             .AddSingleton<DossierSourceStore>()

@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Actors.Notifications;
 using Actors.Privacy;
 
@@ -31,6 +32,7 @@ public sealed class PrintingGrainModule : IGrainModule
     public void AddStores(IServiceCollection services)
     {
         services
+            .AddSingleton(new WebhookEventType(PrintWebhookEvents.EventType, Translatable("File printed")))
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()
             .AddSingleton<StorageUsageStore>()

@@ -1,3 +1,4 @@
+using Actors.Webhooks;
 using Actors.Privacy;
 
 namespace Actors.Tallying;
@@ -43,6 +44,9 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton<IWebhookFeed, TallyEvents>()
+            .AddSingleton(new WebhookEventType(TallyEvents.FirstEntryType, Translatable("First check-in")) { CanBeLimited = true })
+            .AddSingleton(new WebhookEventType(TallyEvents.ConflictType, Translatable("Check-in conflict")) { CanBeLimited = true })
             .AddSingleton(new SecretGrainState("campaign", typeof(CampaignState)))
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<PassageStore>()

@@ -10,7 +10,7 @@ public static class WebhookOutbox
     /// <remarks>
     /// Run the SQL in the same transaction as the change that the events report. Serialize the events with
     /// <see cref="ColumnTypes.ToJson{T}(T)"/> and pass them as <c>@events</c>. The SQL ignores a webhook's limit
-    /// to campaigns, so the caller must apply it to <c>tally.*</c> events.
+    /// to campaigns, so the caller must apply it to the event types that can be limited.
     /// </remarks>
     /// <param name="condition">An additional SQL condition for the insert.</param>
     public static string BuildInsertSql(Tables tables, WebhookEvent[]? events, string condition = "1 = 1") =>

@@ -11,6 +11,7 @@ namespace Actors.Api.Webhooks;
 internal sealed class WebhookService(
     WebhookStore hooks,
     WebhookQueue queue,
+    IEnumerable<WebhookEventType> eventTypes,
     IGrainFactory grains,
     WebhookOptions options,
     CampaignLimitValidator limits,
@@ -280,15 +281,16 @@ internal sealed class WebhookService(
             throw new ProblemException(Problem.Invalid, Translatable("Choose at least one event."));
         }
 
-        if (body.Events.Except(WebhookEventTypes.All).Any())
+        var knownTypes = eventTypes.Select(type => type.Name).ToList();
+        if (body.Events.Except(knownTypes).Any())
         {
             throw new ProblemException(
                 Problem.Invalid,
-                Translatable("'events' must contain only {types}.", string.Join(", ", WebhookEventTypes.All))
+                Translatable("'events' must contain only {types}.", string.Join(", ", knownTypes))
             );
         }
 
-        if (campaigns.Count > 0 && body.Events.Any(type => !type.StartsWith("tally.", StringComparison.Ordinal)))
+        if (campaigns.Count > 0 && eventTypes.Any(type => !type.CanBeLimited && body.Events.Contains(type.Name)))
         {
             throw new ProblemException(
                 Problem.Invalid,
@@ -313,7 +315,7 @@ internal sealed class WebhookService(
         {
             Name = body.Name.Trim(),
             Url = body.Url.Trim(),
-            Events = Webhook.FormatEvents(WebhookEventTypes.All.Intersect(body.Events), campaigns),
+            Events = Webhook.FormatEvents(knownTypes.Intersect(body.Events), campaigns),
             Email = body.Email,
         };
     }

@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Meetings;
 
@@ -80,7 +79,7 @@ internal sealed class MeetingDataHandler(
         return new RecordTraces
         {
             MailIdPrefixes = [InvitationSender.GetMailIdPrefix(meeting.Id)],
-            Webhooks = [new WebhookTrace(WebhookEventTypes.MeetingEnded, "idempotentId", meeting.Content.IdempotentId)],
+            Webhooks = [new WebhookTrace(MeetingEndedWebhooks.EventType, "idempotentId", meeting.Content.IdempotentId)],
             Audit =
             [
                 .. MeetingAuditTraces.ForMeeting(meeting.Content),

@@ -1,5 +1,4 @@
 using Actors.Outbox;
-using Actors.Webhooks;
 
 namespace Actors.Meetings;
 
@@ -9,6 +8,9 @@ namespace Actors.Meetings;
 /// </summary>
 internal sealed class MeetingEndedWebhooks(Tables tables)
 {
+    /// <summary>A meeting's conference ended.</summary>
+    public const string EventType = "meeting.ended";
+
     private const string SelectSql = "SELECT meeting, server, data FROM webhook_conference";
 
     public ValueTask<ImmutableArray<StartedConference>> ListStartedConferencesAsync(
@@ -66,12 +68,7 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
         {
             WebhookEvent[] events =
             [
-                WebhookEvent.Create(
-                    WebhookEventTypes.MeetingEnded,
-                    $"{meeting} {data.StartedAt.UtcTicks}",
-                    presence.At,
-                    data
-                ),
+                WebhookEvent.Create(EventType, $"{meeting} {data.StartedAt.UtcTicks}", presence.At, data),
             ];
             await tables.WriteAsync(
                 $"{WebhookOutbox.BuildInsertSql(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",

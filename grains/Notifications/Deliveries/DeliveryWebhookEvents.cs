@@ -1,11 +1,13 @@
 using Actors.Outbox;
-using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
 /// <summary>Creates the webhook events that report failed deliveries.</summary>
 internal static class DeliveryWebhookEvents
 {
+    /// <summary>The delivery of a notification to a device failed permanently.</summary>
+    public const string EventType = "message.failed";
+
     /// <summary>
     /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries of
     /// kind <see cref="DeliveryKind.Remove"/>.
@@ -38,6 +40,6 @@ internal static class DeliveryWebhookEvents
             device,
             state = state.ToString().ToLowerInvariant(),
         };
-        return WebhookEvent.Create(WebhookEventTypes.MessageFailed, $"{notification} {device}", now, data);
+        return WebhookEvent.Create(EventType, $"{notification} {device}", now, data);
     }
 }

@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
@@ -105,7 +104,7 @@ internal sealed class NotificationUserHandler(IGrainFactory grains, UserDataStor
         var spellings = new[] { id, id.Replace("/", "%2F", StringComparison.Ordinal) }.Distinct();
         var traces = new RecordTraces
         {
-            Webhooks = [new WebhookTrace(WebhookEventTypes.MessageFailed, "user", id)],
+            Webhooks = [new WebhookTrace(DeliveryWebhookEvents.EventType, "user", id)],
             Audit = [.. spellings.Select(spelling => new AuditTrace(spelling, s_auditedActions))],
         };
         return Task.FromResult(traces);

@@ -1,11 +1,13 @@
 using Actors.Outbox;
-using Actors.Webhooks;
 
 namespace Actors.Permits;
 
 /// <summary>Creates the webhook events that report newly opened alerts.</summary>
 internal static class AlertWebhookEvents
 {
+    /// <summary>An alert was opened for a dossier.</summary>
+    public const string EventType = "alert.opened";
+
     /// <summary>Compares two versions of a dossier and creates an event for each newly opened alert.</summary>
     public static WebhookEvent[] FromAlerts(StoredDossier? before, StoredDossier after, Language language)
     {
@@ -25,6 +27,6 @@ internal static class AlertWebhookEvents
             alert.Group,
         };
         var uniqueKey = $"{data.dossier} {data.code} {alert.OpenedAt.UtcTicks}";
-        return WebhookEvent.Create(WebhookEventTypes.AlertOpened, uniqueKey, alert.OpenedAt, data);
+        return WebhookEvent.Create(EventType, uniqueKey, alert.OpenedAt, data);
     }
 }

@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Permits;
 
@@ -19,7 +18,7 @@ internal sealed class DossierCopies(IGrainFactory grains, ReportStore reports)
         return new RecordTraces
         {
             MailIdPrefixes = [.. alertMails, .. reportMails],
-            Webhooks = [new WebhookTrace(WebhookEventTypes.AlertOpened, "dossier", key)],
+            Webhooks = [new WebhookTrace(AlertWebhookEvents.EventType, "dossier", key)],
         };
     }
 

@@ -30,8 +30,6 @@ public sealed record Webhook(
 {
     private const char CampaignSeparator = '@';
 
-    public bool SubscribesToScans => Events.Contains("tally.", StringComparison.Ordinal);
-
     /// <summary>Returns the value of <see cref="Events"/>.</summary>
     /// <param name="campaigns">The campaigns to which the types are limited. Empty means all campaigns.</param>
     public static string FormatEvents(IEnumerable<string> types, IReadOnlyList<string> campaigns)

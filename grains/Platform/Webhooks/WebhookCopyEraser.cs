@@ -18,7 +18,7 @@ internal sealed class WebhookCopyEraser(WebhookQueue queue) : ICopyEraser
         }
 
         // An event that was built before the record was erased must not be queued behind this pass.
-        await queue.InvalidateUnqueuedScansAsync(cancellationToken);
+        await queue.InvalidateFeedBatchesAsync(cancellationToken);
         var page = await queue.ReadBodiesAsync(after: 0, PageSize, cancellationToken);
         while (!page.IsEmpty)
         {

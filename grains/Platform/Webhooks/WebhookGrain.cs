@@ -11,7 +11,6 @@ internal sealed partial class WebhookGrain(
     WebhookStore hooks,
     WebhookQueue queue,
     WebhookSender sender,
-    TallyEvents scans,
     MailQueue mails,
     IHostApplicationLifetime lifetime,
     RetentionPeriods periods,
@@ -19,7 +18,8 @@ internal sealed partial class WebhookGrain(
     WebhookInstruments instruments,
     SkippedItemTracker skipped,
     TimeProvider time,
-    ILogger<WebhookGrain> logger
+    ILogger<WebhookGrain> logger,
+    IWebhookFeed? feed = null
 ) : Grain, IWebhookGrain
 {
     private const int BatchSize = 200;
@@ -44,7 +44,7 @@ internal sealed partial class WebhookGrain(
     private readonly CancellationToken _stopping = lifetime.ApplicationStopping;
     private IGrainTimer? _timer;
 
-    /// <summary>The version of the scan log when all its scans were last queued.</summary>
+    /// <summary>The version of the feed's log when all its rows were last queued.</summary>
     private string? _queuedLogVersion;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
@@ -59,7 +59,7 @@ internal sealed partial class WebhookGrain(
     public Task WakeAsync() => Task.CompletedTask;
 
     /// <summary>
-    /// Queues webhook events for new scans, then sends one batch of queued events. Sending a whole backlog at once
+    /// Queues the feed's new events, then sends one batch of queued events. Sending a whole backlog at once
     /// would delay the grain's deactivation.
     /// </summary>
     private async Task QueueAndSendAsync()
@@ -72,9 +72,13 @@ internal sealed partial class WebhookGrain(
                 return;
             }
 
-            await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the scans for webhook {hook.Id}", () =>
-                QueueScanEventsAsync(hook)
-            );
+            if (feed is not null && hook.Events.Contains(feed.TypePrefix, StringComparison.Ordinal))
+            {
+                await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the {feed.ItemName} for webhook {hook.Id}", () =>
+                    QueueFeedEventsAsync(feed, hook)
+                );
+            }
+
             var isDue = hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow());
             if (!isDue)
             {
@@ -98,26 +102,21 @@ internal sealed partial class WebhookGrain(
         }
     }
 
-    private async Task QueueScanEventsAsync(Webhook hook)
+    private async Task QueueFeedEventsAsync(IWebhookFeed source, Webhook hook)
     {
-        if (!hook.SubscribesToScans)
-        {
-            return;
-        }
-
-        var logVersion = await scans.GetLogVersionAsync(_stopping);
+        var logVersion = await source.GetLogVersionAsync(_stopping);
         if (logVersion == _queuedLogVersion)
         {
             return;
         }
 
-        var unread = await scans.ListUnreadAsync(hook.Id, _stopping);
+        var unread = await source.ListUnreadAsync(hook.Id, _stopping);
         while (!unread.IsEmpty)
         {
-            var batch = await scans.ReadAsync(unread, BatchSize, hook.GetCampaigns(), _stopping);
-            if (!await queue.AddScansAsync(hook.Id, hook.Version, batch, _stopping))
+            var batch = await source.ReadAsync(unread, BatchSize, hook.GetCampaigns(), _stopping);
+            if (!await queue.AddFromFeedAsync(hook.Id, hook.Version, batch, _stopping))
             {
-                // Staff changed the webhook, or a person was erased. The next poll reads these scans again.
+                // Staff changed the webhook, or a person was erased. The next poll reads these rows again.
                 return;
             }
 

@@ -3,7 +3,7 @@ using Actors.Outbox;
 namespace Actors.Webhooks;
 
 /// <summary>Reads the webhook outbox, and records the result of each delivery.</summary>
-public sealed class WebhookQueue(Tables tables)
+public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
 {
     private const string Columns = "id, type, at AS time, body, state, attempts, attempted_at, answer";
     private const string FromPendingSql = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
@@ -17,15 +17,15 @@ public sealed class WebhookQueue(Tables tables)
         );
 
     /// <summary>
-    /// Queues scan events for one webhook, and records how far each campaign's log has been read for it. A stored cursor
+    /// Queues feed events for one webhook, and records how far each campaign's log has been read for it. A stored cursor
     /// never moves backwards.
     /// </summary>
     /// <param name="version">The webhook's version before the events were built.</param>
     /// <returns>False if nothing was queued, because the webhook has another version or was deleted.</returns>
-    internal async Task<bool> AddScansAsync(
+    internal async Task<bool> AddFromFeedAsync(
         string hook,
         int version,
-        TallyEventBatch batch,
+        WebhookFeedBatch batch,
         CancellationToken cancellationToken
     )
     {
@@ -138,13 +138,18 @@ public sealed class WebhookQueue(Tables tables)
         return states is [WebhookDeliveryState.Waiting];
     }
 
-    /// <summary>Makes <see cref="AddAsync"/> refuse the scan events that are being built now.</summary>
-    internal async Task InvalidateUnqueuedScansAsync(CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE webhook SET version = version + 1 WHERE events LIKE '%tally.%'",
-            parameters: null,
-            cancellationToken
-        );
+    /// <summary>Makes <see cref="AddFromFeedAsync"/> refuse the feed events that are being built now.</summary>
+    internal async Task InvalidateFeedBatchesAsync(CancellationToken cancellationToken)
+    {
+        if (feed is not null)
+        {
+            await tables.WriteAsync(
+                "UPDATE webhook SET version = version + 1 WHERE events LIKE @pattern",
+                new { pattern = $"%{feed.TypePrefix}%" },
+                cancellationToken
+            );
+        }
+    }
 
     /// <summary>Returns the deliveries of all webhooks in insertion order, starting after a place.</summary>
     internal ValueTask<ImmutableArray<StoredBody>> ReadBodiesAsync(

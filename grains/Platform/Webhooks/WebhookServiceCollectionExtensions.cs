@@ -22,6 +22,5 @@ internal static class WebhookServiceCollectionExtensions
         services
             .AddSingleton<WebhookStore>()
             .AddSingleton<WebhookQueue>()
-            .AddSingleton<TallyEvents>()
             .AddSingleton(WebhookRetentionRules.Deliveries);
 }

@@ -1,9 +1,7 @@
-using Actors.Tallying;
-
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
-public sealed class WebhookStore(Tables tables, SecretCipher cipher)
+public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFeed? feed = null)
 {
     public const int MaxWebhooks = 20;
 
@@ -51,7 +49,7 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
         var changed = await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(AdvisoryLockId)}
-            {BuildSkipScansSql(canAddSql)}
+            {BuildSkipFeedSql(canAddSql)}
             INSERT INTO webhook (id, name, url, events, email, secret, site)
             SELECT @Id, @Name, @Url, @Events, @Email, @Secret, @Site WHERE {canAddSql}
             """,
@@ -62,13 +60,15 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
     }
 
     /// <summary>
-    /// Updates a webhook. If the update adds <c>tally.*</c> events to a webhook that had none, the webhook receives
-    /// only scans logged after the update.
+    /// Updates a webhook. If the update adds the feed's events to a webhook that had none, the webhook receives
+    /// only rows logged after the update.
     /// </summary>
     public async Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {BuildSkipScansSql("EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%tally.%')")}
+            {BuildSkipFeedSql(
+                $"EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%{feed?.TypePrefix}%')"
+            )}
             UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql}
             WHERE id = @Id
             """,
@@ -159,14 +159,16 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher)
 
     /// <summary>
     /// Returns a statement that moves the cursors of the webhook <c>@Id</c> to the end of each campaign's log. A
-    /// campaign without scans needs no cursor, because it is read from its start.
+    /// campaign without rows needs no cursor, because it is read from its start.
     /// </summary>
-    private static string BuildSkipScansSql(string condition) =>
-        $"""
-            INSERT INTO webhook_cursor (hook, campaign, place)
-            SELECT @Id, campaign, place FROM ({TallyLog.SelectCampaignEndsSql}) AS ends WHERE {condition}
-            ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place;
-            """;
+    private string BuildSkipFeedSql(string condition) =>
+        feed is null
+            ? ""
+            : $"""
+                INSERT INTO webhook_cursor (hook, campaign, place)
+                SELECT @Id, campaign, place FROM ({feed.SelectEndsSql}) AS ends WHERE {condition}
+                ON CONFLICT (hook, campaign) DO UPDATE SET place = excluded.place;
+                """;
 
     private Webhook Protect(Webhook hook) =>
         hook with

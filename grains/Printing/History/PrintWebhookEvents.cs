@@ -1,11 +1,13 @@
 using Actors.Outbox;
-using Actors.Webhooks;
 
 namespace Actors.Printing;
 
 /// <summary>Creates the webhook event that announces a printed file.</summary>
 internal static class PrintWebhookEvents
 {
+    /// <summary>A file was printed.</summary>
+    public const string EventType = "print.printed";
+
     public static WebhookEvent FromPrint(PrintLogEntry print)
     {
         var data = new
@@ -14,6 +16,6 @@ internal static class PrintWebhookEvents
             Member = print.Member == GuestAccount.Id ? null : print.Member,
             print.Sheets,
         };
-        return WebhookEvent.Create(WebhookEventTypes.Printed, $"{print.Id}", print.At, data);
+        return WebhookEvent.Create(EventType, $"{print.Id}", print.At, data);
     }
 }

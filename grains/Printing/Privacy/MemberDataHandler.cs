@@ -1,5 +1,4 @@
 using Actors.Privacy;
-using Actors.Webhooks;
 
 namespace Actors.Printing;
 
@@ -81,7 +80,7 @@ internal sealed class MemberDataHandler(
         {
             MailIdPrefixes = [PrintMailIds.GetPrefix(member)],
             MailRecipients = [.. addresses.OfType<string>()],
-            Webhooks = [new WebhookTrace(WebhookEventTypes.Printed, "member", $"{member}")],
+            Webhooks = [new WebhookTrace(PrintWebhookEvents.EventType, "member", $"{member}")],
             Audit = [.. withIds.Union(displayNames).Select(value => new AuditTrace(value, Actions: []))],
         };
     }

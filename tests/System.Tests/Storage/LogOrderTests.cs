@@ -70,13 +70,13 @@ public sealed class LogOrderTests : IDisposable
         Assert.Equal(early.Certificate, Assert.Single(await QueueScansAsync()));
         var backlog = _storage.GetService<AttendanceBacklog>();
         var indexed = await backlog.GetNewestPositionsAsync(Cancellation);
-        var logVersion = await _storage.GetService<TallyEvents>().GetLogVersionAsync(Cancellation);
+        var logVersion = await _storage.GetService<IWebhookFeed>().GetLogVersionAsync(Cancellation);
 
         _storage.Clock.AdjustTime(now);
         var late = await EnterAsync("slow");
 
         Assert.True(late.Position < early.Position);
-        Assert.NotEqual(logVersion, await _storage.GetService<TallyEvents>().GetLogVersionAsync(Cancellation));
+        Assert.NotEqual(logVersion, await _storage.GetService<IWebhookFeed>().GetLogVersionAsync(Cancellation));
         Assert.NotEqual(indexed, await backlog.GetNewestPositionsAsync(Cancellation));
         Assert.Equal(late.Certificate, Assert.Single(await QueueScansAsync()));
     }

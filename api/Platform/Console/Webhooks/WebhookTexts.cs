@@ -7,18 +7,16 @@ namespace Actors.Api.StaffConsole.Webhooks;
 /// <summary>The texts that the webhook pages share.</summary>
 internal static class WebhookTexts
 {
-    public static string GetEventName(this ConsoleState state, string type) =>
-        type switch
+    public static string GetEventName(this ConsoleState state, IEnumerable<WebhookEventType> types, string name)
+    {
+        if (name is WebhookEvent.TestType)
         {
-            WebhookEventTypes.FirstEntry => state.L("First check-in"),
-            WebhookEventTypes.Conflict => state.L("Check-in conflict"),
-            WebhookEventTypes.Printed => state.L("File printed"),
-            WebhookEventTypes.MeetingEnded => state.L("Meeting ended"),
-            WebhookEventTypes.MessageFailed => state.L("Message failed"),
-            WebhookEventTypes.AlertOpened => state.L("Alert opened"),
-            WebhookEvent.TestType => state.PageLanguage.P("webhook event", "Test"),
-            _ => type,
-        };
+            return state.PageLanguage.P("webhook event", "Test");
+        }
+
+        var type = types.FirstOrDefault(known => known.Name == name);
+        return type is null ? name : state.PageLanguage.Translate(type.Label);
+    }
 
     public static (string Tone, string Text) DescribeStatus(this ConsoleState state, WebhookInfo hook) =>
         hook switch

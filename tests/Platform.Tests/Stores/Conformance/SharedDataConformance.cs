@@ -94,18 +94,18 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
         var before = (await hooks.FindAsync("crm", Cancellation))!;
         var scan = await new SampleScans(Storage).EnterAsync(Guid.NewGuid());
         WebhookEvent[] events = [WebhookEvent.Create("tally.conflict", "1", Now, new { certificate = "7" })];
-        var batch = new TallyEventBatch(events, [new LogCursor(scan.Scan.Campaign, scan.Position)], Remaining: []);
+        var batch = new WebhookFeedBatch(events, [new WebhookCursor(scan.Scan.Campaign, scan.Position)], Remaining: []);
 
         await new WebhookCopyEraser(Queue).EraseAsync(
             [new() { Webhooks = [new("tally.", "certificate", "7")] }],
             Cancellation
         );
 
-        Assert.False(await Queue.AddScansAsync("crm", before.Version, batch, Cancellation));
+        Assert.False(await Queue.AddFromFeedAsync("crm", before.Version, batch, Cancellation));
         Assert.Equal(0, await Queue.CountWaitingAsync("crm", Cancellation));
         var after = (await hooks.FindAsync("crm", Cancellation))!;
-        Assert.Single(await Storage.GetService<TallyEvents>().ListUnreadAsync("crm", Cancellation));
-        Assert.True(await Queue.AddScansAsync("crm", after.Version, batch, Cancellation));
+        Assert.Single(await Storage.GetService<IWebhookFeed>().ListUnreadAsync("crm", Cancellation));
+        Assert.True(await Queue.AddFromFeedAsync("crm", after.Version, batch, Cancellation));
         Assert.Equal(1, await Queue.CountWaitingAsync("crm", Cancellation));
     }
 

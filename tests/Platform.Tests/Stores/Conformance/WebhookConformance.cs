@@ -101,7 +101,7 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
 
         var queued = await Queue.ReadWaitingAsync("crm", 9, Cancellation);
         Assert.Equal("ac", string.Concat(queued.Select(entry => JsonNode.Parse(entry.Body)!["data"]!["campaign"])));
-        Assert.Empty(await Storage.GetService<TallyEvents>().ListUnreadAsync("crm", Cancellation));
+        Assert.Empty(await Storage.GetService<IWebhookFeed>().ListUnreadAsync("crm", Cancellation));
     }
 
     [Fact]
@@ -260,8 +260,8 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
     private async Task<IEnumerable<string>> ReadScanEventsAsync()
     {
         var batch = await Storage
-            .GetService<TallyEvents>()
-            .ReadAsync([new UnreadScans("expo", After: 0, long.MaxValue)], limit: 99, campaigns: [], Cancellation);
+            .GetService<IWebhookFeed>()
+            .ReadAsync([new UnreadRange("expo", After: 0, long.MaxValue)], limit: 99, campaigns: [], Cancellation);
         return batch
             .Events.Select(raised => JsonNode.Parse(raised.Body)!)
             .Select(body => $"{body["type"]} {body["data"]!["zone"]} {body["data"]!["reason"]}".Trim());

@@ -10,7 +10,7 @@ internal static class WebhookScans
     public static async Task<List<string>> QueueAsync(IStorageHarness storage, string id, int limit, string field)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
-        var scans = storage.GetService<TallyEvents>();
+        var scans = storage.GetService<IWebhookFeed>();
         var hook = (await storage.GetService<WebhookStore>().FindAsync(id, cancellationToken))!;
         var values = new List<string>();
         var unread = await scans.ListUnreadAsync(id, cancellationToken);
@@ -18,7 +18,7 @@ internal static class WebhookScans
         {
             var batch = await scans.ReadAsync(unread, limit, hook.GetCampaigns(), cancellationToken);
             Assert.True(
-                await storage.GetService<WebhookQueue>().AddScansAsync(id, hook.Version, batch, cancellationToken)
+                await storage.GetService<WebhookQueue>().AddFromFeedAsync(id, hook.Version, batch, cancellationToken)
             );
             values.AddRange(batch.Events.Select(raised => $"{JsonNode.Parse(raised.Body)!["data"]![field]}"));
             unread = await scans.ListUnreadAsync(id, cancellationToken);

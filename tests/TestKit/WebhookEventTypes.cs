@@ -1,6 +1,6 @@
-namespace Actors.Webhooks;
+namespace Actors.TestKit;
 
-/// <summary>The event types that a webhook can subscribe to. docs/how-to/webhooks.md describes their bodies.</summary>
+/// <summary>The webhook event types as docs/how-to/webhooks.md publishes them.</summary>
 public static class WebhookEventTypes
 {
     /// <summary>A certificate was admitted for the first time.</summary>

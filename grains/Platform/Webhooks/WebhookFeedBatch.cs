@@ -1,13 +1,12 @@
 using Actors.Outbox;
-using Actors.Tallying;
 
 namespace Actors.Webhooks;
 
-/// <summary>The webhook events of some rows of the scan log.</summary>
+/// <summary>The webhook events of some rows of a feed's log.</summary>
 /// <param name="Cursors">The cursors to store together with the events.</param>
 /// <param name="Remaining">What is left to read.</param>
-internal sealed record TallyEventBatch(
+public sealed record WebhookFeedBatch(
     WebhookEvent[] Events,
-    ImmutableArray<LogCursor> Cursors,
-    ImmutableArray<UnreadScans> Remaining
+    ImmutableArray<WebhookCursor> Cursors,
+    ImmutableArray<UnreadRange> Remaining
 );

@@ -1,11 +1,17 @@
 using Actors.Outbox;
-using Actors.Tallying;
+using Actors.Webhooks;
 
-namespace Actors.Webhooks;
+namespace Actors.Tallying;
 
 /// <summary>Reads the scan log from a webhook's cursors and creates webhook events for first check-ins and conflicts.</summary>
-internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
+internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : IWebhookFeed
 {
+    /// <summary>A certificate was admitted for the first time.</summary>
+    public const string FirstEntryType = "tally.first_entry";
+
+    /// <summary>An entry was admitted although it should have been refused, typically by an offline reader.</summary>
+    public const string ConflictType = "tally.conflict";
+
     /// <summary>
     /// The SQL condition that the attendee checked in before the row <c>e</c> with another of their certificates.
     /// </summary>
@@ -17,13 +23,17 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
             AND earlier.id < e.id AND earlier.passage = {PassageSql.Entry})
         """;
 
-    /// <summary>Returns a text that changes with every commit to the scan log.</summary>
+    public string ItemName => "scans";
+
+    public string TypePrefix => "tally.";
+
+    public string SelectEndsSql => TallyLog.SelectCampaignEndsSql;
+
     public ValueTask<string?> GetLogVersionAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<string>(PartitionedLog.SelectVersionSql, parameters: null, cancellationToken);
 
-    /// <summary>Lists the campaigns that have scans after a webhook's cursor.</summary>
-    public ValueTask<ImmutableArray<UnreadScans>> ListUnreadAsync(string hook, CancellationToken cancellationToken) =>
-        tables.ListAsync<UnreadScans>(
+    public ValueTask<ImmutableArray<UnreadRange>> ListUnreadAsync(string hook, CancellationToken cancellationToken) =>
+        tables.ListAsync<UnreadRange>(
             $"""
             SELECT ends.campaign, coalesce(c.place, 0) AS after, ends.place AS up_to
             FROM webhook w CROSS JOIN ({TallyLog.SelectCampaignEndsSql}) AS ends
@@ -34,14 +44,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
             cancellationToken
         );
 
-    /// <summary>Converts the oldest unread scans to webhook events, in the order of their positions.</summary>
-    /// <param name="limit">
-    /// The number of log rows to convert, plus those of other campaigns at the last position. One row can produce several
-    /// events.
-    /// </param>
-    /// <param name="campaigns">The campaigns to convert. Empty means all. The cursors also pass the others.</param>
-    public async Task<TallyEventBatch> ReadAsync(
-        ImmutableArray<UnreadScans> unread,
+    public async Task<WebhookFeedBatch> ReadAsync(
+        ImmutableArray<UnreadRange> unread,
         int limit,
         IReadOnlyList<string> campaigns,
         CancellationToken cancellationToken
@@ -63,16 +67,16 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
 
         var cursors = unread
             .Where(part => part.After < end)
-            .Select(part => new LogCursor(part.Campaign, Math.Min(part.UpTo, end)));
+            .Select(part => new WebhookCursor(part.Campaign, Math.Min(part.UpTo, end)));
         var remaining = unread
             .Where(part => part.UpTo > end)
             .Select(part => part with { After = Math.Max(part.After, end) });
-        return new TallyEventBatch(CreateEvents(rows), [.. cursors], [.. remaining]);
+        return new WebhookFeedBatch(CreateEvents(rows), [.. cursors], [.. remaining]);
     }
 
     /// <remarks>The condition on <c>related_event</c> omits the passages that were copied to a replacement.</remarks>
     private ValueTask<ImmutableArray<ScanRow>> ReadRowsAsync(
-        UnreadScans part,
+        UnreadRange part,
         int limit,
         CancellationToken cancellationToken
     ) =>
@@ -133,7 +137,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
                 Scan = new PublicScan(scan.EventId, scan.ReaderName, scan.Time),
                 Zone = scan.ZoneId,
             };
-            events.Add(WebhookEvent.Create(WebhookEventTypes.FirstEntry, $"{scan.EventId}", recorded, payload));
+            events.Add(WebhookEvent.Create(FirstEntryType, $"{scan.EventId}", recorded, payload));
         }
 
         foreach (var conflict in row.OpenedConflicts)
@@ -149,7 +153,7 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped)
                 Reason = JsonNamingPolicy.KebabCaseLower.ConvertName(conflict.Reason.ToString()),
             };
             var key = $"{scan.EventId} {conflict.Entry.EventId}";
-            events.Add(WebhookEvent.Create(WebhookEventTypes.Conflict, key, recorded, payload));
+            events.Add(WebhookEvent.Create(ConflictType, key, recorded, payload));
         }
 
         return events;
