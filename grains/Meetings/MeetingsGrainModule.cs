@@ -59,11 +59,12 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddSingleton<MeetingList>()
             .AddSingleton<MeetingRecordIndex>()
             .AddSingleton<RecordingDeletionQueue>()
-            .AddSingleton<IErasedRecordings>(provider => provider.GetRequiredService<RecordingDeletionQueue>())
+            .AddSingleton<IRemoteErasures>(provider => provider.GetRequiredService<RecordingDeletionQueue>())
             .AddSingleton<BbbServerStore>()
             .AddSingleton<MeetingEndedWebhooks>()
             .AddSingleton<IPersonalDataHandler, MeetingDataHandler>()
             .AddSingleton<IPersonalDataHandler, ParticipantDataHandler>()
+            .AddSingleton(MeetingErasureCaveats.SharedRecording)
             .AddSingleton(MeetingRetention.Meetings)
             .AddSingleton(MeetingRetention.UnusedMeetings)
             .AddSingleton(MeetingRetention.Recordings);

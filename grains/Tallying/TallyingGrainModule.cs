@@ -77,6 +77,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CampaignEraser>()
             .AddSingleton<IPersonalDataHandler>(provider => CreateHandler(provider, CampaignErasure.Anonymisation))
             .AddSingleton<IPersonalDataHandler>(provider => CreateHandler(provider, CampaignErasure.Deletion))
+            .AddSingleton(TallyingErasureCaveats.IssuedCodes)
+            .AddSingleton(TallyingErasureCaveats.OfflineScanner)
             .AddSingleton(TallyingRetention.Campaigns)
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()

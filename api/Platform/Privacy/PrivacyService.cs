@@ -9,7 +9,7 @@ namespace Actors.Api.Privacy;
 internal sealed partial class PrivacyService(
     IEnumerable<IPersonalDataHandler> handlers,
     ErasureStore erasures,
-    IErasedRecordings recordings,
+    IEnumerable<IRemoteErasures> remotes,
     TeamService team,
     AuditTrail audit,
     ActionLimiter limiter,
@@ -140,11 +140,32 @@ internal sealed partial class PrivacyService(
         });
     }
 
-    /// <summary>Returns whether recordings of any erasure may still be on BigBlueButton.</summary>
-    public Task<bool> GetRecordingsPendingAsync(Caller caller, CancellationToken cancellationToken)
+    /// <summary>Returns a warning for each kind of erased data that may still be on another server.</summary>
+    public async Task<IReadOnlyList<LocalizableText>> ListRemoteWarningsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(Scopes.PrivacyManage);
-        return recordings.HasErasuresAsync(cancellationToken);
+        var pending = await FilterPendingAsync(remotes, cancellationToken);
+        return pending.ConvertAll(remote => remote.PendingWarning);
+    }
+
+    private static async Task<List<IRemoteErasures>> FilterPendingAsync(
+        IEnumerable<IRemoteErasures> candidates,
+        CancellationToken cancellationToken
+    )
+    {
+        var pending = new List<IRemoteErasures>();
+        foreach (var remote in candidates)
+        {
+            if (await remote.HasErasuresAsync(cancellationToken))
+            {
+                pending.Add(remote);
+            }
+        }
+
+        return pending;
     }
 
     private static ErasureState GetState(Erasure? erasure) =>
@@ -335,13 +356,11 @@ internal sealed partial class PrivacyService(
         }
 
         // Read the queue last. An erasure adds to it before it completes.
-        var concernsRecordings = entries.Exists(entry =>
-            entry.State is not ErasureState.Unknown && recordings.Concerns(entry.Kind)
+        var concerned = remotes.Where(remote =>
+            entries.Exists(entry => entry.State is not ErasureState.Unknown && remote.Concerns(entry.Kind))
         );
-        return new(entries)
-        {
-            RecordingsPending = concernsRecordings && await recordings.HasErasuresAsync(cancellationToken),
-        };
+        var pending = await FilterPendingAsync(concerned, cancellationToken);
+        return new(entries) { RecordingsPending = pending.Count > 0 };
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Personal data of the kind {Kind} could not be read.")]

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Meetings;
 
 /// <summary>The pending deletions of recordings. They outlive their meetings, because a server can be down.</summary>
-public sealed class RecordingDeletionQueue(Tables tables) : IErasedRecordings
+public sealed class RecordingDeletionQueue(Tables tables) : IRemoteErasures
 {
     private const string Columns =
         "meeting uuid, server text, started_before bigint, watch_until bigint, is_erasure integer, due_at bigint";
@@ -11,6 +11,18 @@ public sealed class RecordingDeletionQueue(Tables tables) : IErasedRecordings
     /// <summary>Matches a row unless a newer request has widened it since it was read.</summary>
     private const string UnchangedSql =
         "meeting = @Meeting AND server = @Server AND started_before = @StartedBefore AND watch_until = @WatchUntil";
+
+    public LocalizableText PendingWarning =>
+        Translatable(
+            "Recordings of erased meetings and participants may still be on BigBlueButton. Actors deletes "
+                + "them as they become available, and keeps checking for at least 7 days after the conference."
+        );
+
+    public LocalizableText ErasedMessage =>
+        Translatable(
+            "The records are erased, but recordings may still be on BigBlueButton. Follow their deletion "
+                + "under “Recent erasures”."
+        );
 
     public bool Concerns(string kind) => kind is MeetingDataHandler.KindName or ParticipantDataHandler.KindName;
 
