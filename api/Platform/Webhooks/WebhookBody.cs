@@ -6,9 +6,6 @@ namespace Actors.Api.Webhooks;
 /// The URL that events are posted to. It must be a public HTTPS URL, unless its host is listed in the
 /// Webhooks:InternalHosts setting.
 /// </param>
-/// <param name="Events">
-/// One or more of tally.first_entry, tally.conflict, print.printed, meeting.ended, message.failed and alert.opened.
-/// </param>
 /// <param name="Email">The address to notify when the webhook is disabled after a day of failures.</param>
 /// <param name="Campaigns">
 /// The slugs of up to 50 campaigns to which the webhook is limited, or an empty list for all campaigns. A limited

@@ -1,9 +1,14 @@
+using Microsoft.AspNetCore.OpenApi;
+
 namespace Actors.Api.Webhooks;
 
 /// <summary>The HTTP endpoints for managing webhooks. They require the admin scope.</summary>
 internal static class WebhookEndpoints
 {
-    public static void AddWebhooksServices(this IServiceCollection services) => services.AddSingleton<WebhookService>();
+    public static void AddWebhooksServices(this IServiceCollection services) =>
+        services
+            .AddSingleton<WebhookService>()
+            .ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<WebhookEventsDescription>());
 
     public static void MapWebhooksEndpoints(this IEndpointRouteBuilder app)
     {
