@@ -32,6 +32,7 @@ public sealed class PrintingGrainModule : IGrainModule
     public void AddStores(IServiceCollection services)
     {
         services
+            .AddSingleton(PrintingMailKinds.UnknownSender)
             .AddSingleton(new WebhookEventType(PrintWebhookEvents.EventType, Translatable("File printed")))
             .AddSingleton<MemberDirectory>()
             .AddSingleton<PrintLog>()

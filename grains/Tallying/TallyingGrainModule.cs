@@ -44,6 +44,7 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(TallyingMailKinds.TestTicket)
             .AddSingleton<IWebhookFeed, TallyEvents>()
             .AddSingleton(new WebhookEventType(TallyEvents.FirstEntryType, Translatable("First check-in")) { CanBeLimited = true })
             .AddSingleton(new WebhookEventType(TallyEvents.ConflictType, Translatable("Check-in conflict")) { CanBeLimited = true })

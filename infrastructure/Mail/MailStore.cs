@@ -1,7 +1,7 @@
 namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
-public class MailStore(Tables tables)
+public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
 {
     private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
     private const int EraseBatchSize = 500;
@@ -231,7 +231,7 @@ public class MailStore(Tables tables)
                 cancellationToken
             );
             var ids = page.Where(row => recipients.Contains(row.Id.Split('>')[^1]))
-                .Where(row => row.State is not MailState.Queued || UnownedMailIds.Contains(row.Id))
+                .Where(row => row.State is not MailState.Queued || IsUnowned(row.Id))
                 .Select(row => row.Id);
             await ReplaceWithTombstonesAsync([.. ids], now, cancellationToken);
         } while (page.Length == EraseBatchSize);
@@ -239,6 +239,9 @@ public class MailStore(Tables tables)
 
     private static string GetTombstoneId(string id) =>
         $"erased-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id.Split('>')[0])))}";
+
+    private bool IsUnowned(string id) =>
+        unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));
 
     private async Task ReplaceWithTombstonesAsync(
         IReadOnlyCollection<string> ids,
@@ -251,7 +254,7 @@ public class MailStore(Tables tables)
             return;
         }
 
-        var tombstones = ids.Where(id => !UnownedMailIds.Contains(id)).Select(id => new { Id = GetTombstoneId(id) });
+        var tombstones = ids.Where(id => !IsUnowned(id)).Select(id => new { Id = GetTombstoneId(id) });
         await tables.WriteAsync(
             $"""
             INSERT INTO mail (id, state, tries, next_attempt_at, payload)

@@ -35,7 +35,7 @@ internal sealed class UnknownSenderReplies(
 
         var language = Languages.Choose([organisation.Current.DefaultLanguage.Code], PrinterTexts.LanguageArea);
         var reply = new OutgoingMail(
-            $"{UnownedMailIds.UnknownSenderPrefix}{id:N}",
+            $"{PrintingMailKinds.UnknownSender.IdPrefix}{id:N}",
             [new(sender)],
             language.L("{printer}: confirm your email address", options.Value.PrinterName),
             language.L(

@@ -57,7 +57,7 @@ internal sealed class TicketMessageService(
 
             await actions.CountAsync(caller, s_testLimit, CancellationToken.None);
             var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
-            var id = $"{UnownedMailIds.TestTicketPrefix}{Guid.NewGuid():N}";
+            var id = $"{TallyingMailKinds.TestTicket.IdPrefix}{Guid.NewGuid():N}";
             var mail = ticketMail.Create(id, MailAddresses.Parse(request.To), template, ticket);
             await queue.EnqueueAsync(mail, CancellationToken.None);
             return new MailCountResponse(1);

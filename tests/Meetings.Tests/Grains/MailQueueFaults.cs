@@ -13,7 +13,7 @@ internal sealed class MailQueueFaults
     public void Install(IServiceCollection services) =>
         services.AddSingleton<MailStore>(provider => new Store(provider.GetRequiredService<Tables>(), this));
 
-    private sealed class Store(Tables tables, MailQueueFaults faults) : MailStore(tables)
+    private sealed class Store(Tables tables, MailQueueFaults faults) : MailStore(tables, unownedKinds: [])
     {
         public override async ValueTask<bool> EnqueueAsync(
             string id,
