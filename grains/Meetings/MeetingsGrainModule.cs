@@ -1,5 +1,5 @@
-using Actors.Webhooks;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Meetings;
 
@@ -15,7 +15,7 @@ public sealed class MeetingsGrainModule : IGrainModule
     {
         services.TryAddSingleton<BbbServerProvider>();
         services
-            .AddSingleton<MeetingInstruments>()
+            .AddInstruments<MeetingInstruments>()
             .AddHostedService<MeetingCleanUp>()
             .AddHostedService<RecordingDeletionJob>()
             .AddHostedService<ServerWatch>()
@@ -51,6 +51,7 @@ public sealed class MeetingsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new MaskedPrefixes("/join/agent/", "/join/user/", "/join/link/", "/ended/", "/bbb/room/"))
             .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)

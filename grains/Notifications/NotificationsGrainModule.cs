@@ -1,6 +1,6 @@
-using Actors.Webhooks;
 using Actors.Http;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Notifications;
 
@@ -43,6 +43,7 @@ public sealed class NotificationsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new MaskedPrefixes("/demo/device/", "user/user:", "group/group:", "message/message:"))
             .AddSingleton(new WebhookEventType(DeliveryWebhookEvents.EventType, Translatable("Message failed")))
             .AddSingleton(NotificationSecrets.UserTokenKeys)
             .AddSingleton(NotificationSecrets.VapidKey)

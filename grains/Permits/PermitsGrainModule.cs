@@ -1,5 +1,5 @@
-using Actors.Webhooks;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Permits;
 
@@ -36,10 +36,12 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DemarcheDossierWriter>()
             .AddSingleton<IDossierSourceProvider, DossierSourceProvider>()
             .AddSingleton<EarlierSourceDossiers>()
-            .AddSingleton<PermitInstruments>();
+            .AddInstruments<PermitInstruments>();
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new MaskedPrefixes("/apt_validity_check/") { MasksRestOfPath = true })
+            .AddSingleton(new MaskedPrefixes("dossier/dossier:"))
             .AddSingleton(new WebhookEventType(AlertWebhookEvents.EventType, Translatable("Alert opened")))
             .AddSingleton(DossierSourceStore.TokenColumn)
             .AddSingleton<DossierStore>()

@@ -1,6 +1,6 @@
-using Actors.Webhooks;
 using Actors.Notifications;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Printing;
 
@@ -14,7 +14,7 @@ public sealed class PrintingGrainModule : IGrainModule
 
     public void AddSiloServices(IServiceCollection services) =>
         services
-            .AddSingleton<PrintingInstruments>()
+            .AddInstruments<PrintingInstruments>()
             .AddSingleton<MemberCleanUp>()
             .AddSingleton<FormerMemberCleanUp>()
             .AddSingleton<ExpiredFileCleanUp>()
@@ -32,6 +32,21 @@ public sealed class PrintingGrainModule : IGrainModule
     public void AddStores(IServiceCollection services)
     {
         services
+            .AddSingleton(
+                new MaskedPrefixes(
+                    "/file/",
+                    "/print/files/",
+                    "/static/",
+                    "/pairings/",
+                    "/print/members/",
+                    "/print/printers/",
+                    "/ipp/print/",
+                    "print-file:",
+                    "qr-token:",
+                    "pairing:",
+                    "printquota/print-quota:"
+                )
+            )
             .AddSingleton(PrintingMailKinds.UnknownSender)
             .AddSingleton(new WebhookEventType(PrintWebhookEvents.EventType, Translatable("File printed")))
             .AddSingleton<MemberDirectory>()

@@ -1,5 +1,5 @@
-using Actors.Webhooks;
 using Actors.Privacy;
+using Actors.Webhooks;
 
 namespace Actors.Tallying;
 
@@ -30,7 +30,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddMetrics();
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<CertificateSecrets>();
-        services.AddSingleton<TallyingInstruments>();
+        services.AddInstruments<TallyingInstruments>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanServices>();
         services.AddSingleton<WalkInMailer>();
@@ -44,10 +44,18 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
+            .AddSingleton(new MaskedPrefixes("/pointage/code/"))
             .AddSingleton(TallyingMailKinds.TestTicket)
             .AddSingleton<IWebhookFeed, TallyEvents>()
-            .AddSingleton(new WebhookEventType(TallyEvents.FirstEntryType, Translatable("First check-in")) { CanBeLimited = true })
-            .AddSingleton(new WebhookEventType(TallyEvents.ConflictType, Translatable("Check-in conflict")) { CanBeLimited = true })
+            .AddSingleton(
+                new WebhookEventType(TallyEvents.FirstEntryType, Translatable("First check-in")) { CanBeLimited = true }
+            )
+            .AddSingleton(
+                new WebhookEventType(TallyEvents.ConflictType, Translatable("Check-in conflict"))
+                {
+                    CanBeLimited = true,
+                }
+            )
             .AddSingleton(new SecretGrainState("campaign", typeof(CampaignState)))
             .AddSingleton<ITallyLog, TallyLog>()
             .AddSingleton<PassageStore>()

@@ -57,14 +57,17 @@ internal sealed record Caller(
         );
 
     /// <summary>Returns a copy with the IP address, path, route and base URL of a request.</summary>
-    public Caller WithRequest(HttpContext http) =>
-        this with
+    public Caller WithRequest(HttpContext http)
+    {
+        var masker = http.RequestServices.GetRequiredService<SecretMasker>();
+        return this with
         {
             Address = http.Connection.RemoteIpAddress?.ToString() ?? "",
-            MethodAndPath = $"{http.Request.Method} {Masking.MaskSecrets(http.Request.Path.Value ?? "")}",
+            MethodAndPath = $"{http.Request.Method} {masker.MaskSecrets(http.Request.Path.Value ?? "")}",
             Route = GetRoute(http),
             BaseUrl = http.RequestServices.GetRequiredService<PublicUrlProvider>().GetBaseUrl(http.Request),
         };
+    }
 
     /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
     /// <exception cref="ProblemException">The caller lacks the scope.</exception>

@@ -16,6 +16,7 @@ internal sealed partial class ConsoleState(
     NavigationManager navigation,
     SessionService sessions,
     AuditTrail audit,
+    SecretMasker masker,
     TimeProvider time,
     ILogger<ConsoleState> logger
 ) : CircuitHandler
@@ -245,7 +246,7 @@ internal sealed partial class ConsoleState(
         {
             Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
             BaseUrl = _user.FindFirstValue(SessionService.BaseUrlClaim) ?? "",
-            MethodAndPath = Masking.MaskSecrets(path),
+            MethodAndPath = masker.MaskSecrets(path),
             IsConsole = true,
         };
         _page = new PageContext(address, _user, path, isPrintArea ? PrintArea : GeneralArea, caller);

@@ -183,6 +183,7 @@ internal static partial class HttpPipeline
     public static void UseRequestLog(this WebApplication app)
     {
         var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.Requests");
+        var masker = app.Services.GetRequiredService<SecretMasker>();
         app.Use(
             async (context, next) =>
             {
@@ -192,7 +193,7 @@ internal static partial class HttpPipeline
                 var level = status >= StatusCodes.Status500InternalServerError ? LogLevel.Warning : LogLevel.Debug;
                 if (logger.IsEnabled(level))
                 {
-                    var path = Masking.MaskSecrets(context.Request.Path.Value ?? "");
+                    var path = masker.MaskSecrets(context.Request.Path.Value ?? "");
                     var milliseconds = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
                     LogRequest(logger, level, context.Request.Method, path, status, milliseconds);
                 }

@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using Actors.Silo.Telemetry;
 
 namespace Actors.Api.Limits;
 
@@ -161,10 +160,8 @@ internal sealed class GuessLimiter(
         {
             // The requester's key is either a name, such as "token abc", or an IP address. Only names contain a space,
             // and only they belong in the audit event's Who field.
-            var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? Masking.MaskSecrets(requester.Key) : "";
-            await audit.AddFailedAttemptAsync(
-                new AuditEvent(who, requester.Address, $"guess {kind.Name}", About: "", Outcome: "wrong")
-            );
+            var who = requester.Key.Contains(' ', StringComparison.Ordinal) ? requester.Key : "";
+            await audit.AddWrongGuessAsync(who, requester.Address, kind.Name);
         }
     }
 

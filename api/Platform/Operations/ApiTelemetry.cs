@@ -1,4 +1,5 @@
 using Actors.Silo.Telemetry;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using OpenTelemetry.Trace;
 
 namespace Actors.Api.Operations;
@@ -19,6 +20,7 @@ internal static class ApiTelemetry
 
     public static void AddApiTelemetry(this IHostApplicationBuilder builder)
     {
+        builder.Services.TryAddSingleton<SecretMasker>();
         var isStandalone = builder.Services.GetSettings<ConnectionStringsOptions>().Actors is null;
         var isEnabled = builder.AddTelemetry(isStandalone ? ProcessRole.Standalone : ProcessRole.Api);
         if (isEnabled)

@@ -9,7 +9,7 @@ internal static class WebhookServiceCollectionExtensions
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
     {
         services.TryAddSingleton<INetwork, SocketNetwork>();
-        services.AddSingleton<WebhookInstruments>();
+        services.AddInstruments<WebhookInstruments>();
         return services
             .AddSingleton<WebhookSender>()
             .AddSingleton<ICopyEraser, WebhookCopyEraser>()

@@ -1,5 +1,6 @@
 using Actors.Silo.Hosting;
 using Microsoft.Extensions.Configuration.Memory;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging.Console;
 
 namespace Actors.Silo.Telemetry;
@@ -49,12 +50,14 @@ public static class Logs
                 console.FormatterName = builder.Configuration["Logging:Console:FormatterName"]
             )
             .AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
+        builder.Services.TryAddSingleton<SecretMasker>();
         var formatters = builder.Services.Where(service => service.ServiceType == typeof(ConsoleFormatter)).ToList();
         foreach (var format in formatters)
         {
             builder.Services.Remove(format);
             builder.Services.AddSingleton<ConsoleFormatter>(services => new MaskedFormatter(
-                (ConsoleFormatter)ActivatorUtilities.CreateInstance(services, format.ImplementationType!)
+                (ConsoleFormatter)ActivatorUtilities.CreateInstance(services, format.ImplementationType!),
+                services.GetRequiredService<SecretMasker>()
             ));
         }
 

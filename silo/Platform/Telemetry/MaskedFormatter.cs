@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Console;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Wraps a console formatter and masks secrets in its messages, values, scopes and exceptions.</summary>
-internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter(inner.Name)
+internal sealed class MaskedFormatter(ConsoleFormatter inner, SecretMasker masker) : ConsoleFormatter(inner.Name)
 {
     public override void Write<TState>(
         in LogEntry<TState> logEntry,
@@ -14,6 +14,6 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner) : ConsoleFormatter
     {
         using var buffer = new StringWriter();
         inner.Write(logEntry, scopeProvider, buffer);
-        textWriter.Write(Masking.MaskSecrets(buffer.ToString()));
+        textWriter.Write(masker.MaskSecrets(buffer.ToString()));
     }
 }

@@ -1,9 +1,4 @@
-using Actors.Meetings;
 using Actors.Operations;
-using Actors.Permits;
-using Actors.Printing;
-using Actors.Tallying;
-using Actors.Webhooks;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
@@ -19,15 +14,6 @@ public static class OpenTelemetryExport
         "OTEL_EXPORTER_OTLP_ENDPOINT",
         "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
         "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT",
-    ];
-
-    private static readonly Type[] s_instruments =
-    [
-        typeof(TallyingInstruments),
-        typeof(PrintingInstruments),
-        typeof(MeetingInstruments),
-        typeof(PermitInstruments),
-        typeof(WebhookInstruments),
     ];
 
     /// <summary>Adds OpenTelemetry. Must be called before any hosted service is registered.</summary>
@@ -72,7 +58,11 @@ public static class OpenTelemetryExport
         {
             // Create the MeterProvider before the counters. Otherwise their initial zero would not be exported.
             services.GetRequiredService<MeterProvider>();
-            Array.ForEach(s_instruments, type => services.GetService(type));
+            foreach (var instruments in services.GetServices<InstrumentSet>())
+            {
+                services.GetRequiredService(instruments.Service);
+            }
+
             return ActivatorUtilities.CreateInstance<ProcessMetrics>(services);
         });
         if (listen is not null)

@@ -1,3 +1,4 @@
+using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Platform.Tests.Hosting;
@@ -207,7 +208,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
     [InlineData("Grain user/user:YWRh is invalid", "Grain user/user:… is invalid")]
     [InlineData("/healthz", "/healthz")]
     public void MaskSecrets_HidesSecretsInUrlPaths(string path, string expected) =>
-        Assert.Equal(expected, Silo.Telemetry.Masking.MaskSecrets(path));
+        Assert.Equal(expected, api.Services.GetRequiredService<SecretMasker>().MaskSecrets(path));
 
     [Fact]
     public async Task DemoRoutes_WhenDemoIsDisabled_ReturnNotFound()

@@ -1,5 +1,6 @@
 using Actors.Jobs;
 using Actors.Privacy;
+using Actors.Silo.Telemetry;
 using Microsoft.Extensions.Hosting;
 
 namespace Actors.Platform.Tests.Privacy;
@@ -40,7 +41,7 @@ public sealed class RetentionMarkerTests
         var data = await ReadAsync();
 
         // Mask the log as the console formatters do, because Orleans names the grain when it warns of a slow turn.
-        data.Add("log", Silo.Telemetry.Masking.MaskSecrets(server.Log));
+        data.Add("log", server.Services.GetRequiredService<SecretMasker>().MaskSecrets(server.Log));
         MarkerAssert.Gone(data, scenario.Ada, scenario.Grace, scenario.Volunteer);
         MarkerAssert.Kept(data, scenario.Subscriber);
         MarkerAssert.NoProblems(

@@ -1,3 +1,5 @@
+using Actors.Silo.Telemetry;
+
 namespace Actors.Platform.Tests.Publik;
 
 /// <summary>Tests that signed URLs authenticate Publik, and each way in which an attacker could abuse one.</summary>
@@ -284,7 +286,8 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
     public void MaskSecrets_SignedUrl_RemovesTheSignature() =>
         Assert.Equal(
             "'/bbb/a/meeting/?algo=sha256&signature=…' is invalid",
-            Silo.Telemetry.Masking.MaskSecrets("'/bbb/a/meeting/?algo=sha256&signature=%2Bab/cd%3D' is invalid")
+            api.Services.GetRequiredService<SecretMasker>()
+                .MaskSecrets("'/bbb/a/meeting/?algo=sha256&signature=%2Bab/cd%3D' is invalid")
         );
 
     [Theory]

@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// Decides what goes into the audit log, and writes it. Each administrative action gets its own row. Repeated
 /// rejections and repeated reads of personal data are combined into summary rows.
 /// </summary>
-internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<AuditTrail> logger)
+internal sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
     /// <summary>
@@ -179,7 +179,7 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
             _dataAccesses,
             auditEvent,
             GetEventKind(caller, auditEvent, collection),
-            Masking.MaskSecrets(subject)
+            masker.MaskSecrets(subject)
         );
     }
 
@@ -252,6 +252,12 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
     public Task AddFailedAttemptAsync(AuditEvent auditEvent) =>
         AddOrCountAsync(_failedAttempts, auditEvent, auditEvent with { About = "" });
 
+    /// <summary>Records a wrong guess. The caller's name is masked, because it can contain a credential.</summary>
+    public Task AddWrongGuessAsync(string who, string address, string kind) =>
+        AddFailedAttemptAsync(
+            new AuditEvent(masker.MaskSecrets(who), address, $"guess {kind}", About: "", Outcome: "wrong")
+        );
+
     /// <summary>
     /// Writes this process's pending summary rows. Call it before requesting an erasure, which would otherwise miss a
     /// name or a dossier key in a row that is written up to a minute later.
@@ -310,9 +316,9 @@ internal sealed class AuditTrail(AuditStore store, TimeProvider time, ILogger<Au
         }
     }
 
-    private static AuditEvent CreateEvent(Caller caller, int outcome, string about)
+    private AuditEvent CreateEvent(Caller caller, int outcome, string about)
     {
-        about = Masking.MaskSecrets(about);
+        about = masker.MaskSecrets(about);
         var isInPath = !caller.IsConsole && caller.MethodAndPath.Contains(about, StringComparison.Ordinal);
         return new AuditEvent(
             $"{caller.Name} ({caller.Id})",

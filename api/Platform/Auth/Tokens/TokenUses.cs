@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// Tracks when each API token was last used. The times are kept in memory and saved every ten seconds, so that requests
 /// do not wait for a database write.
 /// </summary>
-internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<TokenUses> logger)
+internal sealed class TokenUses(TokenStore store, SecretMasker masker, TimeProvider time, ILogger<TokenUses> logger)
     : PeriodicService(TimeSpan.FromSeconds(10), time, logger)
 {
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsavedUses = new(
@@ -27,7 +27,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
             ? token with
             {
                 UsedAt = use.At,
-                UsedFor = ColumnText.Truncate(Masking.MaskSecrets(use.What)),
+                UsedFor = ColumnText.Truncate(masker.MaskSecrets(use.What)),
             }
             : token;
 
@@ -40,7 +40,7 @@ internal sealed class TokenUses(TokenStore store, TimeProvider time, ILogger<Tok
                 await store.RecordUseAsync(
                     use.Key,
                     use.Value.At,
-                    Masking.MaskSecrets(use.Value.What),
+                    masker.MaskSecrets(use.Value.What),
                     cancellationToken
                 );
                 _unsavedUses.TryRemove(use);

@@ -3,21 +3,23 @@ using System.Text.RegularExpressions;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>Masks the secrets that appear in URLs and grain ids: UUIDs that grant access, pins and codes.</summary>
-public static partial class Masking
+public sealed partial class SecretMasker(IEnumerable<MaskedPrefixes> prefixes)
 {
+    private readonly Lazy<Regex> _shortSecrets = new(() => CreateShortSecretRegex(prefixes));
+
     /// <summary>
     /// Masks the secrets in a text. A UUID is truncated to its first 8 digits, which is enough to identify it but not
     /// to use it. PINs and codes are removed entirely. They are recognized by the prefix before them, such as
     /// <c>/file/</c>. So are the grain keys that identify a person, such as a dossier's key or a user's ID, and the
     /// signatures of signed URLs.
     /// </summary>
-    public static string MaskSecrets(string text)
+    public string MaskSecrets(string text)
     {
         var withoutUuids = UuidRegex()
             .Replace(text, match =>
                 match.Groups["trace"].Success ? match.Value : string.Concat(match.ValueSpan[..8], "…")
             );
-        return ShortSecretRegex().Replace(withoutUuids, "${prefix}…");
+        return _shortSecrets.Value.Replace(withoutUuids, "${prefix}…");
     }
 
     /// <summary>
@@ -29,13 +31,21 @@ public static partial class Masking
     )]
     private static partial Regex UuidRegex();
 
-    [GeneratedRegex(
-        "(?<prefix>/file/|/print/files/|/static/|/pointage/code/|/pairings/|/print/members/|/print/printers/"
-            + "|/ipp/print/|/join/(?:agent|user|link)/|/ended/|/bbb/room/|/demo/device/|print-file:|qr-token:|pairing:"
-            + "|dossier/dossier:|user/user:|group/group:|message/message:|printquota/print-quota:)"
-            + """[0-9A-Za-z_-][^/\s"'?]*|(?<prefix>/apt_validity_check/)[^\s"'?]*"""
-            + """|(?<prefix>signature=)[^\s"'&]+""",
-        RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-    )]
-    private static partial Regex ShortSecretRegex();
+    private static Regex CreateShortSecretRegex(IEnumerable<MaskedPrefixes> sets)
+    {
+        const string Segment = """[0-9A-Za-z_-][^/\s"'?]*""";
+        const string RestOfPath = """[^\s"'?]*""";
+        const string Signature = """(?<prefix>signature=)[^\s"'&]+""";
+        var patterns = sets.SelectMany(set => set.Prefixes, (set, prefix) => (set.MasksRestOfPath, Prefix: prefix))
+            .GroupBy(
+                entry => entry.MasksRestOfPath ? RestOfPath : Segment,
+                entry => Regex.Escape(entry.Prefix),
+                StringComparer.Ordinal
+            )
+            .Select(group => $"(?<prefix>{string.Join('|', group)}){group.Key}");
+        return new Regex(
+            string.Join('|', patterns.Append(Signature)),
+            RegexOptions.NonBacktracking | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+        );
+    }
 }
