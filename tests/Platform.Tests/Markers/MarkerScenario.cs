@@ -1,5 +1,3 @@
-using Actors.Webhooks;
-
 namespace Actors.ApiKit;
 
 /// <summary>

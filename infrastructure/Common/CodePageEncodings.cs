@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace Actors.Api.Hosting;
+namespace Actors;
 
 /// <summary>Makes encodings such as Windows-1252 available, which .NET does not register by default.</summary>
 /// <remarks>
@@ -9,6 +9,8 @@ namespace Actors.Api.Hosting;
 /// </remarks>
 internal static class CodePageEncodings
 {
+#pragma warning disable CA2255 // Only our own programs use this library, and all of them load it first.
     [ModuleInitializer]
+#pragma warning restore CA2255
     internal static void Register() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 }
