@@ -56,7 +56,7 @@ public static class TestStorage
     private static string CreateTemplateFolder()
     {
         var folder = Path.Combine(s_rootFolder.Value, "template");
-        SqliteDatabase.Open(folder, SiloModules.All.GetSchemas()).Dispose();
+        SqliteDatabase.Open(folder, TestModules.All.GetSchemas()).Dispose();
         return folder;
     }
 
