@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.Api.Demo;
+using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api.Meetings;
 
@@ -17,6 +18,10 @@ public sealed class MeetingsApiModule : IApiModule
     public IEnumerable<Command> Commands => [new CheckStatusCommand()];
 
     public IModuleDemo Demo { get; } = new MeetingsDemo();
+
+    public IReadOnlyList<SettingTopic> SettingTopics => MeetingsSettingTexts.Topics;
+
+    public IReadOnlyList<AuditPhrase> AuditPhrases => MeetingsAuditPhrases.All;
 
     public void AddServices(IServiceCollection services)
     {

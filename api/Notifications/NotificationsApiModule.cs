@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.Api.Demo;
+using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api.Notifications;
 
@@ -15,6 +16,10 @@ public sealed class NotificationsApiModule : IApiModule
     public IEnumerable<Command> Commands => [new VapidCommand()];
 
     public IModuleDemo Demo { get; } = new NotificationsDemo();
+
+    public IReadOnlyList<SettingTopic> SettingTopics => NotificationsSettingTexts.Topics;
+
+    public IReadOnlyList<AuditPhrase> AuditPhrases => NotificationsAuditPhrases.All;
 
     public void AddServices(IServiceCollection services)
     {

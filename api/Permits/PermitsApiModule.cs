@@ -1,4 +1,5 @@
 using Actors.Api.Demo;
+using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api.Permits;
 
@@ -12,6 +13,10 @@ public sealed class PermitsApiModule : IApiModule
     public ModuleAccess Access => PermitScopes.Access;
 
     public IModuleDemo Demo { get; } = new PermitsDemo();
+
+    public IReadOnlyList<SettingTopic> SettingTopics => PermitsSettingTexts.Topics;
+
+    public IReadOnlyList<AuditPhrase> AuditPhrases => PermitsAuditPhrases.All;
 
     public void AddServices(IServiceCollection services)
     {

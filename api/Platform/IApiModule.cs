@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.Api.Demo;
+using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api;
 
@@ -21,6 +22,12 @@ public interface IApiModule
 
     /// <summary>The module's part of the <c>demo</c> command, or null.</summary>
     IModuleDemo? Demo => null;
+
+    /// <summary>The labels of the module's settings. The configuration page shows only settings that have one.</summary>
+    IReadOnlyList<SettingTopic> SettingTopics => [];
+
+    /// <summary>The phrases in which the audit log shows the module's actions.</summary>
+    IReadOnlyList<AuditPhrase> AuditPhrases => [];
 
     /// <summary>Declares the configuration sections that only API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }

@@ -1,4 +1,6 @@
 using Actors.Api.Demo;
+using Actors.Api.Importing;
+using Actors.Api.StaffConsole.Administration;
 using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;
 
@@ -15,6 +17,10 @@ public sealed class PrintingApiModule : IApiModule
 
     public IModuleDemo Demo { get; } = new PrintingDemo();
 
+    public IReadOnlyList<SettingTopic> SettingTopics => PrintingSettingTexts.Topics;
+
+    public IReadOnlyList<AuditPhrase> AuditPhrases => PrintingAuditPhrases.All;
+
     public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
 
     public void AddServices(IServiceCollection services)
@@ -27,6 +33,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<PdfCheckerPool>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
+        services.AddSingleton(new MemberNumberCard(Product, Translatable("Printing")));
         services.AddSingleton<MemberImport>();
         services.AddSingleton<GuestFiles>();
         services.AddSingleton<GuestPrintingService>();

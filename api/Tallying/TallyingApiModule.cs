@@ -1,5 +1,6 @@
 using Actors.Api.Demo;
 using Actors.Api.Pdf;
+using Actors.Api.StaffConsole.Administration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Tallying;
@@ -15,7 +16,11 @@ public sealed class TallyingApiModule : IApiModule
 
     public IModuleDemo Demo { get; } = new TallyingDemo();
 
-    public void AddSettings(SettingsCatalog settings) => settings.Add<WalletOptions>();
+    public IReadOnlyList<SettingTopic> SettingTopics => TallyingSettingTexts.Topics;
+
+    public IReadOnlyList<AuditPhrase> AuditPhrases => TallyingAuditPhrases.All;
+
+    public void AddSettings(SettingsCatalog settings) => settings.Add<FontOptions>().Add<WalletOptions>();
 
     public void AddServices(IServiceCollection services)
     {

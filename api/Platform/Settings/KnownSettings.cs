@@ -16,7 +16,6 @@ internal static class KnownSettings
             .Add<AdminOptions>()
             .Add<AuditOptions>()
             .Add<BackupOptions>()
-            .Add<Pdf.FontOptions>()
             .Add<OidcOptions>(oidc => oidc.ValidateRoles(AccessCatalog.Create(modules)))
             .Add<ConsoleSessionOptions>()
             .Add<ProxyOptions>()

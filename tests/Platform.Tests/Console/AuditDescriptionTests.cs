@@ -7,6 +7,8 @@ namespace Actors.Platform.Tests.StaffConsole;
 
 public sealed partial class AuditDescriptionTests
 {
+    private static readonly AuditDescriber s_describer = new(ApiModules.All);
+
     [Theory]
     [InlineData("POST /print/is_union_member", "", "Imported members", "")]
     [InlineData("POST /api/campaigns/gala/mailing", "", "Sent tickets", "gala")]
@@ -20,7 +22,7 @@ public sealed partial class AuditDescriptionTests
     [InlineData("", "", "Other action", "")]
     [InlineData("", "session U51zk: admin", "Other action", "")]
     [InlineData("", "reader 360fb648… Side entrance", "Other action", "Side entrance")]
-    public void From_AStoredEntry_GivesItsPhraseAndSubject(string what, string about, string phrase, string subject)
+    public void Describe_AStoredEntry_GivesItsPhraseAndSubject(string what, string about, string phrase, string subject)
     {
         var description = Describe(what, about);
 
@@ -30,7 +32,7 @@ public sealed partial class AuditDescriptionTests
     }
 
     [Fact]
-    public void From_ASummaryRow_SeparatesTheCountFromTheSubject()
+    public void Describe_ASummaryRow_SeparatesTheCountFromTheSubject()
     {
         var description = Describe("ListMails", "150 more from 2026-01-01 10:00:00Z to 2026-01-01 10:01:00Z: gala");
 
@@ -50,14 +52,15 @@ public sealed partial class AuditDescriptionTests
             .ToList();
 
         Assert.NotEmpty(routes);
-        Assert.All(routes, route => Assert.NotNull(AuditDescription.FindPhrase(route)));
+        Assert.All(routes, route => Assert.NotNull(s_describer.FindPhrase(route)));
     }
 
     [Fact]
     public void EveryAuditedServiceMethod_HasAPhrase()
     {
         var named = AuditPhrases
-            .All.SelectMany(phrase => phrase.Patterns)
+            .Platform.Concat(ApiModules.All.SelectMany(module => module.AuditPhrases))
+            .SelectMany(phrase => phrase.Patterns)
             .Select(pattern => pattern.Split(' ')[0])
             .ToHashSet(StringComparer.Ordinal);
         var actions = Directory
@@ -66,11 +69,11 @@ public sealed partial class AuditDescriptionTests
             .ToList();
 
         Assert.NotEmpty(actions);
-        Assert.All(actions, action => Assert.True(named.Contains(action), $"Add {action} to AuditPhrases."));
+        Assert.All(actions, action => Assert.True(named.Contains(action), $"Add {action} to its module's phrases."));
     }
 
     private static AuditDescription Describe(string what, string about) =>
-        AuditDescription.From(new AuditEntry(DateTimeOffset.UnixEpoch, "Zoé (desk) (k1)", "", what, about, "200"));
+        s_describer.Describe(new AuditEntry(DateTimeOffset.UnixEpoch, "Zoé (desk) (k1)", "", what, about, "200"));
 
     /// <summary>Lists the public methods that call the audit trail, or a helper that passes their name to it.</summary>
     private static IEnumerable<string> ListAuditedMethods(string source)

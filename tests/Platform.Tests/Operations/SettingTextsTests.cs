@@ -21,10 +21,10 @@ public sealed class SettingTextsTests
             .Build();
         KnownSettings.Create(ApiModules.All).BindAndValidate(configuration, services);
         var configured = services.GetSettings<EffectiveSettings>().All.Select(setting => setting.Name);
-        var texts = SettingTexts.Topics.SelectMany(topic => topic.Settings).ToList();
+        var texts = SettingTexts.GetTopics(ApiModules.All).SelectMany(topic => topic.Settings).ToList();
 
         Assert.All(KnownSettings.Create(ApiModules.All).Names.Union(configured), name =>
-            Assert.True(texts.Count(text => text.Describes(name)) == 1, $"{name} needs one line in SettingTexts.")
+            Assert.True(texts.Count(text => text.Describes(name)) == 1, $"{name} needs one line in a SettingTopic.")
         );
     }
 
@@ -49,7 +49,8 @@ public sealed class SettingTextsTests
         ];
 
         var unexplained = SettingTexts
-            .Topics.SelectMany(topic => topic.Settings)
+            .GetTopics(ApiModules.All)
+            .SelectMany(topic => topic.Settings)
             .Where(text => text.Explanation is null)
             .Select(text => text.Key);
 

@@ -1,3 +1,5 @@
+using Actors.Api.StaffConsole.Administration;
+
 namespace Actors.Api.Auth;
 
 /// <summary>Registers the audit log service and maps the endpoints that read the log.</summary>
@@ -9,6 +11,7 @@ internal static class AuditExtensions
     public static void AddAudit(this IServiceCollection services)
     {
         services.AddSingleton<AuditTrail>();
+        services.AddSingleton<AuditDescriber>();
         services.AddExceptionHandler<DenialAuditHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditTrail>());
         services.AddHostedService<AuditRetention>();

@@ -72,7 +72,7 @@ internal sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProv
         }
         catch (Exception exception)
         {
-            // The meetings API reports some errors with status 200. Record those as 400, so that they show as failures.
+            // Some error formats report errors with status 200. Record those as 400, so that they show as failures.
             outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
             MarkAsAudited(exception);
             throw;

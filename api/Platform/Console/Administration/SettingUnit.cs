@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Administration;
 
 /// <summary>What a setting's value means, where its form does not show it.</summary>
-internal enum SettingUnit
+public enum SettingUnit
 {
     None,
     Bytes,

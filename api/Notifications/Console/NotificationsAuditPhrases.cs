@@ -1,0 +1,46 @@
+using Actors.Api.StaffConsole.Administration;
+
+namespace Actors.Api.Notifications;
+
+/// <summary>The phrases in which the console shows the audited actions for notifications.</summary>
+internal static class NotificationsAuditPhrases
+{
+    public static IReadOnlyList<AuditPhrase> All { get; } =
+    [
+        new(Translatable("Sent a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
+        new(
+            Translatable("Viewed notifications"),
+            "ListMessages",
+            "GetMessage",
+            "ListReceived",
+            "GET /api/push/messages",
+            "GET /api/push/messages/*",
+            "GET /api/push/users/*/messages"
+        ),
+        new(
+            Translatable("Viewed notification recipients"),
+            "ListRecipients",
+            "ListUsers",
+            "GetUser",
+            "ListMembers",
+            "ListGroup",
+            "GET /api/push/messages/*/recipients",
+            "GET /api/push/users",
+            "GET /api/push/users/*",
+            "GET /api/push/groups/*",
+            "GET /api/groups/*/members"
+        ),
+        new(
+            Translatable("Changed a notification group"),
+            "ReplaceGroup",
+            "AddToGroup",
+            "RemoveFromGroup",
+            "POST /api/groups/*/members",
+            "PUT /api/groups/*/members",
+            "DELETE /api/groups/*/members"
+        ),
+        new(Translatable("Gave a user access to notifications"), "CreateUserToken", "POST /api/users/*/tokens"),
+        new(Translatable("Tested notifications"), "TestPush", "CreateTestLink", "POST /api/settings/tests/push"),
+        new(Translatable("Replaced a signing key"), "RotateUserTokenKey", "POST /api/settings/secrets/user-token-key"),
+    ];
+}

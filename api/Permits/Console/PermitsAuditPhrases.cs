@@ -1,0 +1,50 @@
+using Actors.Api.StaffConsole.Administration;
+
+namespace Actors.Api.Permits;
+
+/// <summary>The phrases in which the console shows the audited actions for permits.</summary>
+internal static class PermitsAuditPhrases
+{
+    public static IReadOnlyList<AuditPhrase> All { get; } =
+    [
+        new(
+            Translatable("Viewed dossiers"),
+            "GetDossier",
+            "ListFaulty",
+            "SearchFaulty",
+            "GET /api/dossiers",
+            "GET /api/dossiers/*"
+        ),
+        new(Translatable("Saved a dossier"), "SaveDossier", "PUT /api/dossiers/*"),
+        new(Translatable("Imported dossiers"), "Import /console/permits", "POST /api/dossiers/import"),
+        new(Translatable("Deleted a dossier"), "DeleteDossier", "DELETE /api/dossiers/*"),
+        new(Translatable("Issued a permit’s QR code"), "Issue", "POST /api/dossiers/*/certificate"),
+        new(
+            Translatable("Viewed alerts"),
+            "ListAlerts",
+            "SearchAlerts",
+            "OpenAlerts",
+            "GET /api/alerts",
+            "GET /api/alerts/search",
+            "GET /api/20190501/alerts/download"
+        ),
+        new(Translatable("Updated an alert"), "ChangeAlert", "PATCH /api/alerts/*/*"),
+        new(Translatable("Deleted all alerts"), "DeleteAlerts", "DELETE /api/20190501/alerts"),
+        new(
+            Translatable("Downloaded a monthly report"),
+            "GetReport",
+            "GET /api/20190501/monthly-reports/*/*/*/download"
+        ),
+        new(Translatable("Changed the dossier source or its fields"), "SaveDossierSource"),
+        new(Translatable("Tested the dossier source"), "TestDossierSource"),
+        new(Translatable("Deleted dossiers from an earlier source"), "DeleteEarlierDossiers"),
+        new(Translatable("Viewed permit checks"), "ListChecks", "GET /api/permits/checks"),
+        new(
+            Translatable("Ran a scheduled task"),
+            "RunSchedule",
+            "POST /api/schedules/*/run",
+            "POST /api/20190501/alerts/sync-all",
+            "POST /api/20190501/monthly-reports/sync-all"
+        ),
+    ];
+}

@@ -1,0 +1,148 @@
+using Actors.Api.StaffConsole.Administration;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The phrases in which the console shows the audited actions for events and check-in.</summary>
+internal static class TallyingAuditPhrases
+{
+    public static IReadOnlyList<AuditPhrase> All { get; } =
+    [
+        new(Translatable("Created an event"), "CreateCampaign", "POST /api/campaigns"),
+        new(
+            Translatable("Changed an event"),
+            "SaveCampaign",
+            "RestrictReaders",
+            "SetCheckedOffline",
+            "PUT /api/campaigns/*"
+        ),
+        new(Translatable("Added sample data"), "AddSampleEvent"),
+        new(Translatable("Removed sample data"), "RemoveSampleEvent"),
+        new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
+        new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),
+        new(Translatable("Postponed anonymisation"), "PostponeAnonymisation", "PUT /api/campaigns/*/postponement"),
+        new(Translatable("Anonymised an event"), "AnonymiseCampaign", "POST /api/campaigns/*/anonymise"),
+        new(Translatable("Deleted an event"), "DeleteCampaign", "POST /api/campaigns/*/delete"),
+        new(Translatable("Saved a zone"), "SaveZone", "PUT /api/campaigns/*/zones/*"),
+        new(Translatable("Closed a zone"), "CloseZone"),
+        new(Translatable("Reopened a zone"), "ReopenZone"),
+        new(Translatable("Saved a ticket type"), "SaveTicketType", "PUT /api/campaigns/*/ticket-types/*"),
+        new(Translatable("Deleted a ticket type"), "DeleteTicketType", "DELETE /api/campaigns/*/ticket-types/*"),
+        new(Translatable("Applied preset entry rules"), "ApplyPreset", "POST /api/campaigns/*/presets/*"),
+        new(Translatable("Viewed attendees"), "ListCertificates", "GET /api/campaigns/*/certificates"),
+        new(Translatable("Searched for an attendee"), "SearchAtDesk", "POST /api/campaigns/*/desk/search"),
+        new(
+            Translatable("Viewed an attendee"),
+            "GetAttendee",
+            "GetCertificate",
+            "CheckAdmission",
+            "GET /api/campaigns/*/certificates/*",
+            "GET /api/campaigns/*/certificates/*/*",
+            "GET /qrcode/*/get-certificate/*",
+            "GET /qrcode/*/get-qrcode/*"
+        ),
+        new(
+            Translatable("Exported attendees"),
+            "ExportAttendance",
+            "GET /api/campaigns/*/attendance.csv",
+            "GET /api/campaigns/*/attendance.xlsx"
+        ),
+        new(Translatable("Previewed an import"), "Preview"),
+        new(
+            Translatable("Imported attendees"),
+            "ImportPeople",
+            "Import /console/campaigns",
+            "POST /api/campaigns/*/import",
+            "POST /api/campaigns/*/certificates"
+        ),
+        new(
+            Translatable("Saved a ticket"),
+            "SaveCertificate",
+            "POST /qrcode/*/save-certificate",
+            "POST /qrcode/*/save-certificate/*"
+        ),
+        new(Translatable("Changed a ticket"), "ChangeTicket", "PATCH /api/campaigns/*/certificates/*"),
+        new(Translatable("Changed the type of tickets"), "ChangeTicketTypes"),
+        new(Translatable("Blocked tickets"), "BlockTickets"),
+        new(Translatable("Unblocked tickets"), "UnblockTickets"),
+        new(Translatable("Replaced a ticket"), "ReplaceCertificate", "POST /api/campaigns/*/certificates/*/replace"),
+        new(
+            Translatable("Transferred a ticket"),
+            "TransferCertificate",
+            "POST /api/campaigns/*/certificates/*/transfer"
+        ),
+        new(
+            Translatable("Revoked a ticket"),
+            "Revoke /console/campaigns",
+            "POST /api/campaigns/*/certificates/*/revoke"
+        ),
+        new(Translatable("Sent tickets"), "SendCodes", "ResendCodes", "ResendTickets", "POST /api/campaigns/*/mailing"),
+        new(Translatable("Resent a ticket"), "ResendCode", "POST /api/campaigns/*/mails/*"),
+        new(Translatable("Stopped sending tickets"), "StopMailing", "DELETE /api/campaigns/*/mailing"),
+        new(Translatable("Changed the ticket email"), "SaveTicketMessage", "PUT /api/campaigns/*/mailing/message"),
+        new(Translatable("Previewed the ticket email"), "POST /api/campaigns/*/mailing/preview"),
+        new(Translatable("Viewed ticket emails"), "ListMails", "GET /api/campaigns/*/mails"),
+        new(Translatable("Previewed badges"), "PreviewBadges"),
+        new(Translatable("Downloaded badges"), "PrintCodes", "GET /api/campaigns/*/codes.pdf"),
+        new(Translatable("Checked in an attendee"), "CheckIn", "POST /api/campaigns/*/certificates/*/check-in"),
+        new(Translatable("Checked out an attendee"), "CheckOut", "POST /api/campaigns/*/certificates/*/check-out"),
+        new(Translatable("Checked in attendees"), "CheckInAttendees"),
+        new(
+            Translatable("Checked out attendees"),
+            "CheckOutAttendees",
+            "CheckOutEverybody",
+            "POST /api/campaigns/*/check-out"
+        ),
+        new(Translatable("Added a walk-in"), "POST /pointage/walk-ins"),
+        new(Translatable("Viewed scans"), "ListLatestScans", "ReadEvents", "GET /api/campaigns/*/events"),
+        new(Translatable("Undid a scan"), "UndoScan", "POST /api/campaigns/*/certificates/*/scans/*/undo"),
+        new(Translatable("Voided a scanner’s scans"), "VoidScans", "POST /api/campaigns/*/readers/*/void"),
+        new(
+            Translatable("Viewed conflicts"),
+            "ListOpenConflicts",
+            "ReadConflicts",
+            "GET /api/campaigns/*/conflicts",
+            "GET /api/campaigns/*/conflicts/open"
+        ),
+        new(Translatable("Resolved a conflict"), "ResolveConflict", "POST /api/campaigns/*/conflicts/*/resolve"),
+        new(
+            Translatable("Added a scanner"),
+            "AddReader",
+            "POST /api/campaigns/*/readers",
+            "POST /qrcode/*/save-reader"
+        ),
+        new(
+            Translatable("Saved a scanner"),
+            "SaveReader",
+            "UpdateReader",
+            "PUT /api/campaigns/*/readers/*",
+            "POST /qrcode/*/save-reader/*"
+        ),
+        new(
+            Translatable("Viewed a scanner’s link"),
+            "GetReaderLink",
+            "GET /api/campaigns/*/readers/*/link",
+            "GET /qrcode/*/get-reader/*"
+        ),
+        new(Translatable("Closed a scanner"), "EndReader", "POST /api/campaigns/*/readers/*/end"),
+        new(Translatable("Reopened a scanner"), "ReopenReader", "POST /api/campaigns/*/readers/*/reopen"),
+        new(Translatable("Replaced a scanner"), "ReplaceReader", "POST /api/campaigns/*/readers/*/replace"),
+        new(
+            Translatable("Dismissed a scanner warning"),
+            "DismissSpeedWarning",
+            "DELETE /api/campaigns/*/readers/*/speed-warning"
+        ),
+        new(Translatable("Downloaded attendees to a scanner"), "GET /pointage/certificates", "GET /pointage/snapshot"),
+        new(
+            Translatable("Looked up a ticket on a scanner"),
+            "GET /pointage/code/*",
+            "POST /pointage/barcode",
+            "SearchOnReader",
+            "POST /pointage/search",
+            "GET /qrcode/*/read-metadata/*",
+            "read metadata"
+        ),
+        new(Translatable("Sent a test email"), "SendTestTicket", "POST /api/campaigns/*/mailing/test"),
+        new(Translatable("Replaced a signing key"), "RotateKey", "POST /api/campaigns/*/keys"),
+        new(Translatable("Erased personal data"), "EraseAttendee", "POST /api/campaigns/*/certificates/*/erasure"),
+    ];
+}
