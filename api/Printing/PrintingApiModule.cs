@@ -1,5 +1,4 @@
 using Actors.Api.Demo;
-using Actors.Api.Importing;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;

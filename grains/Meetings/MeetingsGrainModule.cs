@@ -9,7 +9,10 @@ public sealed class MeetingsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } = new("meetings", typeof(MeetingsGrainModule).Assembly);
 
     public void AddSettings(SettingsCatalog settings) =>
-        settings.Add<MeetingOptions>().AddRemovedSettings("Bbb:IdlePollInterval", "Bbb:Patience");
+        settings
+            .Add<MeetingOptions>()
+            .AddAlternativeName("Public:TimeZone", "Bbb:TimeZone")
+            .AddRemovedSettings("Bbb:IdlePollInterval", "Bbb:Patience");
 
     public void AddSiloServices(IServiceCollection services)
     {

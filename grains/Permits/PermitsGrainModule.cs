@@ -9,7 +9,11 @@ public sealed class PermitsGrainModule : IGrainModule
     public ModuleSchema Schema { get; } = new("permits", typeof(PermitsGrainModule).Assembly);
 
     public void AddSettings(SettingsCatalog settings) =>
-        settings.Add<PermitOptions>().AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval");
+        settings
+            .Add<PermitOptions>()
+            .AddValidation<MailOptions>(MailTemplates.Validate)
+            .AddAlternativeName("Public:TimeZone", "Permits:TimeZone")
+            .AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval");
 
     public void AddSiloServices(IServiceCollection services) =>
         services

@@ -3,7 +3,7 @@ namespace Actors.Mail;
 /// <summary>
 /// Settings for the outgoing mail server. Without a host, the server from the console is used, so read the host, the
 /// credentials and the sender from <see cref="MailServerProvider"/>. The alternative names in upper case,
-/// such as MAIL_HOST, are required by the specification of the work permit service (see docs/how-to/permits.md).
+/// such as MAIL_HOST, keep deployment scripts written for other programs working.
 /// </summary>
 public sealed class MailOptions : ISettings
 {

@@ -110,22 +110,12 @@ public sealed class EffectiveSettings(IConfigurationRoot configuration)
             return;
         }
 
+        // The binder has already recorded the entries that are options classes, one property at a time.
         foreach (string key in dictionary.Keys)
         {
             if (dictionary[key] is IEnumerable list)
             {
                 Add($"{name}:{key}", list, isNotSecret, configuredSection.GetSection(key));
-                continue;
-            }
-
-            foreach (var property in SettingBinder.GetWritableProperties(dictionary[key]!.GetType()))
-            {
-                Add(
-                    $"{name}:{key}:{property.Name}",
-                    dictionary[key]!,
-                    property,
-                    configuredSection.GetSection($"{key}:{property.Name}")
-                );
             }
         }
     }

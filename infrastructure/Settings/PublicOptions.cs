@@ -14,7 +14,7 @@ public sealed class PublicOptions : ISettings
     /// <summary>
     /// The IANA time zone for calendar dates, schedules, emails and times without an offset. Default: Europe/Paris.
     /// </summary>
-    [AlternativeNames("Permits:TimeZone", "Bbb:TimeZone"), NotSecret]
+    [NotSecret]
     public string TimeZone { get; set; } = "Europe/Paris";
 
     /// <summary>

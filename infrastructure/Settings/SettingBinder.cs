@@ -1,88 +1,98 @@
+using System.Collections;
 using System.Reflection;
 using Microsoft.Extensions.Configuration;
 
 namespace Actors.Settings;
 
-/// <summary>Binds and validates a single setting, and reports errors in words that an operator can act on.</summary>
-internal static class SettingBinder
+/// <summary>Binds options classes, and reports errors in words that an operator can act on.</summary>
+/// <remarks>
+/// <see cref="ConfigurationBinder"/> converts the values and <see cref="Validator"/> checks their annotations, one
+/// property at a time. Given a whole class, the former stops at the first error, appends to a list's default instead
+/// of replacing it, and does not split at commas. The latter names the property instead of the setting.
+/// </remarks>
+internal sealed class SettingBinder(IConfiguration configuration, EffectiveSettings effective, List<string> problems)
 {
-    public static bool IsList(Type type) => type == typeof(IReadOnlyList<string>);
+    private readonly HashSet<string> _knownPaths = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The configuration paths that belong to the settings bound so far.</summary>
+    public IReadOnlySet<string> KnownPaths => _knownPaths;
+
+    public void Bind(object options, IEnumerable<SettingDefinition> settings)
+    {
+        var bound = new List<(SettingDefinition Setting, IConfigurationSection Section)>();
+        foreach (var setting in settings)
+        {
+            var section = ResolveSection(setting);
+            BindProperty(options, setting.Property, section);
+            bound.Add((setting, section));
+        }
+
+        // Record the effective values only after all are bound, because a default can depend on another setting.
+        foreach (var (setting, section) in bound)
+        {
+            effective.Add(setting.Name, options, setting.Property, section);
+        }
+    }
+
+    private static bool IsList(Type type) => type == typeof(IReadOnlyList<string>);
 
     /// <summary>
-    /// Returns the value type of a dictionary setting, such as <c>Bbb:Servers</c>, or null if the type is not a
-    /// dictionary.
+    /// Returns the configuration section of a setting, looking under its main name and its alternative names. Reports
+    /// an error if two of the names have different values.
     /// </summary>
-    public static Type? GetDictionaryValueType(Type type) =>
-        type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)
-            ? type.GetGenericArguments()[1]
-            : null;
-
-    public static void BindProperty(
-        object target,
-        PropertyInfo property,
-        IConfigurationSection section,
-        List<string> problems
-    )
+    private IConfigurationSection ResolveSection(SettingDefinition setting)
     {
-        if (Read(property.PropertyType, section, problems) is not { } value)
+        _knownPaths.UnionWith([setting.Name, .. setting.AlternativeNames]);
+        var section = configuration.GetSection(setting.Name);
+        if (setting.IsAllowedWithoutSection)
+        {
+            var unprefixed = configuration.GetSection(setting.Key);
+            _knownPaths.UnionWith(unprefixed.AsEnumerable().Select(pair => pair.Key));
+            section = section.Exists() ? section : unprefixed;
+        }
+
+        var configured = setting
+            .AlternativeNames.Select(configuration.GetSection)
+            .Prepend(section)
+            .Where(item => !string.IsNullOrWhiteSpace(item.Value))
+            .ToArray();
+        if (configured.FirstOrDefault(item => item.Value!.Trim() != configured[0].Value!.Trim()) is { } other)
+        {
+            // Do not include the values, which may be passwords.
+            problems.Add(
+                $"{configured[0].Path} and {other.Path} are two names of one setting, but their values differ. "
+                    + "Remove one of them."
+            );
+        }
+
+        return configured.FirstOrDefault() ?? section;
+    }
+
+    private void BindProperty(object options, PropertyInfo property, IConfigurationSection section)
+    {
+        var value = property.PropertyType switch
+        {
+            var type when IsList(type) => ReadList(section),
+            { GenericTypeArguments: [_, var itemType] } => ReadDictionary(itemType, section),
+            var type => ReadValue(type, section),
+        };
+        if (value is null)
         {
             return;
         }
 
         var results = new List<ValidationResult>();
-        var context = new ValidationContext(target) { MemberName = property.Name, DisplayName = section.Path };
+        var context = new ValidationContext(options) { MemberName = property.Name, DisplayName = section.Path };
         if (Validator.TryValidateProperty(value, context, results))
         {
-            property.SetValue(target, value);
+            property.SetValue(options, value);
         }
 
         problems.AddRange(results.Select(result => $"{result.ErrorMessage!.TrimEnd('.')}."));
     }
 
-    /// <summary>
-    /// Returns whether a configuration path inside a dictionary setting, such as <c>Bbb:Servers:one:Url</c>, names a
-    /// known setting.
-    /// </summary>
-    /// <param name="item">The dictionary's value type.</param>
-    /// <param name="parts">
-    /// The path segments from the dictionary key onwards: <c>one</c> and <c>Url</c> in the example.
-    /// </param>
-    public static bool IsDictionaryPath(Type item, string[] parts) =>
-        parts switch
-        {
-            [_] => true,
-            [_, var name] => IsList(item)
-                ? int.TryParse(name, out _)
-                : GetWritableProperties(item)
-                    .Any(property => string.Equals(property.Name, name, StringComparison.OrdinalIgnoreCase)),
-            _ => false,
-        };
-
-    public static IEnumerable<PropertyInfo> GetWritableProperties(Type item) =>
-        item.GetProperties().Where(property => property.CanWrite);
-
-    private static object? Read(Type type, IConfigurationSection section, List<string> problems)
+    private object? ReadValue(Type type, IConfigurationSection section)
     {
-        if (IsList(type))
-        {
-            return ReadList(section);
-        }
-
-        if (GetDictionaryValueType(type) is { } item)
-        {
-            var dictionary = (System.Collections.IDictionary)
-                Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), item))!;
-            foreach (var child in section.GetChildren())
-            {
-                dictionary.Add(
-                    child.Key,
-                    IsList(item) ? ReadList(child) ?? [] : ReadDictionaryValue(item, child, problems)
-                );
-            }
-
-            return dictionary;
-        }
-
         if (string.IsNullOrWhiteSpace(section.Value))
         {
             return null;
@@ -105,22 +115,36 @@ internal static class SettingBinder
         return null;
     }
 
-    private static object ReadDictionaryValue(Type type, IConfigurationSection section, List<string> problems)
+    /// <summary>Reads a setting whose keys the operator chooses. Its values are lists or options classes.</summary>
+    private IDictionary ReadDictionary(Type itemType, IConfigurationSection section)
     {
-        var item = Activator.CreateInstance(type)!;
-        foreach (var property in GetWritableProperties(type))
+        var type = typeof(Dictionary<,>).MakeGenericType(typeof(string), itemType);
+        var dictionary = (IDictionary)Activator.CreateInstance(type)!;
+        foreach (var child in section.GetChildren())
         {
-            BindProperty(item, property, section.GetSection(property.Name), problems);
+            _knownPaths.Add(child.Path);
+            if (IsList(itemType))
+            {
+                dictionary.Add(child.Key, ReadList(child) ?? []);
+            }
+            else
+            {
+                var item = Activator.CreateInstance(itemType)!;
+                Bind(item, SettingDefinition.FromType(child.Path, itemType));
+                dictionary.Add(child.Key, item);
+            }
         }
 
-        return item;
+        return dictionary;
     }
 
     /// <summary>
     /// Reads a list from indexed keys (<c>Cors:Origins:0</c>), a comma-separated string or a JSON array.
     /// </summary>
-    private static string[]? ReadList(IConfigurationSection section)
+    private string[]? ReadList(IConfigurationSection section)
     {
+        var indexed = section.GetChildren().Where(child => int.TryParse(child.Key, out _));
+        _knownPaths.UnionWith(indexed.Select(child => child.Path));
         if (section.Value?.TrimStart().StartsWith('[') == true)
         {
             try

@@ -14,7 +14,8 @@ public static class SettingNames
     /// </summary>
     internal static IReadOnlyDictionary<string, string> FindUnknown(
         IConfigurationRoot configuration,
-        SettingsCatalog catalog
+        SettingsCatalog catalog,
+        IReadOnlySet<string> knownPaths
     )
     {
         var unknown = new SortedDictionary<string, string>(StringComparer.OrdinalIgnoreCase);
@@ -30,7 +31,7 @@ public static class SettingNames
                         ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
                         : provider is JsonConfigurationProvider or CommandLineConfigurationProvider
                             || catalog.IsSection(section);
-                if (shouldCheck && !catalog.IsFrameworkSetting(section) && !catalog.IsKnown(path))
+                if (shouldCheck && !catalog.IsFrameworkSetting(section) && !knownPaths.Contains(path))
                 {
                     unknown.TryAdd(path, DescribeSource(provider, path));
                 }

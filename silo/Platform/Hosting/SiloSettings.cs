@@ -1,6 +1,5 @@
 using Actors.Mail;
 using Actors.Organisations;
-using Actors.Permits;
 using Actors.Webhooks;
 
 namespace Actors.Silo.Hosting;
@@ -15,7 +14,7 @@ public static class SiloSettings
             .Add<ConnectionStringsOptions>()
             .Add<SecretsOptions>()
             .Add<ClusterOptions>()
-            .Add<MailOptions>(MailTemplates.Validate)
+            .Add<MailOptions>()
             .Add<OtlpOptions>()
             .Add<PrometheusOptions>()
             .Add<PublicOptions>()

@@ -26,14 +26,14 @@ internal sealed class SettingsReference
         var reference = new SettingsReference();
         foreach (
             var section in catalog
-                .Properties.GroupBy(pair => pair.Key.Split(':')[0])
+                .Definitions.GroupBy(setting => setting.Section, StringComparer.Ordinal)
                 .OrderBy(group => group.Key, StringComparer.Ordinal)
         )
         {
             reference._text.Append($"\n## {section.Key}\n| Setting | Default | Description |\n|---|---|---|\n");
-            foreach (var (name, property) in section)
+            foreach (var setting in section)
             {
-                reference.AddSetting(name, property);
+                reference.AddSetting(setting);
             }
         }
 
@@ -61,21 +61,22 @@ internal sealed class SettingsReference
             _ => "",
         };
 
-    private void AddSetting(string name, PropertyInfo property)
+    private void AddSetting(SettingDefinition setting)
     {
+        var property = setting.Property;
         var value = property.GetValue(Activator.CreateInstance(property.ReflectedType!));
         var description = ReadSummary(property);
-        if (property.GetCustomAttribute<AlternativeNamesAttribute>() is { } alternatives)
+        if (!setting.AlternativeNames.IsEmpty)
         {
-            description += $" Also accepted as `{string.Join("` or `", alternatives.Names)}`.";
+            description += $" Also accepted as `{string.Join("` or `", setting.AlternativeNames)}`.";
         }
 
-        _text.Append($"| `{name}` | {FormatDefault(value)} | {description} |\n");
+        _text.Append($"| `{setting.Name}` | {FormatDefault(value)} | {description} |\n");
         if (property.PropertyType.GenericTypeArguments is [_, { IsClass: true } item])
         {
-            foreach (var child in item.GetProperties().Where(child => child.CanWrite))
+            foreach (var child in SettingDefinition.FromType($"{setting.Name}:<name>", item))
             {
-                AddSetting($"{name}:<name>:{child.Name}", child);
+                AddSetting(child);
             }
         }
     }

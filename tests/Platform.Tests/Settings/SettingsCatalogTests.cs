@@ -148,6 +148,28 @@ public sealed class SettingsCatalogTests
         Assert.Equal(0, options.Internal);
     }
 
+    [Theory]
+    [InlineData("--Other:Text=x", "The added rule saw x.")]
+    [InlineData("--Other:Text=forbidden", "Sample:Text is forbidden.")]
+    public void Read_AddedNameAndRule_RunsTheRuleOnlyOnAValidSection(string argument, string expected)
+    {
+        var problems = Catalog
+            .AddAlternativeName("Sample:Text", "Other:Text")
+            .AddValidation<SampleOptions>(options => [$"The added rule saw {options.Text}."])
+            .BindAndValidate(new ConfigurationBuilder().AddCommandLine([argument]).Build(), new ServiceCollection());
+
+        Assert.Equal(expected, Assert.Single(problems));
+    }
+
+    [Fact]
+    public void Read_SeveralMistakes_ReportsAllWithUnknownNamesFirst() =>
+        Assert.Collection(
+            Read("--Sample:Number=x", "--Sample:Flag=x", "--Sample:Items:first=x").Problems,
+            problem => Assert.Contains("Sample:Items:first is not a setting", problem, StringComparison.Ordinal),
+            problem => Assert.StartsWith("Sample:Number", problem, StringComparison.Ordinal),
+            problem => Assert.StartsWith("Sample:Flag", problem, StringComparison.Ordinal)
+        );
+
     private static (SampleOptions Options, IReadOnlyList<string> Problems) Read(params string[] arguments)
     {
         var services = new ServiceCollection();
