@@ -1,4 +1,3 @@
-using Cronos;
 using Microsoft.Extensions.Configuration;
 
 namespace Actors.Permits;
@@ -39,32 +38,32 @@ public sealed class PermitOptions : ISettings
     public bool ChecksEnabled { get; set; } = true;
 
     /// <summary>When dossiers are fetched from their source. Default: every hour.</summary>
-    [ConfigurationKeyName("VALIDITY_CHECK_CRON"), NotSecret]
+    [ConfigurationKeyName("VALIDITY_CHECK_CRON"), Cron, NotSecret]
     public string ChecksCron { get; set; } = "0 0 * * * *";
 
     /// <summary>When expired permits are deleted. Their dossiers are kept. Default: daily at 1:00.</summary>
-    [ConfigurationKeyName("VALIDITY_CHECK_CLEANER_CRON"), NotSecret]
+    [ConfigurationKeyName("VALIDITY_CHECK_CLEANER_CRON"), Cron, NotSecret]
     public string CleaningCron { get; set; } = "0 0 1 * * *";
 
     /// <summary>
     /// When the previous month's reports are computed and emailed. Default: on the first of the month at 8:00.
     /// </summary>
-    [ConfigurationKeyName("MONTHLY_REPORT_CRON"), NotSecret]
+    [ConfigurationKeyName("MONTHLY_REPORT_CRON"), Cron, NotSecret]
     public string ReportsCron { get; set; } = "0 0 8 1 * *";
 
     /// <summary>
     /// When the alerts of all dossiers are re-evaluated. Independently of this, a dossier is evaluated as soon as it
     /// becomes overdue. Default: daily at 4:00.
     /// </summary>
-    [ConfigurationKeyName("ALERT_CRON"), NotSecret]
+    [ConfigurationKeyName("ALERT_CRON"), Cron, NotSecret]
     public string AlertsCron { get; set; } = "0 0 4 * * *";
 
     /// <summary>When pending alert emails are sent. Default: daily at 6:30.</summary>
-    [ConfigurationKeyName("ALERT_EMAIL_CRON"), NotSecret]
+    [ConfigurationKeyName("ALERT_EMAIL_CRON"), Cron, NotSecret]
     public string AlertMailsCron { get; set; } = "0 30 6 * * *";
 
     /// <summary>When the dashboard is emailed. Default: on Mondays at 7:00.</summary>
-    [ConfigurationKeyName("DASHBOARD_CRON"), NotSecret]
+    [ConfigurationKeyName("DASHBOARD_CRON"), Cron, NotSecret]
     public string DashboardCron { get; set; } = "0 0 7 * * 1";
 
     /// <summary>The comma-separated recipients of the monthly reports. Default: none.</summary>
@@ -116,26 +115,6 @@ public sealed class PermitOptions : ISettings
 
     public IEnumerable<string> Validate()
     {
-        var cronProperties = typeof(PermitOptions)
-            .GetProperties()
-            .Where(property => property.Name.EndsWith("Cron", StringComparison.Ordinal));
-        foreach (var property in cronProperties)
-        {
-            if (
-                property.GetValue(this) is string cron and not PermitJobs.DisabledCron
-                && !CronExpression.TryParse(cron, CronFormat.IncludeSeconds, out _)
-            )
-            {
-                var name = property
-                    .GetCustomAttributes(inherit: false)
-                    .OfType<ConfigurationKeyNameAttribute>()
-                    .First()
-                    .Name;
-                yield return $"Permits:{name} is '{cron}', which is not a valid cron expression. Use six fields "
-                    + "(second, minute, hour, day, month, day of week), such as 0 30 6 * * *, or - for never.";
-            }
-        }
-
         var invalidHoliday = Holidays.FirstOrDefault(day =>
             !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
         );

@@ -3,11 +3,10 @@ namespace Actors.Storage;
 /// <summary>Settings for the encryption of stored secrets.</summary>
 public sealed class SecretsOptions : ISettings
 {
-    private const int MinLength = 20;
-
     public static string Section => "Secrets";
 
     /// <summary>The passphrase that protects stored secrets. It is the same in every process. Default: none.</summary>
+    [MinLength(20, ErrorMessage = "{0} must have {1} characters or more")]
     public string? Key { get; set; }
 
     /// <summary>
@@ -20,7 +19,4 @@ public sealed class SecretsOptions : ISettings
     /// recommends. It is not a setting. Only tests lower it.
     /// </summary>
     internal int Iterations { get; set; } = 600_000;
-
-    public IEnumerable<string> Validate() =>
-        Key is { Length: < MinLength } ? [$"Secrets:Key must have {MinLength} characters or more."] : [];
 }

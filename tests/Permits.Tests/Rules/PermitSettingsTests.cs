@@ -8,6 +8,22 @@ public sealed class PermitSettingsTests
     [Fact]
     public void Validate_Defaults_AreAccepted() => Assert.Empty(new PermitOptions().Validate());
 
+    [Theory]
+    [InlineData("0 30 6 * * *", 0)]
+    [InlineData("-", 0)]
+    [InlineData("30 6 * * *", 1)]
+    public void Schedule_Configured_NeedsSixFieldsOrADash(string cron, int problemCount)
+    {
+        var configuration = new ConfigurationBuilder().AddCommandLine([$"--Permits:ALERT_CRON={cron}"]).Build();
+
+        var problems = new SettingsCatalog()
+            .Add<PermitOptions>()
+            .BindAndValidate(configuration, new ServiceCollection());
+
+        Assert.Equal(problemCount, problems.Count);
+        Assert.All(problems, problem => Assert.StartsWith("Permits:ALERT_CRON is", problem, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Validate_SeveralRecipients_AreAccepted() =>
         Assert.Empty(

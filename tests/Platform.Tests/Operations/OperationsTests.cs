@@ -58,7 +58,7 @@ public sealed class OperationsTests
                 new ConfigurationBuilder()
                     .AddCommandLine([
                         "--ConnectionStrings:Actors=Host=db;Password=hush",
-                        .. secrets.Select(name => $"--{name}=hush"),
+                        .. secrets.Select(name => $"--{name}=hush-long-enough-for-a-key"),
                         .. addresses.Select(name => $"--{name}=https://hush:hush@example.org/?key=hush"),
                     ])
                     .Build(),
