@@ -25,6 +25,7 @@ public sealed class MeetingsApiModule : IApiModule
 
     public void AddServices(IServiceCollection services)
     {
+        services.AddValidation();
         services
             .AddSingleton(new ApiTopic("meetings"))
             .AddSingleton<MeetingService>()

@@ -23,6 +23,7 @@ public sealed class NotificationsApiModule : IApiModule
 
     public void AddServices(IServiceCollection services)
     {
+        services.AddValidation();
         services.AddSingleton<UserTokenKeys>();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();

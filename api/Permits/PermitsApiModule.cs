@@ -20,6 +20,7 @@ public sealed class PermitsApiModule : IApiModule
 
     public void AddServices(IServiceCollection services)
     {
+        services.AddValidation();
         services.AddSingleton<PermitService>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();

@@ -33,6 +33,10 @@ public interface IApiModule
     void AddSettings(SettingsCatalog settings) { }
 
     /// <summary>Registers the module's services, and its contributions to the platform's pages and routes.</summary>
+    /// <remarks>
+    /// Call <c>AddValidation()</c> here, and nowhere else in the project. Its generator sees only the endpoints of the
+    /// calling assembly, and only public request types.
+    /// </remarks>
     void AddServices(IServiceCollection services);
 
     /// <summary>Adds middleware that takes over connections. It runs before request logging and routing.</summary>

@@ -24,6 +24,7 @@ public sealed class PrintingApiModule : IApiModule
 
     public void AddServices(IServiceCollection services)
     {
+        services.AddValidation();
         foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
             services.AddSingleton(new ErrorFormatPath(path, PrintApiErrorFormat.Instance));

@@ -24,6 +24,7 @@ public sealed class TallyingApiModule : IApiModule
 
     public void AddServices(IServiceCollection services)
     {
+        services.AddValidation();
         services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Instance));
         services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Instance));
         services.TryAddSingleton<CertificateSecrets>();

@@ -7,6 +7,22 @@ public sealed class PortalTests(PushApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Send_WithALineBreakInTheSummary_NamesTheField()
+    {
+        var body = new
+        {
+            user = "ada",
+            origin = "portal",
+            summary = "Two\nlines",
+        };
+
+        using var response = await api.PortalClient.PostAsJsonAsync("/api/notifications".ToUri(), body, Cancellation);
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.NotNull(problem["errors"]!["summary"]);
+    }
+
+    [Fact]
     public async Task Send_Repeated_IsIdempotent_AndRejectsDifferentContent()
     {
         var user = PushApi.NewUserId();

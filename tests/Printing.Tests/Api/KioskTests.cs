@@ -11,6 +11,21 @@ public sealed class KioskTests(PrintApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Pair_WithoutACode_NamesTheField()
+    {
+        var body = new { code = "", name = "Hall" };
+
+        using var response = await api.AdminClient.PostAsJsonAsync(
+            "/api/print/terminals/pair".ToUri(),
+            body,
+            Cancellation
+        );
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.NotNull(problem["errors"]!["code"]);
+    }
+
+    [Fact]
     public async Task Job_StartedWithAQrToken_ReportsItsProgress_AndCountsOnceInTheStatistics()
     {
         var (id, token) = await api.NewTerminalAsync();

@@ -62,6 +62,17 @@ public sealed partial class CampaignRouteTests
     }
 
     [Fact]
+    public async Task DeskSearch_WithoutText_NamesTheField()
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        using var response = await SendRulesAsync(campaign, HttpMethod.Post, "desk/search", """{"search":""}""");
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.NotNull(problem["errors"]!["search"]);
+    }
+
+    [Fact]
     public async Task SaveCampaign_WithoutEventDetails_KeepsThem()
     {
         using var campaign = await api.NewCampaignAsync();
