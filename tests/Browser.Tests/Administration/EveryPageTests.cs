@@ -24,8 +24,11 @@ public sealed class EveryPageTests
         );
         using var campaign = await api.CreateCampaignAsync(Slug);
         var (certificate, _) = await campaign.AddCertificateAsync("Claire Aubert", Cancellation);
-        var paths = typeof(ConsoleComponent)
-            .Assembly.GetTypes()
+        var paths = ApiModules
+            .All.Select(module => module.GetType().Assembly)
+            .Append(typeof(ConsoleComponent).Assembly)
+            .Distinct()
+            .SelectMany(assembly => assembly.GetTypes())
             .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
             .Select(route => route.Template.Replace("{slug}", Slug).Replace("{uuid}", certificate))
             .Where(path => !path.Contains('{'))

@@ -1,4 +1,3 @@
-using Actors.Silo;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;

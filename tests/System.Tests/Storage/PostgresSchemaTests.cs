@@ -1,4 +1,3 @@
-using Actors.Silo;
 using Dapper;
 using Npgsql;
 
