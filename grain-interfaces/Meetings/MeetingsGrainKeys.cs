@@ -2,7 +2,7 @@ using Actors.Meetings;
 
 namespace Actors;
 
-/// <summary>Returns references to the meeting grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+/// <summary>Returns references to the meeting grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class MeetingsGrainKeys
 {
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>

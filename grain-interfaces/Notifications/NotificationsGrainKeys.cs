@@ -3,7 +3,7 @@ using Actors.Notifications;
 
 namespace Actors;
 
-/// <summary>Returns references to the notification grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+/// <summary>Returns references to the notification grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class NotificationsGrainKeys
 {
     /// <summary>Gets a notification recipient by the id that the API client assigned (1 to 128 characters).</summary>

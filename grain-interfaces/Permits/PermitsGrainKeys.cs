@@ -2,7 +2,7 @@ using Actors.Permits;
 
 namespace Actors;
 
-/// <summary>Returns references to the permit grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+/// <summary>Returns references to the permit grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class PermitsGrainKeys
 {
     /// <summary>Gets a dossier by its key in the source system, in the form <c>{procedure}-{dossier}</c>.</summary>

@@ -2,7 +2,7 @@ using Actors.Printing;
 
 namespace Actors;
 
-/// <summary>Returns references to the printing grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+/// <summary>Returns references to the printing grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class PrintingGrainKeys
 {
     /// <summary>Gets a print file's grain by its PIN, ignoring case.</summary>

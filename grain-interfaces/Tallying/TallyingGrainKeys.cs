@@ -2,7 +2,7 @@ using Actors.Tallying;
 
 namespace Actors;
 
-/// <summary>Returns references to the check-in grains. <see cref="GrainKeys"/> explains the form of their keys.</summary>
+/// <summary>Returns references to the check-in grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class TallyingGrainKeys
 {
     public static ICampaignGrain GetCampaignGrain(this IGrainFactory grains, string slug) =>

@@ -8,7 +8,7 @@ namespace Actors.Storage;
 /// </remarks>
 public static class PartitionedLog
 {
-    /// <summary>Selects the highest position of any partition. Later rows of other partitions can have lower ones.</summary>
+    /// <summary>Selects the highest position of any partition. Later rows of others can have lower ones.</summary>
     public const string SelectHighestSql = $"SELECT max(place) FROM log_head WHERE {IsAnyCounterSql}";
 
     /// <summary>Selects a text that changes with every commit to the log.</summary>

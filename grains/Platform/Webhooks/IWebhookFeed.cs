@@ -23,8 +23,8 @@ public interface IWebhookFeed
 
     /// <summary>Converts the oldest unread rows to webhook events, in the order of their positions.</summary>
     /// <param name="limit">
-    /// The number of log rows to convert, plus those of other campaigns at the last position. One row can produce several
-    /// events.
+    /// The number of log rows to convert, plus those of other campaigns at the last position. One row can produce
+    /// several events.
     /// </param>
     /// <param name="campaigns">The campaigns to convert. Empty means all. The cursors also pass the others.</param>
     Task<WebhookFeedBatch> ReadAsync(

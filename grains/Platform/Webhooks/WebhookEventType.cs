@@ -5,6 +5,6 @@ namespace Actors.Webhooks;
 /// <param name="Label">The name in the console, which lists the types in the order of their registration.</param>
 public sealed record WebhookEventType(string Name, LocalizableText Label)
 {
-    /// <summary>Whether a subscription can be limited to campaigns. Only <see cref="IWebhookFeed"/> applies a limit.</summary>
+    /// <summary>Whether a subscription can be limited to campaigns. Only a feed applies a limit.</summary>
     public bool CanBeLimited { get; init; }
 }

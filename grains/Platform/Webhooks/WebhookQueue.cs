@@ -17,8 +17,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
         );
 
     /// <summary>
-    /// Queues feed events for one webhook, and records how far each campaign's log has been read for it. A stored cursor
-    /// never moves backwards.
+    /// Queues feed events for one webhook, and records how far each campaign's log has been read for it. A stored
+    /// cursor never moves backwards.
     /// </summary>
     /// <param name="version">The webhook's version before the events were built.</param>
     /// <returns>False if nothing was queued, because the webhook has another version or was deleted.</returns>

@@ -63,18 +63,21 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     /// Updates a webhook. If the update adds the feed's events to a webhook that had none, the webhook receives
     /// only rows logged after the update.
     /// </summary>
-    public async Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+    public async Task<bool> UpdateAsync(Webhook hook, CancellationToken cancellationToken)
+    {
+        var hadNoFeedEventsSql =
+            $"EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%{feed?.TypePrefix}%')";
+        var changed = await tables.WriteAsync(
             $"""
-            {BuildSkipFeedSql(
-                $"EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%{feed?.TypePrefix}%')"
-            )}
+            {BuildSkipFeedSql(hadNoFeedEventsSql)}
             UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql}
             WHERE id = @Id
             """,
             Protect(hook),
             cancellationToken
-        ) > 0;
+        );
+        return changed > 0;
+    }
 
     public async Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
