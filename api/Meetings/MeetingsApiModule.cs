@@ -9,7 +9,7 @@ public sealed class MeetingsApiModule : IApiModule
 {
     private const string Prefix = "/bbb";
 
-    public ProductModule Product => ProductModule.Meetings;
+    public ProductModule Product => Grains.Product;
 
     public IGrainModule Grains { get; } = new MeetingsGrainModule();
 

@@ -7,7 +7,7 @@ namespace Actors.Api.Notifications;
 /// <summary>Registers the notification services and endpoints in the API process.</summary>
 public sealed class NotificationsApiModule : IApiModule
 {
-    public ProductModule Product => ProductModule.Notifications;
+    public ProductModule Product => Grains.Product;
 
     public IGrainModule Grains { get; } = new NotificationsGrainModule();
 
@@ -27,6 +27,8 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton<UserTokenKeys>();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();
+        // Other sites import these scripts as modules, which requires CORS.
+        services.AddSingleton(new CrossOriginFolder("/push/"));
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<PublikNotificationService>();
         services.AddNotificationsOperations();

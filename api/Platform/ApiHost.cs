@@ -33,6 +33,7 @@ public static class ApiHost
         builder.Services.AddHubs();
         foreach (var module in modules)
         {
+            builder.Services.AddSingleton(module.Product);
             module.AddServices(builder.Services);
         }
 

@@ -8,7 +8,7 @@ namespace Actors.Api.Printing;
 /// <summary>Registers the services, middleware and endpoints of the print service.</summary>
 public sealed class PrintingApiModule : IApiModule
 {
-    public ProductModule Product => ProductModule.Printing;
+    public ProductModule Product => Grains.Product;
 
     public IGrainModule Grains { get; } = new PrintingGrainModule();
 

@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Registers the services and maps the endpoints of the tallying (check-in) API.</summary>
 public sealed class TallyingApiModule : IApiModule
 {
-    public ProductModule Product => ProductModule.Events;
+    public ProductModule Product => Grains.Product;
 
     public IGrainModule Grains { get; } = new TallyingGrainModule();
 
@@ -61,6 +61,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
+        services.AddSingleton(new OfflinePage(Product, "/reader.html"));
+        services.AddSingleton(new OfflinePage(Product, "/scanner-check.html"));
         services.AddSingleton<EntryRulesService>();
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<StaffZones>();

@@ -8,6 +8,8 @@ public sealed class MeetingsGrainModule : IGrainModule
 {
     public ModuleSchema Schema { get; } = new("meetings", typeof(MeetingsGrainModule).Assembly);
 
+    public ProductModule Product => MeetingsModule.Product;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<MeetingOptions>()

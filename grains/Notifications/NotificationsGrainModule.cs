@@ -9,6 +9,8 @@ public sealed class NotificationsGrainModule : IGrainModule
 {
     public ModuleSchema Schema { get; } = new("notifications", typeof(NotificationsGrainModule).Assembly);
 
+    public ProductModule Product => NotificationsModule.Product;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<PushOptions>()

@@ -8,6 +8,8 @@ public sealed class PermitsGrainModule : IGrainModule
 {
     public ModuleSchema Schema { get; } = new("permits", typeof(PermitsGrainModule).Assembly);
 
+    public ProductModule Product => PermitsModule.Product;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<PermitOptions>()

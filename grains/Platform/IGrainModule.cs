@@ -6,6 +6,9 @@ public interface IGrainModule
     /// <summary>The module's tables, whose scripts are in its <c>Schema</c> folder. Null if it has none.</summary>
     ModuleSchema? Schema => null;
 
+    /// <summary>The name under which an organisation can switch the module off.</summary>
+    ProductModule Product { get; }
+
     /// <summary>Declares the configuration sections that both silos and API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }
 

@@ -9,6 +9,8 @@ public sealed class PrintingGrainModule : IGrainModule
 {
     public ModuleSchema Schema => PrintingSchema.Definition;
 
+    public ProductModule Product => PrintingModule.Product;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings.Add<PrintingOptions>().AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime");
 

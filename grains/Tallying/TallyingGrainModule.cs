@@ -8,6 +8,8 @@ public sealed class TallyingGrainModule : IGrainModule
 {
     public ModuleSchema Schema { get; } = new("tallying", typeof(TallyingGrainModule).Assembly);
 
+    public ProductModule Product => TallyingModule.Product;
+
     public void AddSettings(SettingsCatalog settings) =>
         settings
             .Add<TallyingOptions>()

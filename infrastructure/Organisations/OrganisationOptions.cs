@@ -55,11 +55,15 @@ public sealed class OrganisationOptions : ISettings
         {
             yield return $"Organisation:{name} is not valid. {Language.English.Translate(error)}";
         }
+    }
 
-        foreach (var name in DisabledModules.Where(name => ProductModules.Find(name) is null))
+    /// <summary>Returns an error for each of <see cref="DisabledModules"/> that the process does not have.</summary>
+    public IEnumerable<string> ValidateModules(IReadOnlyList<ProductModule> modules)
+    {
+        foreach (var name in DisabledModules.Where(name => !modules.Contains(ProductModule.FromName(name))))
         {
             yield return $"Organisation:DisabledModules contains '{name}', which is not a module. "
-                + $"Use {string.Join(", ", ProductModules.All.Select(ProductModules.GetName))}.";
+                + $"Use {string.Join(", ", modules.Select(module => module.Name))}.";
         }
     }
 

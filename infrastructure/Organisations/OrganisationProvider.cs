@@ -17,7 +17,7 @@ public sealed class OrganisationProvider
             PrivacyUrl = publicOptions.PrivacyUrl?.OriginalString,
             Language = publicOptions.Language,
         };
-        ConfiguredDisabledModules = [.. options.DisabledModules.Select(ProductModules.Find).OfType<ProductModule>()];
+        ConfiguredDisabledModules = [.. options.DisabledModules.Select(ProductModule.FromName)];
         _snapshot = CreateSnapshot(StoredOrganisation.Empty);
     }
 

@@ -11,6 +11,7 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
     private const string DetailsRow = "profile";
     private const string LogoRow = "logo";
     private const string MailServerRow = "mail-server";
+    private const string DisabledRowPrefix = "disabled-";
 
     /// <summary>Returns <see cref="StoredOrganisation.Version"/> without reading any value.</summary>
     public async Task<string> ReadVersionAsync(CancellationToken cancellationToken) =>
@@ -30,12 +31,14 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
             cancellationToken
         );
         var byName = rows.ToDictionary(row => row.Name);
+        var disabledModules = rows.Where(row => row.Name.StartsWith(DisabledRowPrefix, StringComparison.Ordinal))
+            .Select(row => new ProductModule(row.Name[DisabledRowPrefix.Length..]));
         return new StoredOrganisation(
             string.Concat(rows.Select(row => row.Version)),
             byName.TryGetValue(DetailsRow, out var details)
                 ? JsonSerializer.Deserialize<OrganisationDetails>(details.Value)!
                 : new OrganisationDetails(),
-            [.. ProductModules.All.Where(candidate => byName.ContainsKey(GetDisabledRow(candidate)))],
+            [.. disabledModules],
             byName.TryGetValue(LogoRow, out var logo) ? OrganisationLogo.FromPng(logo.Value) : null,
             byName.TryGetValue(MailServerRow, out var server) ? ToMailServer(server) : null
         );
@@ -68,7 +71,7 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
         return WriteAsync(MailServerRow, value, secret, cancellationToken);
     }
 
-    private static string GetDisabledRow(ProductModule productModule) => $"disabled-{productModule.GetName()}";
+    private static string GetDisabledRow(ProductModule productModule) => DisabledRowPrefix + productModule.Name;
 
     private MailServerSettings ToMailServer(SettingRow row) =>
         JsonSerializer.Deserialize<MailServerSettings>(row.Value)! with

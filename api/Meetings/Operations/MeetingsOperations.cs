@@ -9,7 +9,7 @@ internal static class MeetingsOperations
     public static void AddMeetingsOperations(this IServiceCollection services)
     {
         services.AddSingleton<BbbTestService>();
-        services.AddSingleton(new ConnectionTestCard(ProductModule.Meetings, typeof(BbbTestCard), Order: 20));
+        services.AddSingleton(new ConnectionTestCard(MeetingsModule.Product, typeof(BbbTestCard), Order: 20));
     }
 
     public static void MapBbbTest(this IEndpointRouteBuilder app) =>

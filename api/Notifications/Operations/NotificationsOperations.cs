@@ -11,7 +11,7 @@ internal static class NotificationsOperations
         services.AddSingleton<StatusCheck, PushStatusCheck>();
         services.AddResponsePart<StoredStatus, PushQueueStatus>();
         services.AddSingleton<PushTestService>();
-        services.AddSingleton(new ConnectionTestCard(ProductModule.Notifications, typeof(PushTestCard), Order: 10));
+        services.AddSingleton(new ConnectionTestCard(NotificationsModule.Product, typeof(PushTestCard), Order: 10));
         services.AddSingleton<SecretsService>();
         services.AddSingleton(new SecretCard(typeof(UserTokenKeyCard)));
     }

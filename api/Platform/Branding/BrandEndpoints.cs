@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Branding;
@@ -40,7 +41,7 @@ internal static class BrandEndpoints
         return Serve(http, Encoding.UTF8.GetBytes(sheet), "text/css");
     }
 
-    private static IResult GetDetails(HttpContext http, OrganisationProvider organisation)
+    private static IResult GetDetails(HttpContext http, OrganisationProvider organisation, [FromServices] IEnumerable<ProductModule> modules)
     {
         var profile = organisation.Current;
         var details = new
@@ -58,7 +59,7 @@ internal static class BrandEndpoints
             profile.Phone,
             profile.Address,
             profile.MemberNumberLabel,
-            Modules = ProductModules.All.ToDictionary(item => item.GetName(), profile.IsEnabled),
+            Modules = modules.ToDictionary(item => item.Name, profile.IsEnabled),
         };
         return Serve(http, JsonSerializer.SerializeToUtf8Bytes(details, JsonSerializerOptions.Web), "application/json");
     }

@@ -7,11 +7,11 @@ internal static class ConsoleModules
     public static ProductModule? Find(Type page) =>
         page.Namespace?.Split('.') switch
         {
-            [_, _, _, "Tallying", ..] => ProductModule.Events,
-            [_, _, _, "Printing", ..] => ProductModule.Printing,
-            [_, _, _, "Meetings", ..] => ProductModule.Meetings,
-            [_, _, _, "Notifications", ..] => ProductModule.Notifications,
-            [_, _, _, "Permits", ..] => ProductModule.Permits,
+            [_, _, _, "Tallying", ..] => TallyingModule.Product,
+            [_, _, _, "Printing", ..] => PrintingModule.Product,
+            [_, _, _, "Meetings", ..] => MeetingsModule.Product,
+            [_, _, _, "Notifications", ..] => NotificationsModule.Product,
+            [_, _, _, "Permits", ..] => PermitsModule.Product,
             _ => null,
         };
 }

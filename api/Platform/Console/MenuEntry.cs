@@ -8,12 +8,12 @@ internal sealed record MenuEntry(LocalizableText Title, string Icon, ProductModu
 {
     private static readonly MenuEntry[] s_all =
     [
-        new(Translatable("Events"), Icons.Named("ticket"), ProductModule.Events, "campaigns", TallyScopes.Read),
-        new(Translatable("Check-in desk"), Icons.Named("user-check"), ProductModule.Events, "desk", TallyScopes.Desk),
+        new(Translatable("Events"), Icons.Named("ticket"), TallyingModule.Product, "campaigns", TallyScopes.Read),
+        new(Translatable("Check-in desk"), Icons.Named("user-check"), TallyingModule.Product, "desk", TallyScopes.Desk),
         new(
             TranslatableIn("menu section", "Printing"),
             Icons.Named("printer"),
-            ProductModule.Printing,
+            PrintingModule.Product,
             [
                 new("print/files", PrintScopes.FileService, Translatable("Files")),
                 new("print/members", PrintScopes.UserUpdate, Translatable("Members")),
@@ -22,15 +22,15 @@ internal sealed record MenuEntry(LocalizableText Title, string Icon, ProductModu
                 new("print/terminals/statistics", PrintScopes.TerminalService, Translatable("Statistics")),
             ]
         ),
-        new(Translatable("Meetings"), Icons.Named("video"), ProductModule.Meetings, "meetings", MeetingScopes.Manage),
+        new(Translatable("Meetings"), Icons.Named("video"), MeetingsModule.Product, "meetings", MeetingScopes.Manage),
         new(
             Translatable("Notifications"),
             Icons.Named("bell"),
-            ProductModule.Notifications,
+            NotificationsModule.Product,
             "notifications",
             PushScopes.Manage
         ),
-        new(Translatable("Permits"), Icons.Named("id-card"), ProductModule.Permits, "permits", PermitScopes.Read),
+        new(Translatable("Permits"), Icons.Named("id-card"), PermitsModule.Product, "permits", PermitScopes.Read),
         new(Translatable("Team"), Icons.Named("users"), module: null, "team", Scopes.Admin),
         new(
             Translatable("Integrations"),
@@ -59,7 +59,7 @@ internal sealed record MenuEntry(LocalizableText Title, string Icon, ProductModu
         : this(title, icon, module, [new MenuPage(path, scope, title)]) { }
 
     /// <summary>The language area of the entry's pages. It determines the language of the entry's title.</summary>
-    public string Area => Module is ProductModule.Printing ? ConsoleState.PrintArea : ConsoleState.GeneralArea;
+    public string Area => Module == PrintingModule.Product ? ConsoleState.PrintArea : ConsoleState.GeneralArea;
 
     /// <summary>Lists the entries of the enabled modules that have a page which the caller can open.</summary>
     public static MenuEntry[] GetVisible(Caller caller, OrganisationProfile organisation) =>

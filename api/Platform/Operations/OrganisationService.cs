@@ -6,6 +6,7 @@ namespace Actors.Api.Operations;
 internal sealed class OrganisationService(
     OrganisationStore store,
     OrganisationProvider organisation,
+    IEnumerable<ProductModule> modules,
     TokenService tokens,
     AuditTrail audit
 )
@@ -50,13 +51,13 @@ internal sealed class OrganisationService(
     {
         caller.EnsureScope(Scopes.Admin);
         await organisation.RefreshAsync(cancellationToken);
-        return [.. ProductModules.All.Select(Describe)];
+        return [.. modules.Select(Describe)];
     }
 
     public Task<ModuleInfo> SwitchModuleAsync(Caller caller, string name, bool isEnabled) =>
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate($"{name} {(isEnabled ? "on" : "off")}"), async () =>
         {
-            var found = ProductModules.Find(name)
+            var found = modules.FirstOrDefault(module => module == ProductModule.FromName(name))
                 ?? throw new ProblemException(Problem.NotFound, Translatable("There is no module with this name."));
             if (isEnabled && organisation.ConfiguredDisabledModules.Contains(found))
             {
@@ -81,7 +82,7 @@ internal sealed class OrganisationService(
 
     private ModuleInfo Describe(ProductModule productModule) =>
         new(
-            productModule,
+            productModule.Name,
             organisation.Current.IsEnabled(productModule),
             organisation.ConfiguredDisabledModules.Contains(productModule)
         );

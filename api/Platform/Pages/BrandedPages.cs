@@ -4,7 +4,7 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Pages;
 
 /// <summary>Serves the pages that are built from web/, with the organisation's name, links and modules.</summary>
-internal sealed class BrandedPages(IWebHostEnvironment environment, OrganisationProvider organisation)
+internal sealed class BrandedPages(IWebHostEnvironment environment, OrganisationProvider organisation, IEnumerable<ProductModule> modules, IEnumerable<OfflinePage> offlinePages)
 {
     /// <summary>The service worker. It holds the brand version, so that browsers renew offline copies.</summary>
     public const string ServiceWorker = "sw.js";
@@ -52,7 +52,7 @@ internal sealed class BrandedPages(IWebHostEnvironment environment, Organisation
             return file;
         }
 
-        var template = new PageTemplate(profile);
+        var template = new PageTemplate(profile, modules);
         var text = await File.ReadAllTextAsync(path, cancellationToken);
         var content = Encoding.UTF8.GetBytes(
             name == ServiceWorker
@@ -66,8 +66,8 @@ internal sealed class BrandedPages(IWebHostEnvironment environment, Organisation
         return file;
     }
 
-    private static string[] GetHiddenPages(OrganisationProfile profile) =>
-        profile.IsEnabled(ProductModule.Events) ? [] : ["/reader.html", "/scanner-check.html"];
+    private IEnumerable<string> GetHiddenPages(OrganisationProfile profile) =>
+        offlinePages.Where(page => !profile.IsEnabled(page.Module)).Select(page => page.Path);
 }
 
 /// <summary>A page in UTF-8, with the profile and the build that it was rendered from.</summary>

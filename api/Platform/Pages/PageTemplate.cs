@@ -15,7 +15,7 @@ internal sealed partial class PageTemplate
 
     private readonly Dictionary<string, string?> _values;
 
-    public PageTemplate(OrganisationProfile organisation)
+    public PageTemplate(OrganisationProfile organisation, IEnumerable<ProductModule> modules)
     {
         _values = new(StringComparer.Ordinal)
         {
@@ -30,9 +30,9 @@ internal sealed partial class PageTemplate
             ["address"] = organisation.Address,
             ["memberNumberLabel"] = organisation.MemberNumberLabel,
         };
-        foreach (var productModule in Enum.GetValues<ProductModule>())
+        foreach (var productModule in modules)
         {
-            _values[productModule.ToString().ToLowerInvariant()] = organisation.IsEnabled(productModule) ? "on" : null;
+            _values[productModule.Name] = organisation.IsEnabled(productModule) ? "on" : null;
         }
 
         string?[] parts = [organisation.Colour, organisation.LogoVersion, .. _values.Values];
@@ -49,13 +49,15 @@ internal sealed partial class PageTemplate
 
     private string Fill(Match placeholder)
     {
-        var value = _values[placeholder.Groups["key"].Value];
+        var key = placeholder.Groups["key"].Value;
         var section = placeholder.Groups["section"];
         if (!section.Success)
         {
-            return WebUtility.HtmlEncode(value ?? "");
+            return WebUtility.HtmlEncode(_values[key] ?? "");
         }
 
+        // A section can name a module that this process does not have.
+        var value = _values.GetValueOrDefault(key);
         var isKept = section.Value == "#" ? value is not null : value is null;
         return isKept ? Render(placeholder.Groups["content"].Value) : "";
     }

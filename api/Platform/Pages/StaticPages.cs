@@ -15,7 +15,10 @@ internal static partial class StaticPages
 
     public static void UsePages(this WebApplication app)
     {
-        app.Use(ServeOfflineFileAsync);
+        var offlinePages = app.Services.GetServices<OfflinePage>().Select(page => page.Path);
+        HashSet<string> offlinePaths = ["/sw.js", "/index.html", .. offlinePages];
+        app.Use((http, next) => ServeOfflineFileAsync(http, next, offlinePaths));
+        var crossOrigin = app.Services.GetServices<CrossOriginFolder>().ToList();
         var types = new FileExtensionContentTypeProvider
         {
             Mappings =
@@ -31,14 +34,12 @@ internal static partial class StaticPages
             new StaticFileOptions
             {
                 ContentTypeProvider = types,
-                OnPrepareResponse = static file =>
+                OnPrepareResponse = file =>
                 {
                     var path = file.Context.Request.Path.Value ?? "";
                     file.Context.Response.Headers.CacheControl = GetCacheControl(path);
-                    if (path.StartsWith("/push/", StringComparison.OrdinalIgnoreCase))
+                    if (crossOrigin.Exists(folder => path.StartsWith(folder.Path, StringComparison.OrdinalIgnoreCase)))
                     {
-                        // Other sites import these scripts as modules, which requires CORS. The scripts contain no
-                        // private data, so any origin is allowed.
                         file.Context.Response.Headers.AccessControlAllowOrigin = "*";
                     }
                 },
@@ -54,12 +55,12 @@ internal static partial class StaticPages
             .ExcludeFromDescription();
 
     /// <summary>Serves the service worker, and the pages that it downloads by file name for offline use.</summary>
-    private static async Task ServeOfflineFileAsync(HttpContext http, RequestDelegate next)
+    private static async Task ServeOfflineFileAsync(HttpContext http, RequestDelegate next, HashSet<string> paths)
     {
         var request = http.Request;
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
         var path = request.Path.Value ?? "";
-        if (isRead && path is "/sw.js" or "/index.html" or "/reader.html" or "/scanner-check.html")
+        if (isRead && paths.Contains(path))
         {
             var pages = http.RequestServices.GetRequiredService<BrandedPages>();
             if (pages.IsHidden(path))

@@ -20,7 +20,7 @@ internal static class PrintingOperations
         services.AddSingleton<IReadinessDetail, PrintingReadinessDetail>();
         services.AddResponsePart<ReadinessResponse, PrintingReadiness>();
         services.AddSingleton(provider => new UploadLimit(
-            ProductModule.Printing,
+            PrintingModule.Product,
             provider.GetRequiredService<IOptions<PrintingOptions>>().Value.MaxSize
         ));
     }

@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Printing;
 
 /// <summary>Reports the print terminals whose printers have a fault.</summary>
-internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(order: 920, ProductModule.Printing)
+internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(order: 920, PrintingModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,

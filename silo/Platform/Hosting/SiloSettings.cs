@@ -18,7 +18,7 @@ public static class SiloSettings
             .Add<OtlpOptions>()
             .Add<PrometheusOptions>()
             .Add<PublicOptions>()
-            .Add<OrganisationOptions>()
+            .Add<OrganisationOptions>(options => options.ValidateModules([.. modules.Select(module => module.Product)]))
             .Add<WebhookOptions>()
             .AddFrameworkSettings("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
         foreach (var module in modules)

@@ -1,5 +1,6 @@
 using Actors.Api.Hosting;
 using Actors.Organisations;
+using Actors.Tallying;
 using Microsoft.AspNetCore.Routing;
 
 namespace Actors.Platform.Tests.Operations;
@@ -67,10 +68,10 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     public async Task SwitchOff_Module_RemovesOnlyItsRoutesFromTheOpenApiDocument()
     {
         using var admin = api.CreateClientWithToken();
-        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: false);
+        await SwitchAsync(admin, TallyingModule.Product.Name, isEnabled: false);
 
         var documented = await ListDocumentedPathsAsync(admin);
-        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: true);
+        await SwitchAsync(admin, TallyingModule.Product.Name, isEnabled: true);
 
         Assert.Equal(s_routeOfEachModule.Except(["/api/campaigns"]), s_routeOfEachModule.Intersect(documented));
     }
@@ -79,10 +80,10 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     public async Task SwitchOff_Events_DoesNotTellScannersThatTheirLinkHasEnded()
     {
         using var admin = api.CreateClientWithToken();
-        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: false);
+        await SwitchAsync(admin, TallyingModule.Product.Name, isEnabled: false);
 
         using var response = await admin.GetAsync($"/pointage/snapshot?uuid={Guid.NewGuid()}".ToUri(), Cancellation);
-        await SwitchAsync(admin, ProductModule.Events.GetName(), isEnabled: true);
+        await SwitchAsync(admin, TallyingModule.Product.Name, isEnabled: true);
 
         // A scanner deletes its attendee list only for codes such as reader_unknown.
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);

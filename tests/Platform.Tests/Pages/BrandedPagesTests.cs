@@ -1,5 +1,7 @@
 using Actors.Api.Pages;
 using Actors.Organisations;
+using Actors.Printing;
+using Actors.Tallying;
 using Microsoft.AspNetCore.Hosting;
 
 namespace Actors.Platform.Tests.Pages;
@@ -7,6 +9,8 @@ namespace Actors.Platform.Tests.Pages;
 public sealed class BrandedPagesTests(SharedApiFactory api)
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private IEnumerable<ProductModule> Modules => api.Services.GetServices<ProductModule>();
 
     [Theory]
     [InlineData("/")]
@@ -52,7 +56,7 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     [Fact]
     public async Task StartPage_WithAModuleSwitchedOff_LacksItsCard()
     {
-        var organisation = new OrganisationProfile { Name = "Montclair", DisabledModules = [ProductModule.Printing] };
+        var organisation = new OrganisationProfile { Name = "Montclair", DisabledModules = [PrintingModule.Product] };
 
         var html = await RenderAsync("index.html", organisation);
 
@@ -77,14 +81,14 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
 
         var script = await RenderAsync(BrandedPages.ServiceWorker, organisation);
 
-        Assert.Contains(new PageTemplate(organisation).BrandVersion, script, StringComparison.Ordinal);
+        Assert.Contains(new PageTemplate(organisation, Modules).BrandVersion, script, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task ServiceWorker_OnlyWithEventsSwitchedOff_SkipsTheScannerPages()
     {
         const string HiddenPages = "/reader.html /scanner-check.html";
-        var withoutEvents = new OrganisationProfile { DisabledModules = [ProductModule.Events] };
+        var withoutEvents = new OrganisationProfile { DisabledModules = [TallyingModule.Product] };
 
         var whileOff = await RenderAsync(BrandedPages.ServiceWorker, withoutEvents);
         var whileOn = await RenderAsync(BrandedPages.ServiceWorker, new OrganisationProfile());
@@ -96,7 +100,7 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     private async Task<string> RenderAsync(string name, OrganisationProfile organisation)
     {
         var environment = api.Services.GetRequiredService<IWebHostEnvironment>();
-        var pages = new BrandedPages(environment, OrganisationProvider.Fixed(organisation));
+        var pages = new BrandedPages(environment, OrganisationProvider.Fixed(organisation), Modules, api.Services.GetServices<OfflinePage>());
         var file = await pages.FindAsync(name, Cancellation);
         Assert.NotNull(file);
         return System.Text.Encoding.UTF8.GetString(file.Content);

@@ -5,11 +5,13 @@ namespace Actors.Platform.Tests.Pages;
 
 public sealed class PageTemplateTests
 {
+    private static readonly ProductModule[] s_modules = [new("events"), new("printing")];
+
     private static readonly OrganisationProfile s_town = new()
     {
         Name = "<Town> \"{{phone}}\"",
         Phone = "+33 (0)4 65 71 01 00",
-        DisabledModules = [ProductModule.Printing],
+        DisabledModules = [new("printing")],
     };
 
     [Theory]
@@ -18,8 +20,9 @@ public sealed class PageTemplateTests
     [InlineData("{{#address}}set{{/address}}{{^address}}unset{{/address}}", "unset")]
     [InlineData("{{#printing}}print{{/printing}}{{#events}}scan{{/events}}", "scan")]
     [InlineData("{{#events}}a{{#address}}b{{/address}}c{{/events}}", "ac")]
+    [InlineData("{{#permits}}on{{/permits}}{{^permits}}absent{{/permits}}", "absent")]
     public void Render_Placeholder_IsFilledFromTheProfile(string source, string expected) =>
-        Assert.Equal(expected, new PageTemplate(s_town).Render(source));
+        Assert.Equal(expected, new PageTemplate(s_town, s_modules).Render(source));
 
     [Fact]
     public void BrandVersion_AfterAVisibleChange_Differs()
@@ -45,6 +48,6 @@ public sealed class PageTemplateTests
             },
         ];
 
-        Assert.Distinct(profiles.Select(profile => new PageTemplate(profile).BrandVersion), StringComparer.Ordinal);
+        Assert.Distinct(profiles.Select(profile => new PageTemplate(profile, s_modules).BrandVersion), StringComparer.Ordinal);
     }
 }

@@ -40,7 +40,7 @@ internal sealed class SetupChecklist(
             );
         }
 
-        if (organisation.IsEnabled(ProductModule.Events))
+        if (organisation.IsEnabled(TallyingModule.Product))
         {
             steps.Add(
                 new SetupStep(

@@ -33,22 +33,22 @@ internal sealed class TodayService(
             return today;
         }
 
-        if (organisation.IsEnabled(ProductModule.Events))
+        if (organisation.IsEnabled(TallyingModule.Product))
         {
             today = today with { Events = await events.ListCurrentAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Meetings) && caller.HasScope(MeetingScopes.Manage))
+        if (organisation.IsEnabled(MeetingsModule.Product) && caller.HasScope(MeetingScopes.Manage))
         {
             today = today with { Meetings = await ListMeetingsAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Printing) && caller.HasScope(PrintScopes.TerminalService))
+        if (organisation.IsEnabled(PrintingModule.Product) && caller.HasScope(PrintScopes.TerminalService))
         {
             today = today with { Terminals = await terminals.ListTerminalsAsync(caller, cancellationToken) };
         }
 
-        if (organisation.IsEnabled(ProductModule.Permits) && caller.HasScope(PermitScopes.Read))
+        if (organisation.IsEnabled(PermitsModule.Product) && caller.HasScope(PermitScopes.Read))
         {
             var search = new AlertSearch(Open: true, Handled: false, Snoozed: false);
             var page = await alerts.SearchAsync(search, new(Limit: 1), time.GetUtcNow(), cancellationToken);

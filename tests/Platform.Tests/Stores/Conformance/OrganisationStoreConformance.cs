@@ -21,15 +21,15 @@ public abstract class OrganisationStoreConformance<THarness> : StorageConformanc
             Store.SaveDetailsAsync(details, Cancellation),
             Store.SaveLogoAsync(Convert.FromBase64String(Png), Cancellation),
             Store.SaveMailServerAsync(server, Cancellation),
-            Store.SaveModuleAsync(ProductModule.Permits, isEnabled: false, Cancellation),
-            Store.SaveModuleAsync(ProductModule.Meetings, isEnabled: false, Cancellation)
+            Store.SaveModuleAsync(new ProductModule("permits"), isEnabled: false, Cancellation),
+            Store.SaveModuleAsync(new ProductModule("meetings"), isEnabled: false, Cancellation)
         );
 
         var stored = await Store.ReadAsync(Cancellation);
         Assert.Equal(details, stored.Details);
         Assert.Equal(server, stored.MailServer);
         Assert.Equal(1, stored.Logo?.Width);
-        Assert.Equal("Meetings Permits", string.Join(' ', stored.DisabledModules));
+        Assert.Equal("meetings permits", string.Join(' ', stored.DisabledModules.Select(module => module.Name)));
         Assert.Equal(stored.Version, await Store.ReadVersionAsync(Cancellation));
     }
 
@@ -38,16 +38,16 @@ public abstract class OrganisationStoreConformance<THarness> : StorageConformanc
     {
         var provider = new OrganisationProvider(Store, new OrganisationOptions(), new PublicOptions());
         await Store.SaveDetailsAsync(new OrganisationDetails("Old"), Cancellation);
-        await Store.SaveModuleAsync(ProductModule.Events, isEnabled: false, Cancellation);
+        await Store.SaveModuleAsync(new ProductModule("events"), isEnabled: false, Cancellation);
         await provider.RefreshAsync(Cancellation);
-        Assert.False(provider.Current.IsEnabled(ProductModule.Events));
+        Assert.False(provider.Current.IsEnabled(new ProductModule("events")));
 
         await Store.SaveDetailsAsync(new OrganisationDetails("New"), Cancellation);
-        await Store.SaveModuleAsync(ProductModule.Events, isEnabled: true, Cancellation);
+        await Store.SaveModuleAsync(new ProductModule("events"), isEnabled: true, Cancellation);
         await provider.RefreshAsync(Cancellation);
 
         Assert.Equal("New", provider.Current.Name);
-        Assert.True(provider.Current.IsEnabled(ProductModule.Events));
+        Assert.True(provider.Current.IsEnabled(new ProductModule("events")));
     }
 
     [Theory]
@@ -83,7 +83,7 @@ public abstract class OrganisationStoreConformance<THarness> : StorageConformanc
         await provider.RefreshAsync(Cancellation);
 
         Assert.Equal(("Configured", "#aa0000"), (provider.Current.Name, provider.Current.Colour));
-        Assert.False(provider.Current.IsEnabled(ProductModule.Permits));
+        Assert.False(provider.Current.IsEnabled(new ProductModule("permits")));
         Assert.Equal("file", new MailServerProvider(new MailOptions { Host = "file" }, provider).Current.Host);
         Assert.Equal("pw", new MailServerProvider(new MailOptions { Password = "other" }, provider).Current.Password);
     }
