@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.StaffConsole.Meetings;
 
 namespace Actors.Api.Meetings;
 
@@ -34,6 +35,7 @@ public sealed class MeetingsApiModule : IApiModule
             .AddSingleton<RecordingService>()
             .AddSingleton<BbbServerService>()
             .AddSingleton(new ErrorFormatPath(Prefix, new BbbEnvelope()));
+        services.AddMeetingsConsole();
         services.AddMeetingsOperations();
     }
 

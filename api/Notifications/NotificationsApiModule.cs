@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.StaffConsole.Notifications;
 
 namespace Actors.Api.Notifications;
 
@@ -31,6 +32,7 @@ public sealed class NotificationsApiModule : IApiModule
         services.AddSingleton(new CrossOriginFolder("/push/"));
         services.AddSingleton<PushHistoryService>();
         services.AddSingleton<PublikNotificationService>();
+        services.AddNotificationsConsole();
         services.AddNotificationsOperations();
         services.AddSingleton<ICredentialValidator, UserCredentialValidator>();
         services.AddSingleton(UserTokenAuthentication.Scheme);

@@ -1,5 +1,6 @@
 using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.StaffConsole.Permits;
 
 namespace Actors.Api.Permits;
 
@@ -26,6 +27,7 @@ public sealed class PermitsApiModule : IApiModule
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<PermitScheduleService>();
         services.AddSingleton<DossierSourceService>();
+        services.AddPermitsConsole();
         services.AddPermitsOperations();
     }
 

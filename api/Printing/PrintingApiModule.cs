@@ -1,5 +1,6 @@
 using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.StaffConsole.Printing;
 using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;
 
@@ -33,7 +34,6 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<PdfCheckerPool>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
-        services.AddSingleton(new MemberNumberCard(Product, Translatable("Printing")));
         services.AddSingleton<MemberImport>();
         services.AddSingleton<GuestFiles>();
         services.AddSingleton<GuestPrintingService>();
@@ -71,6 +71,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalConnections>();
         services.AddSingleton<TerminalSocketHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
+        services.AddPrintingConsole();
         services.AddPrintingOperations();
         services.AddSingleton(PrintApiErrorFormat.Instance.Schema);
         services.AddSingleton(new ApiTopic("printing"));

@@ -1,6 +1,7 @@
 using Actors.Api.Demo;
 using Actors.Api.Pdf;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.StaffConsole.Tallying;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Tallying;
@@ -56,7 +57,6 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<RecoveringSync>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<WalkInService>();
-        services.AddSingleton<PollCache>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<AttendeeBulkService>();
@@ -78,6 +78,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SampleEventContent>();
         services.AddSingleton<SampleDoors>();
         services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
+        services.AddTallyingConsole();
         services.AddTallyingOperations();
         services.AddSingleton<ICampaignSource, CampaignSource>();
         services.AddSingleton<ICredentialValidator, ReaderCredentialValidator>();

@@ -51,10 +51,18 @@ public sealed partial class Language
     public CultureInfo Culture { get; }
 
     /// <summary>
-    /// Returns whether this language is available in a part of the product, such as <c>console/print</c>.
+    /// Returns whether this language is available in a part of the product, such as <c>console/print</c>. With
+    /// <c>console/*</c>, any part of the console is enough.
     /// </summary>
     public bool IsOfferedIn(string area) =>
-        Areas.IsEmpty || Areas.Any(listed => area == listed || area.StartsWith(listed + "/", StringComparison.Ordinal));
+        Areas.IsEmpty
+        || Areas.Any(listed =>
+            area == listed
+            || area.StartsWith(listed + "/", StringComparison.Ordinal)
+            || (
+                area.EndsWith("/*", StringComparison.Ordinal) && listed.StartsWith(area[..^1], StringComparison.Ordinal)
+            )
+        );
 
     /// <summary>Translates a text.</summary>
     public string L(string english, params object?[] values) => Translate(new LocalizableText(english, values));

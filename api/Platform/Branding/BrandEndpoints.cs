@@ -41,7 +41,11 @@ internal static class BrandEndpoints
         return Serve(http, Encoding.UTF8.GetBytes(sheet), "text/css");
     }
 
-    private static IResult GetDetails(HttpContext http, OrganisationProvider organisation, [FromServices] IEnumerable<ProductModule> modules)
+    private static IResult GetDetails(
+        HttpContext http,
+        OrganisationProvider organisation,
+        [FromServices] IEnumerable<ProductModule> modules
+    )
     {
         var profile = organisation.Current;
         var details = new

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Actors.Api.StaffConsole.Accounts;
+using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 using Actors.Api.StaffConsole.Shell;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -7,6 +8,7 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 // The namespace is not Actors.Api.Console, because that would hide System.Console.
 namespace Actors.Api.StaffConsole;
@@ -23,7 +25,9 @@ internal static class ConsoleExtensions
             .AddInteractiveServerComponents()
             .AddHubOptions(hub => hub.MaximumParallelInvocationsPerClient = 1);
         services.AddCascadingAuthenticationState();
+        services.AddSingleton<ConsoleModules>().AddSingleton<ConsoleMenu>().AddSingleton<PollCache>();
         services.AddSingleton<TodayService>().AddSingleton<SetupChecklist>();
+        services.TryAddSingleton<ICampaignChoices, NoCampaignChoices>();
         services.AddScoped<ConsoleState>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<ConsoleState>());
         if (services.GetSettings<OidcOptions>() is { IsActive: true } oidc)
@@ -49,7 +53,9 @@ internal static class ConsoleExtensions
         app.MapSignIn();
         app.MapAccountPages();
         app.MapProxyCheck();
+        var modules = app.Services.GetRequiredService<ConsoleModules>();
         app.MapRazorComponents<App>()
+            .AddAdditionalAssemblies(modules.AdditionalAssemblies)
             .AddInteractiveServerRenderMode(server =>
             {
                 server.DisableWebSocketCompression = true;
@@ -64,7 +70,7 @@ internal static class ConsoleExtensions
                 if (endpoint.Metadata.OfType<ComponentTypeMetadata>().FirstOrDefault() is { } page)
                 {
                     endpoint.Metadata.Add(new HttpMethodMetadata([HttpMethods.Get]));
-                    if (ConsoleModules.Find(page.Type) is { } required)
+                    if (modules.Find(page.Type) is { } required)
                     {
                         endpoint.Metadata.Add(new RequiredModule(required));
                     }

@@ -22,16 +22,16 @@ internal sealed partial class ConsoleState(
 ) : CircuitHandler
 {
     /// <summary>
-    /// The language area of all pages that are not in <see cref="PrintArea"/>. A language area is a set of pages for
-    /// which a translation can be offered.
+    /// The language area of the whole console. A language area is a set of pages for which a translation can be
+    /// offered. Each path below the console is one too, such as <c>console/print</c>.
     /// </summary>
     public const string GeneralArea = "console";
 
     /// <summary>
-    /// The language area of the printing pages. It includes the sign-in page, the start page and the menu, which users
-    /// need to reach those pages.
+    /// The language area of the sign-in page, the start page and the menu. Users need them to reach any other page, so
+    /// they are offered in every language that some part of the console has.
     /// </summary>
-    public const string PrintArea = "console/print";
+    public const string ShellArea = "console/*";
 
     private const int MinPollSeconds = 2;
     private const int MaxPollSeconds = 30;
@@ -66,12 +66,12 @@ internal sealed partial class ConsoleState(
     /// </summary>
     public Action? OnChanged { get; set; }
 
-    /// <summary>The user's language for <see cref="PrintArea"/>, which includes the menu.</summary>
-    public Language PrintLanguage { get; set; } = Language.English;
+    /// <summary>The user's language for <see cref="ShellArea"/>, which includes the menu.</summary>
+    public Language ShellLanguage { get; set; } = Language.English;
 
     /// <summary>
-    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="PrintLanguage"/> if the user's
-    /// preferred language is offered only for the printing pages.
+    /// The user's language for <see cref="GeneralArea"/>. It differs from <see cref="ShellLanguage"/> if the user's
+    /// preferred language is offered only for some pages.
     /// </summary>
     public Language GeneralLanguage { get; set; } = Language.English;
 
@@ -139,7 +139,14 @@ internal sealed partial class ConsoleState(
     /// <summary>Sets the time zone of the pages at and below a path, such as the pages of one campaign.</summary>
     public void SetTimeZone(string path, TimeZoneInfo zone) => _timeZoneScope = (path, zone);
 
-    public Language GetLanguage(string area) => area == PrintArea ? PrintLanguage : GeneralLanguage;
+    /// <summary>Returns the language area of the page at a path.</summary>
+    public static string GetArea(string path) =>
+        path.TrimEnd('/') is "/console" or SessionService.SignInPath || AccountEndpoints.IsPublicPage(path)
+            ? ShellArea
+            : path.TrimStart('/').ToLowerInvariant();
+
+    public Language GetLanguage(string area) =>
+        ShellLanguage != GeneralLanguage && ShellLanguage.IsOfferedIn(area) ? ShellLanguage : GeneralLanguage;
 
     /// <summary>Translates a text into the language of the current page.</summary>
     public string L(string english, params object?[] values) => PageLanguage.L(english, values);
@@ -238,10 +245,6 @@ internal sealed partial class ConsoleState(
         }
 
         var path = new Uri(address).AbsolutePath;
-        var isPrintArea =
-            path.StartsWith("/console/print/", StringComparison.OrdinalIgnoreCase)
-            || path.TrimEnd('/') is "/console" or SessionService.SignInPath
-            || AccountEndpoints.IsPublicPage(path);
         var caller = Caller.From(_user) with
         {
             Address = _user.FindFirstValue(SessionService.AddressClaim) ?? "",
@@ -249,7 +252,7 @@ internal sealed partial class ConsoleState(
             MethodAndPath = masker.MaskSecrets(path),
             IsConsole = true,
         };
-        _page = new PageContext(address, _user, path, isPrintArea ? PrintArea : GeneralArea, caller);
+        _page = new PageContext(address, _user, path, GetArea(path), caller);
         return _page;
     }
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Caching.Memory;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Api;
 
 /// <summary>
 /// Caches query results for two seconds, so that console sessions that poll the same list share one query.
@@ -8,20 +8,13 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class PollCache : IDisposable
 {
-    /// <summary>Above this number of attendees, a query that reads all of them delays scans noticeably.</summary>
-    public const int LargeEventSize = 10_000;
-
-    private static readonly TimeSpan s_defaultLifetime = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan DefaultLifetime = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a running query is shared. After that, it may be stuck, so the next caller retries.</summary>
     private static readonly TimeSpan s_runningLifetime = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = 1_000 });
-
-    /// <summary>Returns how long to keep the result of a query that reads every attendee of an event.</summary>
-    public static TimeSpan GetLifetime(long attendeeCount, TimeSpan largeEventLifetime) =>
-        attendeeCount > LargeEventSize ? largeEventLifetime : s_defaultLifetime;
 
     /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
     /// <param name="key">
@@ -32,7 +25,7 @@ internal sealed class PollCache : IDisposable
         object key,
         Func<CancellationToken, Task<T>> read,
         CancellationToken cancellationToken
-    ) => ReadAsync(caller, key, s_defaultLifetime, read, cancellationToken);
+    ) => ReadAsync(caller, key, DefaultLifetime, read, cancellationToken);
 
     /// <summary>Returns the cached result, or runs the query and keeps its result for the given time.</summary>
     public Task<T> ReadAsync<T>(
@@ -92,7 +85,7 @@ internal sealed class PollCache : IDisposable
     private async Task KeepResultAsync<T>(object key, Task<T> query, Func<T, TimeSpan>? getLifetime)
     {
         await ((Task)query).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var lifetime = s_defaultLifetime;
+        var lifetime = DefaultLifetime;
         if (query.IsCompletedSuccessfully && getLifetime is not null)
         {
             lifetime = getLifetime(await query);

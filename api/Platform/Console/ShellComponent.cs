@@ -6,5 +6,5 @@ namespace Actors.Api.StaffConsole;
 /// </summary>
 public abstract class ShellComponent : ConsoleComponent
 {
-    protected override Language Language => State.PrintLanguage;
+    protected override Language Language => State.ShellLanguage;
 }

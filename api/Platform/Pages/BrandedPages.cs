@@ -4,7 +4,12 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Pages;
 
 /// <summary>Serves the pages that are built from web/, with the organisation's name, links and modules.</summary>
-internal sealed class BrandedPages(IWebHostEnvironment environment, OrganisationProvider organisation, IEnumerable<ProductModule> modules, IEnumerable<OfflinePage> offlinePages)
+internal sealed class BrandedPages(
+    IWebHostEnvironment environment,
+    OrganisationProvider organisation,
+    IEnumerable<ProductModule> modules,
+    IEnumerable<OfflinePage> offlinePages
+)
 {
     /// <summary>The service worker. It holds the brand version, so that browsers renew offline copies.</summary>
     public const string ServiceWorker = "sw.js";

@@ -147,7 +147,7 @@ internal sealed class AttendanceService(
             slug,
             filters,
             totals =>
-                PollCache.GetLifetime(
+                PollLifetimes.GetLifetime(
                     totals.People,
                     string.IsNullOrEmpty(filters.Day) ? s_largeTotalsLifetime : s_largeDayTotalsLifetime
                 ),
@@ -182,7 +182,7 @@ internal sealed class AttendanceService(
             caller,
             slug,
             filters,
-            counts => PollCache.GetLifetime(counts.Sum(count => count.Expected), s_largeListCountLifetime),
+            counts => PollLifetimes.GetLifetime(counts.Sum(count => count.Expected), s_largeListCountLifetime),
             (filter, cancel) => overviews.CountByTypeAsync(slug, filter, cancel),
             cancellationToken
         );
@@ -542,7 +542,7 @@ internal sealed class AttendanceService(
         var isLarge = await cache.ReadAsync(
             caller,
             (slug, nameof(store.HasMoreThanAsync)),
-            cancel => store.HasMoreThanAsync(slug, PollCache.LargeEventSize, cancel),
+            cancel => store.HasMoreThanAsync(slug, PollLifetimes.LargeEventSize, cancel),
             cancellationToken
         );
         await (

@@ -30,7 +30,7 @@ internal sealed class BadgeService(
         var printable = await cache.ReadAsync<int>(
             caller,
             (nameof(BadgeService), slug),
-            count => PollCache.GetLifetime(count, s_largeCountLifetime),
+            count => PollLifetimes.GetLifetime(count, s_largeCountLifetime),
             cancel => holders.CountAsync(slug, since: null, cancel).AsTask(),
             cancellationToken
         );

@@ -214,7 +214,7 @@ internal sealed class EventOverviewService(
         return cache.ReadAsync<CampaignTotals>(
             caller,
             slug,
-            totals => PollCache.GetLifetime(totals.Attendees, s_largeTotalsLifetime),
+            totals => PollLifetimes.GetLifetime(totals.Attendees, s_largeTotalsLifetime),
             async cancel =>
             {
                 // An overview is still useful while the attendee list is behind, so do not wait for it.

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Actors.Api.Auth;
+using Actors.Api.StaffConsole;
 using Actors.Api.StaffConsole.Shell;
 using Bunit;
 using Microsoft.AspNetCore.Components;
@@ -40,6 +41,8 @@ public sealed class ConsoleHost : IAsyncLifetime
     internal ApiFactory Factory => _api;
 
     internal IReadOnlyList<ConsoleModule> Modules { get; } = TestModules.CreateAll<ConsoleModule>();
+
+    internal ConsoleMenu Menu => _api.Services.GetRequiredService<ConsoleMenu>();
 
     internal TokenService Tokens => _api.Services.GetRequiredService<TokenService>();
 

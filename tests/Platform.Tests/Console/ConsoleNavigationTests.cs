@@ -10,8 +10,10 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
 {
     public static TheoryData<string> RouteTemplates =>
         [
-            .. typeof(ConsoleState)
-                .Assembly.GetTypes()
+            .. ApiModules
+                .All.Select(module => module.GetType().Assembly)
+                .Union([typeof(ConsoleState).Assembly])
+                .SelectMany(assembly => assembly.GetTypes())
                 .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
                 .Select(route => route.Template),
         ];
@@ -78,7 +80,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
 
         Assert.Equal($"Home, {entries}", string.Join(", ", start.GetTexts("#menu a")));
         var caller = Caller.From(user);
-        foreach (var entry in MenuEntry.GetVisible(caller, new()).SelectMany(entry => entry.GetVisiblePages(caller)))
+        foreach (var entry in host.Menu.GetVisible(caller, new()).SelectMany(entry => entry.GetVisiblePages(caller)))
         {
             await using var page = await host.OpenPageAsync($"/console/{entry.Path}", user: user);
             Assert.False(page.ShowsText("This page is restricted"), entry.Path);

@@ -66,6 +66,8 @@ public sealed class LanguageTests
     [Theory]
     [InlineData("print", true)]
     [InlineData("console/print", true)]
+    [InlineData("console/*", true)]
+    [InlineData("scanner/*", false)]
     [InlineData("console", false)]
     [InlineData("printer", false)]
     public void IsOfferedIn_IsTrueOnlyForAreasListedInThePoFileHeader(string area, bool expected) =>

@@ -1,6 +1,4 @@
 using Actors.Api.Hosting;
-using Actors.Organisations;
-using Actors.Tallying;
 using Microsoft.AspNetCore.Routing;
 
 namespace Actors.Platform.Tests.Operations;

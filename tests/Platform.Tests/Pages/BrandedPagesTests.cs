@@ -1,7 +1,5 @@
 using Actors.Api.Pages;
 using Actors.Organisations;
-using Actors.Printing;
-using Actors.Tallying;
 using Microsoft.AspNetCore.Hosting;
 
 namespace Actors.Platform.Tests.Pages;
@@ -100,7 +98,12 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     private async Task<string> RenderAsync(string name, OrganisationProfile organisation)
     {
         var environment = api.Services.GetRequiredService<IWebHostEnvironment>();
-        var pages = new BrandedPages(environment, OrganisationProvider.Fixed(organisation), Modules, api.Services.GetServices<OfflinePage>());
+        var pages = new BrandedPages(
+            environment,
+            OrganisationProvider.Fixed(organisation),
+            Modules,
+            api.Services.GetServices<OfflinePage>()
+        );
         var file = await pages.FindAsync(name, Cancellation);
         Assert.NotNull(file);
         return System.Text.Encoding.UTF8.GetString(file.Content);

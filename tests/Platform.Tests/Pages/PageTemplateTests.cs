@@ -48,6 +48,9 @@ public sealed class PageTemplateTests
             },
         ];
 
-        Assert.Distinct(profiles.Select(profile => new PageTemplate(profile, s_modules).BrandVersion), StringComparer.Ordinal);
+        Assert.Distinct(
+            profiles.Select(profile => new PageTemplate(profile, s_modules).BrandVersion),
+            StringComparer.Ordinal
+        );
     }
 }

@@ -1,6 +1,6 @@
 using Actors.Api.Operations;
 using Actors.Api.Printing;
-using Actors.Api.StaffConsole.Home;
+using Actors.Api.StaffConsole.Printing;
 using Actors.Operations;
 
 namespace Actors.Printing.Tests.Api;
@@ -47,7 +47,7 @@ public sealed class ConverterStatusTests
             .ToList();
         var other = findings[0] with { Subject = StatusRules.Backup };
 
-        var combined = AttentionList.CombineConverterFindings([other, .. findings]);
+        var combined = PrintingHome.CombineConverterFindings([other, .. findings]);
 
         Assert.Equal([StatusRules.Backup, StatusRules.Converter], combined.Select(finding => finding.Subject));
     }

@@ -51,7 +51,7 @@ public sealed class PollCacheTests : IDisposable
     [InlineData(10_000, 2)]
     [InlineData(10_001, 30)]
     public void GetLifetime_ByEventSize_IsLongerOnlyForALargeEvent(int attendees, int seconds) =>
-        Assert.Equal(TimeSpan.FromSeconds(seconds), PollCache.GetLifetime(attendees, TimeSpan.FromSeconds(30)));
+        Assert.Equal(TimeSpan.FromSeconds(seconds), PollLifetimes.GetLifetime(attendees, TimeSpan.FromSeconds(30)));
 
     private Task<int> ReadAsync(Caller caller) =>
         _cache.ReadAsync(caller, "key", TimeSpan.FromHours(1), CountAsync, Cancellation);

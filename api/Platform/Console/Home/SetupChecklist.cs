@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>Works out which set-up steps an installation has completed. Only administrators see them.</summary>
@@ -8,7 +6,7 @@ internal sealed class SetupChecklist(
     MailServerProvider mailServer,
     StaffAccountStore accounts,
     AccountOptions accountOptions,
-    EventOverviewService events,
+    IEnumerable<IHomeContributor> contributors,
     SettingStore settings,
     AuditTrail audit
 )
@@ -24,8 +22,9 @@ internal sealed class SetupChecklist(
         }
 
         var organisation = organisations.Current;
-        var hasEvent = await events.AnyOwnEventExistsAsync(cancellationToken);
-        List<SetupStep> steps = [.. ListSettingsSteps(organisation, hasEvent)];
+        var moduleSteps = await ListModuleStepsAsync(organisation, cancellationToken);
+        var hasStarted = moduleSteps.Exists(step => step.IsDone);
+        List<SetupStep> steps = [.. ListSettingsSteps(organisation, hasStarted)];
         if (accountOptions.Enabled)
         {
             var team = await accounts.ListAsync(new(Limit: 1), cancellationToken);
@@ -40,19 +39,7 @@ internal sealed class SetupChecklist(
             );
         }
 
-        if (organisation.IsEnabled(TallyingModule.Product))
-        {
-            steps.Add(
-                new SetupStep(
-                    Translatable("Create your first event"),
-                    Translatable("Import attendees from a spreadsheet, then use a phone as a scanner."),
-                    TranslatableIn("set-up step", "Create"),
-                    "/console/campaigns?new=true",
-                    hasEvent
-                )
-            );
-        }
-
+        steps.AddRange(moduleSteps);
         return steps.TrueForAll(step => step.IsDone) ? [] : steps;
     }
 
@@ -64,7 +51,24 @@ internal sealed class SetupChecklist(
             return true;
         });
 
-    private SetupStep[] ListSettingsSteps(OrganisationProfile organisation, bool hasEvent) =>
+    private async Task<List<SetupStep>> ListModuleStepsAsync(
+        OrganisationProfile organisation,
+        CancellationToken cancellationToken
+    )
+    {
+        var steps = new List<SetupStep>();
+        foreach (var contributor in contributors.Where(contributor => organisation.IsEnabled(contributor.Product)))
+        {
+            if (await contributor.FindSetupStepAsync(cancellationToken) is { } step)
+            {
+                steps.Add(step);
+            }
+        }
+
+        return steps;
+    }
+
+    private SetupStep[] ListSettingsSteps(OrganisationProfile organisation, bool hasStarted) =>
         [
             new(
                 Translatable("Add your name, logo and colour"),
@@ -79,7 +83,7 @@ internal sealed class SetupChecklist(
                 TranslatableIn("set-up step", "Choose"),
                 "/console/settings/modules",
                 // Keeping all modules is also a choice, which shows when the organisation starts to work.
-                IsDone: !organisation.DisabledModules.IsEmpty || hasEvent
+                IsDone: !organisation.DisabledModules.IsEmpty || hasStarted
             ),
             new(
                 Translatable("Connect your mail server"),

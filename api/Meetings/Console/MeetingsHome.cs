@@ -1,0 +1,48 @@
+using Actors.Api.Meetings;
+using Actors.Api.StaffConsole.Home;
+
+namespace Actors.Api.StaffConsole.Meetings;
+
+/// <summary>Reads today's meetings for the home page.</summary>
+internal sealed class MeetingsHome(
+    MeetingStaffService meetings,
+    MeetingList meetingList,
+    PublicOptions publicOptions,
+    TimeProvider time
+) : IHomeContributor
+{
+    private const int MaxMeetings = 50;
+
+    public ProductModule Product => MeetingsModule.Product;
+
+    public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        if (!caller.HasScope(MeetingScopes.Manage))
+        {
+            return null;
+        }
+
+        return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken));
+    }
+
+    private async Task<IReadOnlyList<ListedMeeting>> ListMeetingsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var zone = publicOptions.Zone;
+        var date = zone.ToLocalTime(time.GetUtcNow()).Date;
+        var end = zone.ToInstant(date.AddDays(1));
+
+        // Listing meetings is recorded as access to personal data, so do it only if there is one to show.
+        var next = await meetingList.ListAsync(new(Limit: 1), only: null, zone.ToInstant(date), cancellationToken);
+        if (!next.Items.Any(meeting => meeting.Start < end))
+        {
+            return [];
+        }
+
+        var query = new ListQuery(Limit: MaxMeetings);
+        var page = await meetings.ListAsync(caller, query, running: false, upcoming: true, cancellationToken);
+        return [.. page.Items.Where(meeting => meeting.Start < end)];
+    }
+}

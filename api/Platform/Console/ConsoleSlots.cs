@@ -1,0 +1,30 @@
+namespace Actors.Api.StaffConsole;
+
+/// <summary>The places in the platform's pages for which a module can register a <see cref="SlotContent"/>.</summary>
+/// <remarks>In the home page's columns, <see cref="Home.Today"/> is available as a cascading parameter.</remarks>
+internal static class ConsoleSlots
+{
+    /// <summary>Buttons beside the home page's title.</summary>
+    public const string HomeActions = nameof(HomeActions);
+
+    /// <summary>Notes above the home page's columns.</summary>
+    public const string HomeNotes = nameof(HomeNotes);
+
+    /// <summary>The top of the home page's main column.</summary>
+    public const string HomeTop = nameof(HomeTop);
+
+    /// <summary>The bottom of the home page's main column.</summary>
+    public const string HomeBottom = nameof(HomeBottom);
+
+    /// <summary>Cards in the home page's side column.</summary>
+    public const string HomeSide = nameof(HomeSide);
+
+    /// <summary>Rows in the home page's list of queues.</summary>
+    public const string HomeDeliveries = nameof(HomeDeliveries);
+
+    /// <summary>The field for the profile's member number label. Parameters: Value and ValueChanged.</summary>
+    public const string MemberNumberLabel = nameof(MemberNumberLabel);
+
+    /// <summary>Returns the place beside the menu entry that leads to a <see cref="MenuPage.Path"/>.</summary>
+    public static string GetMenuTag(string path) => $"MenuTag:{path}";
+}

@@ -1,0 +1,48 @@
+using Actors.Api.Operations;
+using Actors.Api.Printing;
+using Actors.Api.StaffConsole.Home;
+
+namespace Actors.Api.StaffConsole.Printing;
+
+/// <summary>Reads the print terminals for the home page.</summary>
+internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
+{
+    public ProductModule Product => PrintingModule.Product;
+
+    public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        if (!caller.HasScope(PrintScopes.TerminalService))
+        {
+            return null;
+        }
+
+        return new PrintingToday(await terminals.ListTerminalsAsync(caller, cancellationToken));
+    }
+
+    public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today)
+    {
+        // A user who manages the terminals already has an item for each printer fault.
+        var showsTerminals = today.Find<PrintingToday>() is { Terminals.Count: > 0 };
+        return CombineConverterFindings(
+            findings.Where(finding => finding.Subject is not StatusRules.Terminals || !showsTerminals)
+        );
+    }
+
+    /// <summary>Replaces several findings about the converter with one. The status page lists each of them.</summary>
+    public static List<Finding> CombineConverterFindings(IEnumerable<Finding> findings)
+    {
+        var all = findings.ToList();
+        if (all.Count(finding => finding.Subject is StatusRules.Converter) < 2)
+        {
+            return all;
+        }
+
+        var summary = Findings.Create(
+            StatusRules.Converter,
+            FindingLevel.Warning,
+            Translatable("Some documents cannot be printed correctly."),
+            Translatable("The status page lists the packages that the converter lacks.")
+        );
+        return [.. all.Where(finding => finding.Subject is not StatusRules.Converter), summary];
+    }
+}

@@ -1,0 +1,74 @@
+using Actors.Api.StaffConsole.Components;
+using Actors.Api.StaffConsole.Home;
+using Actors.Api.Tallying;
+
+namespace Actors.Api.StaffConsole.Tallying;
+
+/// <summary>The running events, followed by the upcoming ones.</summary>
+internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHomeSummary
+{
+    private const int MaxRunningEvents = 3;
+
+    public bool HasActivity => Events.Count > 0;
+
+    public IEnumerable<EventOverview> Running => Events.Where(overview => overview.IsRunning).Take(MaxRunningEvents);
+
+    public List<EventOverview> ListOthers() =>
+        [.. Events.Where((overview, index) => !overview.IsRunning || index >= MaxRunningEvents).Take(Today.MaxRows)];
+
+    public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
+        Events.SelectMany(overview => CheckEvent(overview, state, formatTime));
+
+    private static IEnumerable<AttentionItem> CheckEvent(
+        EventOverview overview,
+        ConsoleState state,
+        Func<DateTimeOffset?, string> formatTime
+    )
+    {
+        var language = state.PageLanguage;
+        var path = $"/console/campaigns/{overview.Slug}";
+        foreach (var scanner in overview.OfflineScanners)
+        {
+            yield return new AttentionItem(
+                Icons.Named("wifi-off"),
+                IsUrgent: false,
+                language.L("The scanner “{name}” is offline", scanner.Name),
+                language.L("Last synced {time}. It can still check attendees in.", formatTime(scanner.LastSync)),
+                language.L("View scanners"),
+                $"{path}/readers"
+            );
+        }
+
+        if (overview.OpenConflicts > 0)
+        {
+            yield return new AttentionItem(
+                Icons.Named("copy"),
+                IsUrgent: false,
+                language.N(
+                    "{count} check-in conflict to review",
+                    "{count} check-in conflicts to review",
+                    overview.OpenConflicts
+                ),
+                overview.Name,
+                language.L("View conflicts"),
+                path
+            );
+        }
+
+        if (overview.FailedEmails > 0 && state.Caller.HasScope(TallyScopes.Write, overview.Slug))
+        {
+            yield return new AttentionItem(
+                Icons.Named("mail-x"),
+                IsUrgent: false,
+                language.N(
+                    "{count} ticket email was not delivered",
+                    "{count} ticket emails were not delivered",
+                    overview.FailedEmails
+                ),
+                overview.Name,
+                language.L("Fix addresses"),
+                $"{path}/tickets"
+            );
+        }
+    }
+}
