@@ -18,7 +18,10 @@ public static class SiloSettings
             .Add<OtlpOptions>()
             .Add<PrometheusOptions>()
             .Add<PublicOptions>()
-            .Add<OrganisationOptions>(options => options.ValidateModules([.. modules.Select(module => module.Product)]))
+            .Add<OrganisationOptions>()
+            .AddValidation<OrganisationOptions>(options =>
+                options.ValidateModules([.. modules.Select(module => module.Product)])
+            )
             .Add<WebhookOptions>()
             .AddFrameworkSettings("Logging", "Environment", "ContentRoot", "ApplicationName", "ShutdownTimeoutSeconds");
         foreach (var module in modules)
