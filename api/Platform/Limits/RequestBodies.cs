@@ -150,7 +150,7 @@ internal static class RequestBodies
         var context = new ValidationContext(value, services, items: null);
         return Validator.TryValidateObject(value, context, errors, validateAllProperties: true)
             ? null
-            : ValidationMessages.ToLocalizableText(errors[0].ErrorMessage ?? "");
+            : ValidationMessages.GetText(errors[0]);
     }
 
     private static async ValueTask<ReadResult> BufferBodyAsync(HttpContext http, PipeReader reader, int maxBytes)

@@ -48,7 +48,7 @@ internal sealed class ProblemException(
                 results
                     .GroupBy(
                         result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")),
-                        result => ValidationMessages.ToLocalizableText(result.ErrorMessage ?? "")
+                        ValidationMessages.GetText
                     )
                     .ToDictionary(errors => errors.Key, errors => errors.ToArray())
             );

@@ -15,7 +15,7 @@ internal static partial class ValidationMessages
     /// </summary>
     private const int MaxMessageLength = 1000;
 
-    /// <summary>The templates of all validation messages that contain a value, such as the field's name.</summary>
+    /// <summary>The templates of the shared validation messages that contain a value, such as the field's name.</summary>
     private static readonly Func<string[], LocalizableText>[] s_templates =
     [
         values => Translatable("The {field} field is required.", values[0]),
@@ -72,23 +72,21 @@ internal static partial class ValidationMessages
         values =>
             Translatable("{field} must be an http or https address, or a path that begins with one slash.", values[0]),
         values => Translatable("{field} must be a time of day, such as 22:00.", values[0]),
-        values =>
-            Translatable("Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.", values[0]),
         values => Translatable("'{field}' must be a single line of 1 to {max} characters.", values[0], values[1]),
-        values =>
-            Translatable(
-                "'readable_metadatas' must have at most {keys} keys of 1 to {max} characters.",
-                values[0],
-                values[1]
-            ),
     ];
 
     private static readonly Regex[] s_patterns = Array.ConvertAll(s_templates, CreatePattern);
 
     /// <summary>Creates the result of a failed <see cref="IValidatableObject"/> check.</summary>
-    /// <param name="text">A text without placeholders, or one of this class's templates.</param>
+    /// <param name="text">
+    /// The message. If the object is an endpoint parameter, ASP.NET Core keeps only the English string, so the text
+    /// must have no placeholders or be one of this class's templates.
+    /// </param>
     public static ValidationResult ToValidationResult(this LocalizableText text, params string[] memberNames) =>
-        new(text.ToString(), memberNames);
+        new TranslatableResult(text, memberNames);
+
+    public static LocalizableText GetText(ValidationResult result) =>
+        result is TranslatableResult known ? known.Text : ToLocalizableText(result.ErrorMessage ?? "");
 
     /// <summary>Returns the translatable form of an English message. An unknown message stays in English.</summary>
     public static LocalizableText ToLocalizableText(string message)
@@ -120,4 +118,10 @@ internal static partial class ValidationMessages
 
     [GeneratedRegex(@"\{[a-z]+\}", RegexOptions.NonBacktracking)]
     private static partial Regex PlaceholderRegex();
+
+    private sealed class TranslatableResult(LocalizableText text, string[] memberNames)
+        : ValidationResult(text.ToString(), memberNames)
+    {
+        public LocalizableText Text { get; } = text;
+    }
 }
