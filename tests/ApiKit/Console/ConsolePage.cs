@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Security.Claims;
 using Actors.Api.StaffConsole;
 using AngleSharp.Dom;
@@ -260,6 +261,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(_ =>
             ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
         );
+        AddInjectedLists(services, api);
         foreach (var module in ModuleDefaults.All)
         {
             module.AddComponentServices(services, api);
@@ -267,6 +269,23 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
         _state = services.GetRequiredService<ConsoleState>();
         await _state.OnCircuitOpenedAsync(circuit: null!, TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>bUnit's container resolves every <c>IEnumerable</c> as empty, so it never asks the fallback.</summary>
+    private static void AddInjectedLists(IServiceCollection services, IServiceProvider api)
+    {
+        var lists = api.GetRequiredService<ConsoleModules>()
+            .AdditionalAssemblies.Append(typeof(ConsoleState).Assembly)
+            .SelectMany(assembly => assembly.GetExportedTypes())
+            .Where(type => type.IsAssignableTo(typeof(IComponent)))
+            .SelectMany(type => type.GetProperties(BindingFlags.Instance | BindingFlags.NonPublic))
+            .Where(property => property.IsDefined(typeof(InjectAttribute)))
+            .Select(property => property.PropertyType)
+            .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IEnumerable<>));
+        foreach (var list in lists.Distinct())
+        {
+            services.AddSingleton(list, api.GetRequiredService(list));
+        }
     }
 
     private async Task RunAndWaitForRenderAsync(Func<Task> action)
