@@ -1,4 +1,5 @@
 using Actors.Api.Operations;
+using Actors.Api.StaffConsole;
 using Actors.Api.StaffConsole.Meetings;
 
 namespace Actors.Api.Meetings;
@@ -9,7 +10,7 @@ internal static class MeetingsOperations
     public static void AddMeetingsOperations(this IServiceCollection services)
     {
         services.AddSingleton<BbbTestService>();
-        services.AddSingleton(new ConnectionTestCard(MeetingsModule.Product, typeof(BbbTestCard), Order: 20));
+        services.AddSingleton(new SlotContent(ConsoleSlots.ConnectionTests, typeof(BbbTestCard), Order: 20));
     }
 
     public static void MapBbbTest(this IEndpointRouteBuilder app) =>

@@ -1,4 +1,5 @@
 using Actors.Api.Operations;
+using Actors.Api.StaffConsole;
 using Actors.Api.StaffConsole.Notifications;
 
 namespace Actors.Api.Notifications;
@@ -11,9 +12,9 @@ internal static class NotificationsOperations
         services.AddSingleton<StatusCheck, PushStatusCheck>();
         services.AddResponsePart<StoredStatus, PushQueueStatus>();
         services.AddSingleton<PushTestService>();
-        services.AddSingleton(new ConnectionTestCard(NotificationsModule.Product, typeof(PushTestCard), Order: 10));
+        services.AddSingleton(new SlotContent(ConsoleSlots.ConnectionTests, typeof(PushTestCard), Order: 10));
         services.AddSingleton<SecretsService>();
-        services.AddSingleton(new SecretCard(typeof(UserTokenKeyCard)));
+        services.AddSingleton(new SlotContent(ConsoleSlots.Secrets, typeof(UserTokenKeyCard)));
     }
 
     public static void MapPushTest(this IEndpointRouteBuilder app) =>

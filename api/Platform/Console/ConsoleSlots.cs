@@ -25,6 +25,12 @@ internal static class ConsoleSlots
     /// <summary>The field for the profile's member number label. Parameters: Value and ValueChanged.</summary>
     public const string MemberNumberLabel = nameof(MemberNumberLabel);
 
+    /// <summary>Cards on the page of connection tests.</summary>
+    public const string ConnectionTests = nameof(ConnectionTests);
+
+    /// <summary>Cards on the page of secrets.</summary>
+    public const string Secrets = nameof(Secrets);
+
     /// <summary>Returns the place beside the menu entry that leads to a <see cref="MenuPage.Path"/>.</summary>
     public static string GetMenuTag(string path) => $"MenuTag:{path}";
 }
