@@ -8,13 +8,9 @@ internal static class StatusRules
     public const string Storage = "storage";
     public const string Queues = "queues";
     public const string Backup = "backup";
-    public const string Readers = "readers";
-    public const string Campaigns = "campaigns";
     public const string PersonalData = "privacy";
-    public const string Converter = "converter";
-    public const string Terminals = "terminals";
 
     /// <summary>Returns the path of the console page that deals with a finding about an event, or null.</summary>
     public static string? FindEventPage(Finding finding) =>
-        finding is { Subject: Campaigns or Readers, Detail: ['/', ..] } ? finding.Detail : null;
+        finding.Detail is { } path && path.StartsWith("/console/", StringComparison.Ordinal) ? path : null;
 }

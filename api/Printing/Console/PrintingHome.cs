@@ -1,4 +1,3 @@
-using Actors.Api.Operations;
 using Actors.Api.Printing;
 using Actors.Api.StaffConsole.Home;
 
@@ -24,7 +23,7 @@ internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
         // A user who manages the terminals already has an item for each printer fault.
         var showsTerminals = today.Find<PrintingToday>() is { Terminals.Count: > 0 };
         return CombineConverterFindings(
-            findings.Where(finding => finding.Subject is not StatusRules.Terminals || !showsTerminals)
+            findings.Where(finding => finding.Subject is not PrintingSubjects.Terminals || !showsTerminals)
         );
     }
 
@@ -32,17 +31,17 @@ internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
     public static List<Finding> CombineConverterFindings(IEnumerable<Finding> findings)
     {
         var all = findings.ToList();
-        if (all.Count(finding => finding.Subject is StatusRules.Converter) < 2)
+        if (all.Count(finding => finding.Subject is PrintingSubjects.Converter) < 2)
         {
             return all;
         }
 
         var summary = Findings.Create(
-            StatusRules.Converter,
+            PrintingSubjects.Converter,
             FindingLevel.Warning,
             Translatable("Some documents cannot be printed correctly."),
             Translatable("The status page lists the packages that the converter lacks.")
         );
-        return [.. all.Where(finding => finding.Subject is not StatusRules.Converter), summary];
+        return [.. all.Where(finding => finding.Subject is not PrintingSubjects.Converter), summary];
     }
 }

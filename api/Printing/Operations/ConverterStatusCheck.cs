@@ -13,7 +13,7 @@ internal sealed class ConverterStatusCheck(DocumentConverter converter)
     public override IEnumerable<Finding> Evaluate(StatusReport status) =>
         GetGaps(status)
             .Where(gap => gap.IsFault)
-            .Select(gap => Findings.Create(StatusRules.Converter, Warning, gap.Effect, gap.Remedy));
+            .Select(gap => Findings.Create(PrintingSubjects.Converter, Warning, gap.Effect, gap.Remedy));
 
     public override StatusCard? DescribeCard(StatusReport status)
     {

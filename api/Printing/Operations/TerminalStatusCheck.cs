@@ -18,7 +18,7 @@ internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(or
     {
         var problem = (object?)PrinterFaultTexts.Find(fault.Problem) ?? fault.Problem;
         return Findings.Create(
-            StatusRules.Terminals,
+            PrintingSubjects.Terminals,
             Warning,
             Translatable("The print terminal “{name}” reports a fault: {problem}.", fault.Name, problem),
             Translatable("Check its printer. This warning disappears when the printer works again.")

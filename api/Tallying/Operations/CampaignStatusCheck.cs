@@ -55,7 +55,7 @@ internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningS
 
     private static Finding DescribeAnonymisation(ScheduledAnonymisation scheduled) =>
         Findings.Create(
-            StatusRules.Campaigns,
+            TallyingSubjects.Campaigns,
             Warning,
             Translatable(
                 "The event {slug} is unused and will be anonymised on {date}.",
@@ -68,7 +68,7 @@ internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningS
 
     private static Finding DescribeSpeedWarning(SpeedWarning warning) =>
         Findings.Create(
-            StatusRules.Readers,
+            TallyingSubjects.Readers,
             Warning,
             Translatable(
                 "The scanner “{name}” of the event {slug} scanned faster than people can walk.",

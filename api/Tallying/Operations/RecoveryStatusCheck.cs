@@ -76,7 +76,7 @@ internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(ord
     {
         var listed = string.Join(", ", names.Length > MaxNamedReaders ? [.. names[..MaxNamedReaders], "…"] : names);
         return Findings.Create(
-            StatusRules.Readers,
+            TallyingSubjects.Readers,
             Warning,
             Translatable(
                 "These scanners of the event {slug} have not sent their scans again "

@@ -25,7 +25,7 @@ internal sealed class WalletStatusCheck(WalletPass wallet) : StatusCheck(order: 
                 ? Translatable("The certificate for Wallet passes expires within {days} days.", NoticeDays)
                 : Translatable("The certificate for Wallet passes has expired, so tickets no longer offer them.");
         yield return Findings.Create(
-            StatusRules.Campaigns,
+            TallyingSubjects.Campaigns,
             Warning,
             message,
             Translatable("Renew it with Apple, replace the file in Wallet:Certificate, and restart Actors.")

@@ -43,13 +43,13 @@ public sealed class ConverterStatusTests
     {
         var findings = ConverterGaps
             .Find($"{AllPrograms} lacks:formulas lacks:cjk lacks:emoji".Split(' '))
-            .Select(gap => Findings.Create(StatusRules.Converter, FindingLevel.Warning, gap.Effect, gap.Remedy))
+            .Select(gap => Findings.Create(PrintingSubjects.Converter, FindingLevel.Warning, gap.Effect, gap.Remedy))
             .ToList();
         var other = findings[0] with { Subject = StatusRules.Backup };
 
         var combined = PrintingHome.CombineConverterFindings([other, .. findings]);
 
-        Assert.Equal([StatusRules.Backup, StatusRules.Converter], combined.Select(finding => finding.Subject));
+        Assert.Equal([StatusRules.Backup, PrintingSubjects.Converter], combined.Select(finding => finding.Subject));
     }
 
     [Fact]

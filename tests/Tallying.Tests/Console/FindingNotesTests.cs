@@ -1,5 +1,6 @@
 using Actors.Api.Operations;
 using Actors.Api.StaffConsole.Administration;
+using Actors.Api.Tallying;
 using Actors.Operations;
 
 namespace Actors.Tallying.Tests.StaffConsole;
@@ -14,7 +15,7 @@ public sealed class FindingNotesTests(ConsoleHost host)
         var message = Translatable("All is well.");
         Finding[] findings =
         [
-            Findings.Create(StatusRules.Readers, FindingLevel.Warning, message, detail: EventPage),
+            Findings.Create(TallyingSubjects.Readers, FindingLevel.Warning, message, detail: EventPage),
             Findings.Create(StatusRules.Storage, FindingLevel.Warning, message, detail: "/var/data"),
         ];
 

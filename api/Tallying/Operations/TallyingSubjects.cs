@@ -1,0 +1,8 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>The subjects of this module's status findings.</summary>
+internal static class TallyingSubjects
+{
+    public const string Readers = "readers";
+    public const string Campaigns = "campaigns";
+}
