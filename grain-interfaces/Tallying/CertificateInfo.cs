@@ -50,4 +50,7 @@ public sealed record CertificateInfo(
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
     public CertificateChange ToChangeWithoutData() =>
         new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased);
+
+    /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>
+    public CertificateInfo WithoutPersonalData() => this with { Data = [], Metadata = [], QrText = "", Note = null };
 }

@@ -227,12 +227,13 @@ internal sealed class AttendeeGrain(
         }
 
         var content = newHolder ?? new(campaign, old.Data, old.Metadata, old.ValidityStart, old.ValidityEnd);
-        var ticket = new TicketChange(
-            change.Type ?? old.Type,
-            change.Blocked ?? old.Blocked,
-            newHolder is null ? old.Note : change.Note,
-            change.Barcodes
-        );
+        var ticket = newHolder is null
+            ? TicketChange.CopyFrom(old)
+            : change with
+            {
+                Type = change.Type ?? old.Type,
+                Blocked = change.Blocked ?? old.Blocked,
+            };
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
         var saved = await replacement.SaveAsync(content with { Ticket = ticket });
         if (saved.Status == SaveCertificateStatus.BarcodeTaken)

@@ -1,21 +1,15 @@
-using Actors.Privacy;
-
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignGrain"/>
 internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
     [PersistentState("campaign-zone-counts")] IPersistentState<CampaignCounts> counts,
-    EntryRulesCache rules,
-    ConflictStore conflicts,
-    ITallyLog tallyLog,
-    CertificateStore certificates,
     CampaignStore campaigns,
-    CampaignLifecycleStore lifecycles,
-    ErasureStore erasures,
-    CertificateSecrets secrets,
+    EntryRulesCache rules,
+    CampaignRecords records,
+    OccupancyTracker occupancy,
+    LifecycleTracker lifecycle,
     TimeProvider time,
-    TallyingInstruments instruments,
     ILogger<CampaignGrain> logger
 ) : Grain, ICampaignGrain, IMayBeEmpty
 {
@@ -30,11 +24,7 @@ internal sealed partial class CampaignGrain(
     /// </summary>
     private CampaignState? _savedState;
     private ECDsa? _signingKey;
-
-    private CampaignScanCounter _scanCounter = null!;
-    private Task? _countsUpdate;
     private IGrainTimer? _storeCountsTimer;
-    private bool _wasFull;
 
     private string Slug => this.GetId();
 
@@ -42,9 +32,9 @@ internal sealed partial class CampaignGrain(
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _lifecycle = await lifecycles.GetAsync(Slug, cancellationToken);
+        await lifecycle.LoadAsync(this, cancellationToken);
         ApplyState(state.RecordExists ? state.State : null);
-        _scanCounter = new CampaignScanCounter(counts.RecordExists ? counts.State : null);
+        occupancy.Reset(counts.RecordExists ? counts.State : null);
         try
         {
             // The campaign's row in the campaign list may be stale, because its last write may have failed.
@@ -63,11 +53,11 @@ internal sealed partial class CampaignGrain(
     }
 
     public Task<CampaignInfo?> GetAsync() =>
-        Task.FromResult(_savedState is null ? null : _savedState.ToInfo(Slug) with { Lifecycle = _lifecycle });
+        Task.FromResult(_savedState is null ? null : _savedState.ToInfo(Slug) with { Lifecycle = lifecycle.Current });
 
     public async Task<CampaignInfo?> CreateAsync(Guid requestId, CampaignChange change)
     {
-        if (IsClosed)
+        if (lifecycle.IsClosed)
         {
             return null;
         }
@@ -83,7 +73,7 @@ internal sealed partial class CampaignGrain(
 
     public Task<CampaignInfo> ApplyAsync(CampaignChange change)
     {
-        if (IsClosed)
+        if (lifecycle.IsClosed)
         {
             // The API checks this first, so only a concurrent request gets here.
             throw new InvalidOperationException($"Campaign {Slug} is closed.");
@@ -129,39 +119,21 @@ internal sealed partial class CampaignGrain(
             return null;
         }
 
-        // Callers such as the chaos tool take this list as proof of what is stored, so it must not come from a cache.
-        var since = time.GetUtcNow() - TallyLog.RecentWindow;
-        var page = await tallyLog.ReadSinceAsync(Slug, after, limit, since, LogSource.Database);
+        var page = await records.ReadEventsAsync(Slug, after, limit);
 
         // The rows are anonymised in the background, so some may still have names.
-        return IsClosed ? page with { Events = [.. page.Events.Select(AnonymousReaders.RemoveNames)] } : page;
+        return lifecycle.IsClosed ? page with { Events = [.. page.Events.Select(AnonymousReaders.RemoveNames)] } : page;
     }
 
     public async Task<ConflictPage?> ReadConflictsAsync(long after, int limit) =>
-        _savedState is null ? null : await conflicts.ReadAsync(Slug, after, limit, CancellationToken.None);
+        _savedState is null ? null : await records.ReadConflictsAsync(Slug, after, limit);
 
-    public async Task<ConflictInfo?> ResolveConflictAsync(Guid eventId)
-    {
-        var conflict = await conflicts.FindAsync(Slug, eventId, CancellationToken.None);
-        if (conflict is not { ResolvedAt: null })
-        {
-            return conflict;
-        }
-
-        // There is no need to notify the readers. Their silos poll the scan log and will find the resolution there.
-        var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
-        var resolution = Scan.CreateForStaff(Guid.NewGuid(), Slug, TallyEventType.Resolve, now);
-        await GrainFactory
-            .GetCertificateGrain(conflict.CertificateId)
-            .ScanAsync(resolution with { RelatedEventId = eventId });
-        return conflict with { ResolvedAt = now };
-    }
+    public Task<ConflictInfo?> ResolveConflictAsync(Guid eventId) => records.ResolveConflictAsync(Slug, eventId);
 
     public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit) =>
-        _savedState is null ? null : await certificates.ReadChangesAsync(Slug, after, limit, CancellationToken.None);
+        _savedState is null ? null : await records.ReadChangesAsync(Slug, after, limit);
 
-    public async Task<ImmutableArray<Guid>> FindByCodeAsync(string code) =>
-        await certificates.FindByCodeAsync(Slug, code, CancellationToken.None);
+    public Task<ImmutableArray<Guid>> FindByCodeAsync(string code) => records.FindByCodeAsync(Slug, code);
 
     public async Task<CampaignStatistics?> GetStatisticsAsync()
     {
@@ -172,7 +144,7 @@ internal sealed partial class CampaignGrain(
 
         var current = (await rules.GetAsync(Slug)).GetCurrent();
         await UpdateCountsAsync();
-        return _scanCounter.GetStatistics(current, _savedState.Capacity, time.GetUtcNow());
+        return occupancy.Counter.GetStatistics(current, _savedState.Capacity, time.GetUtcNow());
     }
 
     public async Task<CampaignCounters?> GetCountersAsync()
@@ -184,44 +156,90 @@ internal sealed partial class CampaignGrain(
 
         var current = (await rules.GetAsync(Slug)).GetCurrent();
         await UpdateCountsAsync();
-        var counters = _scanCounter.GetCounters(current, _savedState.Capacity, time.GetUtcNow());
-        if (counters.IsFull && !_wasFull)
-        {
-            instruments.CapacityReached.Add(1);
-            LogFull(Slug, counters.Inside, counters.Capacity!.Value);
-        }
-
-        _wasFull = counters.IsFull;
-        return counters;
+        return occupancy.GetCounters(Slug, current, _savedState.Capacity);
     }
 
     public async Task<long> ReservePlaceAsync(string zone, int capacity, Guid eventId)
     {
         await UpdateCountsAsync();
-        return _scanCounter.ReservePlace(zone, capacity, eventId, time.GetUtcNow());
+        return occupancy.Counter.ReservePlace(zone, capacity, eventId, time.GetUtcNow());
     }
 
-    /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>
+    public async Task<CampaignLifecycle?> SetArchivedAsync(bool isArchived) =>
+        _savedState is null ? null : await lifecycle.SetArchivedAsync(isArchived);
+
+    public async Task<CampaignLifecycle?> PostponeAsync(DateTimeOffset until) =>
+        _savedState is null ? null : await lifecycle.PostponeAsync(until);
+
+    public Task ScheduleAsync(DateTimeOffset? anonymiseAt) => lifecycle.ScheduleAsync(anonymiseAt);
+
+    public async Task AnonymiseIfDueAsync()
+    {
+        if (lifecycle.Current.AnonymiseAt <= time.GetUtcNow())
+        {
+            await RequestErasureAsync(CampaignErasure.Anonymisation);
+        }
+    }
+
+    public async Task<CampaignLifecycle?> RequestErasureAsync(CampaignErasure erasure)
+    {
+        if (_savedState is null && !lifecycle.IsClosed)
+        {
+            return null;
+        }
+
+        if (!lifecycle.HasCompleted(erasure))
+        {
+            // The request comes first. After a crash in between, the erasure job closes the campaign.
+            await lifecycle.RequestErasureAsync(erasure);
+            await CloseAsync(erasure);
+        }
+
+        return lifecycle.Current;
+    }
+
+    public async Task<CampaignErasure> CloseAsync(CampaignErasure erasure)
+    {
+        await lifecycle.BeginErasureAsync(erasure);
+        await GrainFactory.GetEntryRulesGrain(Slug).CloseAsync();
+        if (_savedState is not null && lifecycle.CurrentErasure == CampaignErasure.Anonymisation)
+        {
+            // Count all scans while they still have their gates.
+            await UpdateCountsAsync();
+        }
+
+        return lifecycle.CurrentErasure;
+    }
+
+    public async Task<bool> CompleteErasureAsync(CampaignErasure erasure)
+    {
+        if (!lifecycle.IsClosed || erasure != lifecycle.CurrentErasure)
+        {
+            return false;
+        }
+
+        if (erasure == CampaignErasure.Deletion)
+        {
+            await DeleteStateAsync();
+        }
+        else if (_savedState is { } campaign)
+        {
+            await AnonymiseStateAsync(campaign);
+        }
+
+        await lifecycle.CompleteErasureAsync(erasure);
+        return true;
+    }
+
     private async Task UpdateCountsAsync()
     {
-        if (_countsUpdate is { IsCompleted: false } running)
+        await occupancy.CatchUpAsync(Slug);
+        if (lifecycle.IsClosed)
         {
-            // The update in progress may miss the newest scans, so wait for it and then start another.
-            await running;
+            occupancy.Counter.Anonymise();
         }
 
-        if (_countsUpdate is null or { IsCompleted: true })
-        {
-            _countsUpdate = _scanCounter.CatchUpAsync(tallyLog, Slug);
-        }
-
-        await _countsUpdate;
-        if (IsClosed)
-        {
-            _scanCounter.Anonymise();
-        }
-
-        if (_savedState is not null && _scanCounter.Cursor != counts.State.Cursor)
+        if (_savedState is not null && occupancy.Counter.Cursor != counts.State.Cursor)
         {
             _storeCountsTimer ??= this.RegisterGrainTimer(StoreCountsAsync, s_countsSaveInterval, s_countsSaveInterval);
         }
@@ -229,14 +247,14 @@ internal sealed partial class CampaignGrain(
 
     private async Task StoreCountsAsync()
     {
-        if (_savedState is null || _scanCounter.Cursor == counts.State.Cursor)
+        if (_savedState is null || occupancy.Counter.Cursor == counts.State.Cursor)
         {
             _storeCountsTimer?.Dispose();
             _storeCountsTimer = null;
             return;
         }
 
-        await this.StoreAsync(counts, _scanCounter.ToState());
+        await this.StoreAsync(counts, occupancy.Counter.ToState());
     }
 
     private async Task<CampaignInfo> StoreIfChangedAsync(CampaignState next)
@@ -289,15 +307,32 @@ internal sealed partial class CampaignGrain(
         return new StoredKey(key.ExportPkcs8PrivateKey(), info.KeyId, info.X, info.Y, info.CreatedAt);
     }
 
+    /// <remarks>
+    /// The keys are replaced, because the UUIDs of imported attendees are derived from the first key and an email
+    /// address or a name. With that key, one could still test whether a given person attended.
+    /// </remarks>
+    private async Task AnonymiseStateAsync(CampaignState campaign)
+    {
+        await UpdateCountsAsync();
+        await this.StoreAsync(counts, occupancy.Counter.ToState());
+        var key = CreateKey() with { CreatedAt = campaign.Keys[0].CreatedAt };
+        var doors = campaign.Doors is { } former ? former with { Gates = null } : null;
+        await StoreAsync(campaign with { Keys = [key], Doors = doors });
+    }
+
+    private async Task DeleteStateAsync()
+    {
+        await GrainFactory.GetEntryRulesGrain(Slug).DeleteAsync();
+        await this.ClearIfStoredAsync(state);
+        ApplyState(stored: null);
+        occupancy.Reset(stored: null);
+        await this.ClearIfStoredAsync(counts);
+        await campaigns.DeleteCampaignAsync(Slug, CancellationToken.None);
+    }
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to check the list entry of campaign {Campaign}.")]
     private partial void LogListNotRepaired(Exception exception, string campaign);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Campaign {Campaign} rotated its signing key to {KeyId}.")]
     private partial void LogRotated(string campaign, string keyId);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Campaign {Campaign} is full: {Inside} attendees are inside and the capacity is {Capacity}."
-    )]
-    private partial void LogFull(string campaign, long inside, int capacity);
 }

@@ -12,19 +12,21 @@ namespace Actors.Tallying;
 [CollectionAgeLimit(Minutes = 2)]
 internal sealed partial class CertificateGrain(
     CertificateStore store,
-    BarcodeStore barcodeStore,
-    ScanServices services,
-    CertificateSecrets secrets,
-    WalkInStore walkIns,
-    WalkInMailer walkInMailer,
+    ITallyLog tallyLog,
+    EntryRulesCache entryRules,
+    ScanDecider decider,
+    CertificateWriter writer,
+    WalkInIssuer walkIns,
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<CertificateGrain> logger
-) : Grain, ICertificateGrain, IMayBeEmpty
+) : Grain, ICertificateGrain, IMayBeEmpty, IIncomingGrainCallFilter
 {
-    private const int MaxPastTerms = 32;
+    private const int MaxAttempts = 5;
 
     private StoredCertificate _cached = null!;
+
+    private readonly PassageCache _passages = decider.CreatePassageCache();
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -34,6 +36,46 @@ internal sealed partial class CertificateGrain(
     {
         _cached = await store.FindAsync(Id);
         activations.Track(GrainContext);
+    }
+
+    public async Task<ScanResponse> ScanAsync(Scan scan)
+    {
+        var rules = await entryRules.GetAsync(scan.Campaign);
+        if (rules.IsClosed)
+        {
+            // The scan stays unconfirmed. The campaign's readers are ended within seconds.
+            throw new InvalidOperationException($"Campaign {scan.Campaign} is closed.");
+        }
+
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            var row = await BuildRowAsync(scan, rules);
+            if (await AppendAsync(row) is { } position)
+            {
+                _passages.Apply(row);
+                LogDecided(new MaskedUuid(row.Certificate), scan.EventId, row.Scan.Answer, row.Decision.Effect);
+                decider.StartFollowUps(row, _cached.Content);
+                return CreateResponse(row, position);
+            }
+
+            if (await tallyLog.FindAsync(scan.EventId) is { } stored)
+            {
+                // The event ID is already in the log. Return the stored decision only if it is for this certificate.
+                // Otherwise a reused ID could admit a second ticket.
+                if (stored.Certificate != Id)
+                {
+                    return new ScanResponse(new ScanDecision(ScanEffect.Rejected), Place: null);
+                }
+
+                // The first attempt may have ended with a crash before it started the follow-ups.
+                decider.StartFollowUps(stored, _cached.Content);
+                return CreateResponse(stored, position: null);
+            }
+
+            _cached = await store.FindAsync(Id);
+        }
+
+        throw CreateWriteConflictException();
     }
 
     public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.Content);
@@ -48,24 +90,19 @@ internal sealed partial class CertificateGrain(
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
         // Look the campaign up first, so that a made-up slug does not get rules in the cache.
-        if (await secrets.FindAsync(command.Campaign) is not null && await IsClosedAsync(command.Campaign))
+        if (await writer.CampaignExistsAsync(command.Campaign) && await IsClosedAsync(command.Campaign))
         {
             return new(SaveCertificateStatus.CampaignClosed, Certificate: null);
         }
 
-        // The QR code stores whole seconds. Truncate, so that this grain and offline readers agree on validity.
-        command = command with
-        {
-            ValidityStart = TruncateToSeconds(command.ValidityStart),
-            ValidityEnd = TruncateToSeconds(command.ValidityEnd),
-        };
+        command = CertificateEdits.TruncateValidity(command);
         if (command.Expected is not null && !HasContent(command.Expected))
         {
             // Another activation may have changed the certificate, so reload it before rejecting the edit.
             _cached = await store.FindAsync(Id);
         }
 
-        if (Validate(command) is { } problem)
+        if (CertificateEdits.Validate(_cached.Content, command) is { } problem)
         {
             return Reject(problem);
         }
@@ -84,7 +121,7 @@ internal sealed partial class CertificateGrain(
                 return new(SaveCertificateStatus.Changed, Certificate: null);
             }
 
-            next = await SignAsync(command);
+            next = await writer.SignAsync(Id, _cached.Content, command);
         }
 
         if (next is null)
@@ -120,7 +157,7 @@ internal sealed partial class CertificateGrain(
         if (certificate.Revoked)
         {
             // An earlier attempt may have failed before it notified the readers.
-            NotifyReaders(campaign);
+            writer.NotifyReaders(campaign);
         }
         else
         {
@@ -132,34 +169,52 @@ internal sealed partial class CertificateGrain(
         return _cached.Content;
     }
 
+    public async Task EraseAsync(string campaign, bool revoke)
+    {
+        // Another activation may have created or changed the certificate.
+        _cached = await store.FindAsync(Id);
+        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
+        {
+            return;
+        }
+
+        if (!certificate.Erased)
+        {
+            await StoreIfChangedAsync(CertificateEdits.Erase(certificate, revoke, time.GetUtcNow()));
+        }
+
+        if (revoke)
+        {
+            await RevokeAsync(campaign);
+        }
+    }
+
+    public async Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command)
+    {
+        // Another activation may have created the certificate, which must not be overwritten.
+        _cached = await store.FindAsync(Id);
+        return await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
+    }
+
+    /// <remarks>
+    /// A closed campaign is erased in bulk, without calling its certificate grains. This filter keeps an activation
+    /// from returning the content that it cached before, and from writing that content back.
+    /// </remarks>
+    Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context) =>
+        _cached?.Content is { } certificate ? ReloadAndInvokeAsync(certificate.Campaign, context) : context.Invoke();
+
     private async Task<SaveCertificateOutcome> SaveWithChangeAsync(CertificateInfo certificate, TicketChange? change)
     {
-        var next = change is null ? certificate : Apply(certificate, change);
+        var next = change?.ApplyTo(certificate) ?? certificate;
         if (change?.Barcodes is { } barcodes && !Barcodes.AreSame(barcodes, certificate.Barcodes))
         {
-            return await SaveWithBarcodesAsync(next, [.. barcodes.Distinct()]);
+            var status = await writer.SaveWithBarcodesAsync(next, [.. barcodes.Distinct()], StoreIfChangedAsync);
+            return new(status, status == SaveCertificateStatus.Saved ? _cached.Content : null);
         }
 
         await StoreIfChangedAsync(next);
         return new(SaveCertificateStatus.Saved, _cached.Content);
     }
-
-    private static CertificateInfo Apply(CertificateInfo certificate, TicketChange change) =>
-        certificate with
-        {
-            Type = change.Type is "" ? null : change.Type ?? certificate.Type,
-            Blocked = change.Blocked ?? certificate.Blocked,
-            Note = change.Note is "" ? null : change.Note ?? certificate.Note,
-        };
-
-    private SaveCertificateStatus? Validate(SaveCertificate command) =>
-        _cached.Content switch
-        {
-            _ when !CertificateLimits.AreSatisfiedBy(command.Data, command.Metadata) => SaveCertificateStatus.TooLarge,
-            { } stored when stored.Campaign != command.Campaign => SaveCertificateStatus.OtherCampaign,
-            { Revoked: true } or { Erased: true } => SaveCertificateStatus.Revoked,
-            _ => null,
-        };
 
     private SaveCertificateOutcome Reject(SaveCertificateStatus status) =>
         new(
@@ -168,45 +223,8 @@ internal sealed partial class CertificateGrain(
             IsErased: status == SaveCertificateStatus.Revoked && _cached.Content is { Erased: true }
         );
 
-    private long GetNextVersion() =>
-        Math.Max(time.GetUtcNow().ToUnixTimeSeconds(), (_cached.Content?.Version ?? 0) + 1);
-
     private bool HasContent(CertificateContent content) => _cached.Content?.HasContent(content) is true;
 
-    private async Task<CertificateInfo?> SignAsync(SaveCertificate command)
-    {
-        var version = GetNextVersion();
-        var claims = new CertificateClaims(
-            Id,
-            version,
-            command.ValidityStart?.ToUnixTimeSeconds(),
-            command.ValidityEnd?.ToUnixTimeSeconds(),
-            command.Data
-        );
-        var qrText = await GrainFactory.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]);
-        if (qrText is null)
-        {
-            return null;
-        }
-
-        return new CertificateInfo(
-            Id,
-            command.Campaign,
-            command.Data,
-            command.Metadata,
-            command.ValidityStart,
-            command.ValidityEnd,
-            version,
-            Revoked: false,
-            qrText,
-            Type: _cached.Content?.Type,
-            Blocked: _cached.Content?.Blocked ?? false,
-            Note: _cached.Content?.Note,
-            Barcodes: _cached.Content?.Barcodes
-        );
-    }
-
-    /// <summary>Stores a new revision, and keeps the previous terms for scans that were made before the change.</summary>
     private async Task StoreIfChangedAsync(CertificateInfo next)
     {
         if (_cached.Content is not { } previous)
@@ -220,18 +238,10 @@ internal sealed partial class CertificateGrain(
             return;
         }
 
-        var pastTerms = previous.PastTerms;
-        var haveTermsChanged = next.GetCurrentTerms() != previous.GetCurrentTerms();
-        if (haveTermsChanged)
+        await StoreAsync(CertificateEdits.CreateRevision(previous, next, GetNow()));
+        if (CertificateEdits.ConcernsReaders(previous, next))
         {
-            var replaced = new PastTicketTerms(previous.GetCurrentTerms(), GetNow());
-            pastTerms = [.. (pastTerms ?? []).TakeLast(MaxPastTerms - 1), replaced];
-        }
-
-        await StoreAsync(next with { Revision = previous.Revision + 1, PastTerms = pastTerms });
-        if (haveTermsChanged || next.Note != previous.Note || !Barcodes.AreSame(next.Barcodes, previous.Barcodes))
-        {
-            NotifyReaders(next.Campaign);
+            writer.NotifyReaders(next.Campaign);
         }
 
         if (next.Blocked && !previous.Blocked)
@@ -240,31 +250,102 @@ internal sealed partial class CertificateGrain(
         }
     }
 
-    private void NotifyReaders(string campaign) =>
-        GrainFactory.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
-
     private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
 
-    /// <summary>
-    /// Stores the certificate. A failed or conflicting write deactivates the grain, because its cache may be stale.
-    /// </summary>
     private async Task StoreAsync(CertificateInfo next)
     {
-        var secret = await secrets.FindAsync(next.Campaign)
-            ?? throw new InvalidOperationException($"Campaign {next.Campaign} does not exist.");
-        var hadBarcodes = _cached.Content?.Barcodes is not null;
-        await this.WriteOrDeactivateAsync(async () =>
-        {
-            if (!await store.SaveAsync(next, secret.GetShortCode(Id), hadBarcodes))
-            {
-                throw new InconsistentStateException("Write conflict: another activation changed this certificate.");
-            }
-        });
+        await writer.StoreAsync(this, next, hadBarcodes: _cached.Content?.Barcodes is not null);
         _cached = _cached with { Content = next };
     }
 
-    private static DateTimeOffset? TruncateToSeconds(DateTimeOffset? time) =>
-        time is { } value ? DateTimeOffset.FromUnixTimeSeconds(Math.Max(0, value.ToUnixTimeSeconds())) : null;
+    /// <remarks>
+    /// The cached certificate is stale if a duplicate activation of this grain created or edited it. The certificate is
+    /// therefore reloaded before a scan is refused because of its content.
+    /// </remarks>
+    private async ValueTask<TallyRow> BuildRowAsync(Scan scan, EntryRulesHistory rules)
+    {
+        var row = await decider.DecideAsync(Id, _cached, _passages, scan, rules);
+        if (!ScanDecider.DependsOnContent(row.Scan.Terms?.Objection ?? row.Scan.Answer))
+        {
+            return row;
+        }
+
+        _cached = await store.FindAsync(Id);
+        return await decider.DecideAsync(Id, _cached, _passages, scan, rules);
+    }
+
+    private async Task<long?> AppendAsync(TallyRow row)
+    {
+        var position = await tallyLog.AppendAsync(row);
+        if (position is not null)
+        {
+            _cached = _cached with { LastSequenceNumber = row.SequenceNumber!.Value, State = row.State! };
+        }
+
+        return position;
+    }
+
+    private ScanResponse CreateResponse(TallyRow row, long? position)
+    {
+        var certificate = _cached.Content?.Campaign == row.Scan.Campaign ? _cached.Content.ToChangeWithoutData() : null;
+        return new ScanResponse(
+            row.Decision,
+            position,
+            row.IsReturn,
+            row.Scan,
+            certificate,
+            row.Conflicts?.Opened.ToArray()
+        );
+    }
+
+    /// <summary>
+    /// Appends a row after the certificate was revoked or blocked. If a duplicate activation of this grain then tries to
+    /// admit the certificate, its write conflicts with that row, and it reloads the certificate.
+    /// </summary>
+    private async Task StopDuplicateActivationsAsync(string campaign, bool isRevocation)
+    {
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            if (_cached.State.Revoked)
+            {
+                return;
+            }
+
+            var row = new TallyRow(
+                Id,
+                _cached.LastSequenceNumber + 1,
+                Scan.CreateForStaff(Guid.NewGuid(), campaign, TallyEventType.Revoked, GetNow()),
+                ScanDecisions.None,
+                _cached.State with
+                {
+                    Revoked = isRevocation,
+                }
+            );
+            if (await AppendAsync(row) is not null)
+            {
+                return;
+            }
+
+            _cached = await store.FindAsync(Id);
+        }
+
+        throw CreateWriteConflictException();
+    }
+
+    private static InconsistentStateException CreateWriteConflictException() =>
+        new($"Write conflict after {MaxAttempts} attempts.");
+
+    private async Task ReloadAndInvokeAsync(string campaign, IIncomingGrainCallContext context)
+    {
+        if (await IsClosedAsync(campaign))
+        {
+            _cached = await store.FindAsync(Id);
+        }
+
+        await context.Invoke();
+    }
+
+    private async ValueTask<bool> IsClosedAsync(string campaign) => (await entryRules.GetAsync(campaign)).IsClosed;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Certificate {Certificate} was revoked.")]
     private partial void LogRevoked(MaskedUuid certificate);

@@ -1,39 +1,21 @@
 namespace Actors.Tallying;
 
-/// <summary>
-/// Corrects the times of uploaded scans, passes the scans to their certificate grains, and notifies the campaign's
-/// other readers.
-/// </summary>
+/// <summary>Owns one reader: its settings, its connected pages, and the order of its uploads.</summary>
 internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
-    ITallyLog tallyLog,
     CampaignStore campaigns,
     CertificateSecrets secrets,
     EntryRulesCache rules,
-    SpeedWarningStore speedWarnings,
-    RecoveryStore recovery,
     GossipService gossip,
+    SyncProcessor sync,
+    SpeedMonitor speed,
     TimeProvider time,
-    IOptions<TallyingOptions> options,
-    TallyingInstruments instruments,
     ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IMayBeEmpty
 {
     private const int MaxScansPerBatch = 1_000;
 
-    /// <summary>
-    /// The maximum number of conflicts to push to one reader per batch of scans. Further conflicts can still be read
-    /// from the scan log.
-    /// </summary>
-    private const int MaxPushedConflicts = 100;
-
-    /// <summary>
-    /// The timeout for reading the scan log. After it, the grain responds from its silo's event cache instead. It must
-    /// expire before the API process's call to this grain times out.
-    /// </summary>
-    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
-
-    private static readonly TimeSpan s_lastSyncSaveInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_useSaveInterval = TimeSpan.FromMinutes(10);
 
     private readonly Watchers _watchers = new(time, logger);
     private readonly LastSyncTracker _syncTracker = new();
@@ -44,8 +26,9 @@ internal sealed partial class ReaderGrain(
     /// </summary>
     private ReaderInfo? _reader;
     private CampaignGossip? _gossip;
-    private DateTimeOffset _savedLastSync;
     private int? _unsentScanCount;
+
+    private DateTimeOffset _useSavedAt;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
@@ -120,13 +103,12 @@ internal sealed partial class ReaderGrain(
             return new(status, []);
         }
 
-        instruments.ScansPerBatch.Record(command.Events.Length);
         if (!command.Relayed)
         {
             _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
         }
 
-        var responses = await ProcessScansAsync(_reader!, command, now);
+        var responses = await sync.ProcessScansAsync(this, _reader!, _syncTracker, speed, _gossip!, command, now);
         if (command.Unsent is { } notInBatch)
         {
             // Unconfirmed scans stay queued on the page, so count them as unsent too.
@@ -139,14 +121,19 @@ internal sealed partial class ReaderGrain(
 
         var results = command
             .Events.Select(report =>
-                CreateResult(report, responses.GetValueOrDefault((report.EventId, report.CertificateId)))
+                sync.CreateResult(
+                    _reader!,
+                    _gossip!,
+                    report,
+                    responses.GetValueOrDefault((report.EventId, report.CertificateId))
+                )
             )
             .ToImmutableArray();
         var counters = _gossip!.Counters;
 
         // Every scan reads the log, so these reads share a query. A reader that only polls gets the current end.
         var source = command.Events.IsEmpty ? LogSource.Cache : LogSource.LaggingCache;
-        var events = command.List is { } list ? await ReadEventsAsync(_reader!, list, source) : null;
+        var events = command.List is { } list ? await sync.ReadEventsAsync(_reader!, _gossip, list, source) : null;
         return new(status, results, counters, events, _reader!.ZoneId);
     }
 
@@ -203,6 +190,109 @@ internal sealed partial class ReaderGrain(
         }
     }
 
+    public async Task<SaveReaderStatus> CreateAsync(ReaderInfo reader)
+    {
+        if (_reader?.Campaign == reader.Campaign)
+        {
+            // The reader exists, but an earlier attempt may have failed before it updated the reader list.
+            await UpdateReaderListAsync();
+            return SaveReaderStatus.Saved;
+        }
+
+        return await SaveAsync(reader);
+    }
+
+    public Task<ReaderInfo?> UpdateAsync(
+        string name,
+        string? gate,
+        ReaderDirection direction,
+        string? zone = null,
+        bool? supervisor = null,
+        bool? walkIns = null
+    ) =>
+        ChangeAsync(reader =>
+            reader with
+            {
+                Name = name,
+                Gate = gate,
+                Direction = direction,
+                Zone = zone,
+                Supervisor = supervisor,
+                WalkIns = walkIns,
+            }
+        );
+
+    public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
+
+    public Task<ReaderInfo?> ReopenAsync() => ChangeAsync(WithPastExpiryCleared);
+
+    public async Task<ReaderInfo?> ReplaceAsync()
+    {
+        if (_reader is not { } reader || await secrets.FindAsync(reader.Campaign) is not { } secret)
+        {
+            return null;
+        }
+
+        var id = secret.GetReplacementId(Id);
+        while (await GrainFactory.GetReaderGrain(id).GetAsync() is { } earlier && HasExpired(earlier))
+        {
+            id = secret.GetReplacementId(id);
+        }
+
+        // A crash between the next two steps needs no recovery. It leaves only an unused new reader, which a retry
+        // finds again because its ID is deterministic.
+        var status = await GrainFactory.GetReaderGrain(id).CreateAsync(WithPastExpiryCleared(reader));
+        if (status == SaveReaderStatus.CampaignClosed)
+        {
+            return null;
+        }
+
+        if (status != SaveReaderStatus.Saved)
+        {
+            throw new InvalidOperationException($"The replacement reader was rejected: {status}.");
+        }
+
+        return await EndAsync() is null ? null : await GrainFactory.GetReaderGrain(id).GetAsync();
+    }
+
+    public async Task RecordUseAsync()
+    {
+        var now = time.GetUtcNow();
+        if (_reader is { } reader && now - _useSavedAt >= s_useSaveInterval)
+        {
+            _useSavedAt = now;
+            await campaigns.SaveContactsAsync(reader.Campaign, [new ReaderContact(Id, reader.Name, now)]);
+        }
+    }
+
+    public async Task EraseAsync(string campaign, CampaignErasure erasure)
+    {
+        if (_reader is not { } reader || reader.Campaign != campaign)
+        {
+            return;
+        }
+
+        // Let a write in progress finish first. Otherwise it could bring the name back.
+        await speed.PendingWrite;
+        var anonymous = WithValidityEnded(reader) with { Name = AnonymousReaders.Name, Gate = null };
+        if (erasure == CampaignErasure.Deletion)
+        {
+            await this.ClearIfStoredAsync(state);
+            _reader = null;
+        }
+        else if (anonymous != reader)
+        {
+            await this.StoreAsync(state, anonymous);
+            ApplyState(anonymous);
+        }
+
+        _gossip?.ForgetReader(Id);
+        await _watchers.NotifyAsync(new ConfigurationPush());
+        await UpdateReaderListAsync();
+    }
+
+    public Task DismissSpeedWarningAsync() => _reader is { } reader ? speed.DismissAsync(reader) : Task.CompletedTask;
+
     private void ApplyState(ReaderInfo stored)
     {
         _reader = stored with { Id = Id };
@@ -213,174 +303,49 @@ internal sealed partial class ReaderGrain(
         }
     }
 
-    private async Task<EventPage> ReadEventsAsync(ReaderInfo reader, ListEvents list, LogSource source)
+    private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)
     {
-        var since = time.GetUtcNow() - TallyLog.RecentWindow;
+        if (_reader is not { } reader)
+        {
+            return null;
+        }
+
+        var status = await SaveAsync(change(reader));
+        return status == SaveReaderStatus.Saved ? _reader : null;
+    }
+
+    private async Task UpdateReaderListAsync()
+    {
+        if (_reader is { } reader)
+        {
+            await campaigns.PutReaderAsync(reader, long.Parse(state.Etag!), CancellationToken.None);
+        }
+    }
+
+    /// <summary>
+    /// Rewrites this reader's row in the reader list if it is stale. That happens after a failed write. Errors
+    /// are only logged, because they must not prevent scans.
+    /// </summary>
+    private async Task RepairReaderListAsync()
+    {
         try
         {
-            return await tallyLog
-                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, source)
-                .WaitAsync(s_logReadTimeout, time);
+            await UpdateReaderListAsync();
         }
-        catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogServedFromCache(exception, new MaskedUuid(Id));
-            return _gossip!.ReadCachedEvents(
-                list.After > 0 ? list.After : LogPositionCounter.GetPositionAt(since),
-                list.Limit
-            );
+            LogListNotRepaired(exception, new MaskedUuid(Id));
         }
     }
 
-    private async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> ProcessScansAsync(
-        ReaderInfo reader,
-        SyncScans command,
-        DateTimeOffset now
-    )
-    {
-        if (!_syncTracker.IsInitialized && !command.Events.IsEmpty)
-        {
-            _syncTracker.SetLastSync(await tallyLog.FindLastSyncAsync(Id));
-            _speedRule.MarkCaughtUp(_syncTracker.LastSyncAt ?? DateTimeOffset.MinValue);
-        }
+    private bool HasExpired(ReaderInfo reader) =>
+        ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
 
-        var loss = command.Events.Any(report => report.Resent)
-            ? await recovery.FindPossibleLossAsync(reader, CancellationToken.None)
-            : null;
-        var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
-        var lastSync = command.Relayed ? _syncTracker.LastSyncAt : _syncTracker.BeginBatch(now);
-        var scans = command
-            .Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(Receive)
-            .ToList();
-        TimeCorrection.SeparateClampedScans(scans);
-        var responses = await new ScanDispatcher(GrainFactory, tallyLog, time, options.Value, logger).DispatchAsync(
-            scans
-        );
-        if (!command.Relayed)
-        {
-            // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
-            var hasMore = command.More || (command.Events.IsEmpty && command.Unsent > 0);
-            _syncTracker.EndBatch(now, hasMore, areAllScansConfirmed: responses.Count == scans.Count);
-        }
+    private ReaderInfo WithValidityEnded(ReaderInfo reader) =>
+        HasExpired(reader) ? reader : reader with { ValidityEnd = time.GetUtcNow() };
 
-        if (scans.Count > 0 && _syncTracker.LastFinishedSyncAt - _savedLastSync >= s_lastSyncSaveInterval)
-        {
-            // Save the last sync time, at most every 10 seconds, so that it survives this grain's deactivation.
-            _savedLastSync = _syncTracker.LastFinishedSyncAt!.Value;
-            tallyLog.SaveLastSyncAsync(Id, _savedLastSync).Ignore();
-        }
-
-        var decided = scans
-            .Where(scan => responses.TryGetValue(scan.Key, out var response) && response.Place is not null)
-            .Select(scan => new TallyRow(
-                scan.Certificate,
-                SequenceNumber: null,
-                responses[scan.Key].Stored!,
-                responses[scan.Key].Decision,
-                State: null,
-                responses[scan.Key].Place!.Value
-            ))
-            .OrderBy(row => row.Position)
-            .ToList();
-        _gossip!.Publish([.. decided.SelectMany(row => row.ToEvents())]);
-        NotifyConflicts(responses);
-        CheckSpeed(command, scans, responses, now);
-        return responses;
-
-        ReceivedScan Receive(ScanReport report)
-        {
-            if (report.Resent && loss is not null && loss.ScanTimes.Contains(report.ReaderTime))
-            {
-                var notBefore = reader.CreatedAt > loss.ScanTimes.From ? reader.CreatedAt : loss.ScanTimes.From;
-                return ReceivedScan.Create(reader, report, now, offset, notBefore) with { Loss = loss };
-            }
-
-            return ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, report, lastSync));
-        }
-    }
-
-    /// <summary>Returns the time before which a scan cannot have been made, or null if there is no limit.</summary>
-    private DateTimeOffset? GetEarliestTime(ReaderInfo reader, ScanReport report, DateTimeOffset? lastSync)
-    {
-        var earliest = report is { Offline: true, Answer: not null } ? _syncTracker.LastFinishedSyncAt : lastSync;
-        return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
-    }
-
-    /// <summary>
-    /// Builds the result of a scan. If the certificate grain did not respond, the scan is unconfirmed. The result
-    /// then includes any check-in found in this silo's event cache, as a hint for the reader page.
-    /// </summary>
-    private ScanResult CreateResult(ScanReport report, ScanResponse? response)
-    {
-        if (response is null)
-        {
-            instruments.CountScan(summary: null);
-            var known = _gossip!.FindFirstScan(report.CertificateId, _reader!.ZoneId);
-            return new ScanResult(report.EventId, Summary: null, known);
-        }
-
-        var summary = response.Stored is { } stored
-            ? ScanSummary.Create(stored.Type, stored.Answer, response.Decision.Effect, stored.Terms)
-            : ScanSummary.CreateRejected(report.Type);
-        instruments.CountScan(summary);
-        return new ScanResult(
-            report.EventId,
-            summary,
-            response.Decision.First,
-            response.Returning,
-            response.Stored,
-            response.Certificate
-        );
-    }
-
-    /// <summary>
-    /// Notifies the readers that are involved in a conflict, without waiting. If a notification is lost, the conflict
-    /// can still be found in the scan log.
-    /// </summary>
-    private void NotifyConflicts(Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses)
-    {
-        var conflictsByReader = responses
-            .Where(response => response.Value is { Place: not null, Opened: not null })
-            .SelectMany(response => GetConflictNotices(response.Key.Certificate, response.Value.Opened!))
-            .Where(notice => notice.Reader != Guid.Empty)
-            .GroupBy(notice => notice.Reader, notice => notice.Conflict);
-        foreach (var group in conflictsByReader)
-        {
-            ImmutableArray<ScanConflict> conflicts = [.. group.Take(MaxPushedConflicts)];
-            instruments.Conflicts.Add(conflicts.Length);
-            if (group.Key == Id)
-            {
-                OnConflictsAsync(conflicts).Ignore();
-            }
-            else
-            {
-                GrainFactory.GetReaderGrain(group.Key).OnConflictsAsync(conflicts).Ignore();
-            }
-        }
-    }
-
-    /// <summary>For each certificate that two different readers admitted, returns a notice for both readers.</summary>
-    private static IEnumerable<(Guid Reader, ScanConflict Conflict)> GetConflictNotices(
-        Guid certificate,
-        EntryConflict[] conflicts
-    )
-    {
-        foreach (var conflict in conflicts)
-        {
-            if (conflict.Earlier is { } first && first.ReaderId != conflict.Entry.ReaderId)
-            {
-                yield return (first.ReaderId, new ScanConflict(first.EventId, certificate, first));
-                yield return (conflict.Entry.ReaderId, new ScanConflict(conflict.Entry.EventId, certificate, first));
-            }
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
-    )]
-    private partial void LogServedFromCache(Exception exception, MaskedUuid reader);
+    private ReaderInfo WithPastExpiryCleared(ReaderInfo reader) =>
+        HasExpired(reader) ? reader with { ValidityEnd = null } : reader;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Failed to check the list entry of reader {Reader}.")]
     private partial void LogListNotRepaired(Exception exception, MaskedUuid reader);

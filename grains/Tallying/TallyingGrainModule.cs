@@ -34,7 +34,16 @@ public sealed class TallyingGrainModule : IGrainModule
         services.TryAddSingleton<CertificateSecrets>();
         services.AddInstruments<TallyingInstruments>();
         services.AddSingleton<EntryRulesCache>();
-        services.AddSingleton<ScanServices>();
+        services.AddSingleton<ScanDecider>();
+        services.AddSingleton<CertificateWriter>();
+        services.AddSingleton<SyncProcessor>();
+        services.AddSingleton<ConflictNotifier>();
+        services.AddSingleton<CampaignRecords>();
+        services.AddSingleton<ErasureRepeater>();
+        services.AddTransient<SpeedMonitor>();
+        services.AddTransient<OccupancyTracker>();
+        services.AddTransient<LifecycleTracker>();
+        services.AddSingleton<WalkInIssuer>();
         services.AddSingleton<WalkInMailer>();
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();

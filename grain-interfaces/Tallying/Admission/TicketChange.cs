@@ -13,4 +13,19 @@ public sealed record TicketChange(
 )
 {
     public const int MaxNoteLength = 200;
+
+    /// <summary>Returns the change that gives another certificate the same fields, except for the barcodes.</summary>
+    public static TicketChange CopyFrom(CertificateInfo certificate) =>
+        new(certificate.Type, certificate.Blocked, certificate.Note);
+
+    /// <summary>Applies everything but the barcodes, which must first be checked for uniqueness.</summary>
+    public CertificateInfo ApplyTo(CertificateInfo certificate) =>
+        certificate with
+        {
+            Type = Merge(Type, certificate.Type),
+            Blocked = Blocked ?? certificate.Blocked,
+            Note = Merge(Note, certificate.Note),
+        };
+
+    private static string? Merge(string? change, string? current) => change is "" ? null : change ?? current;
 }

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying;
 
 /// <summary>Decides one event of a certificate and builds its log row.</summary>
@@ -7,7 +9,9 @@ internal sealed class ScanRowBuilder(
     StoredCertificate stored,
     EntryRulesHistory rules,
     IPassageReader passages,
-    ScanServices services
+    ITallyLog tallyLog,
+    RetentionPeriods retention,
+    IGrainFactory grains
 )
 {
     /// <summary>
@@ -70,8 +74,8 @@ internal sealed class ScanRowBuilder(
             return decided;
         }
 
-        var inside = await services
-            .Grains.GetCampaignGrain(scan.Campaign)
+        var inside = await grains
+            .GetCampaignGrain(scan.Campaign)
             .ReservePlaceAsync(scan.ZoneId, capacity, scan.EventId);
         return AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now, inside);
     }
@@ -102,7 +106,7 @@ internal sealed class ScanRowBuilder(
             return Reject(undo, ScanAnswer.Unknown);
         }
 
-        var target = await services.Log.FindAsync(related);
+        var target = await tallyLog.FindAsync(related);
         if (target is not null && !(await CanBeReferredToAsync(target, undo) && undo.Undoes(target.Scan)))
         {
             return Reject(undo, ScanAnswer.Unknown);
@@ -133,7 +137,7 @@ internal sealed class ScanRowBuilder(
 
     private async ValueTask<TallyRow> BuildResolutionAsync(Scan resolution)
     {
-        var target = resolution.RelatedEventId is { } related ? await services.Log.FindAsync(related) : null;
+        var target = resolution.RelatedEventId is { } related ? await tallyLog.FindAsync(related) : null;
         if (target is null || !await CanBeReferredToAsync(target, resolution))
         {
             return Reject(resolution, ScanAnswer.Unknown);
@@ -151,7 +155,7 @@ internal sealed class ScanRowBuilder(
         target.Scan.Type is TallyEventType.Seen or TallyEventType.Exit
         && target.Certificate == certificateId
         && target.Scan.Campaign == referrer.Campaign
-        && await services.Retention.IsScanKeptAsync(referrer.ReceivedAt - target.Scan.ReceivedAt);
+        && await retention.IsScanKeptAsync(referrer.ReceivedAt - target.Scan.ReceivedAt);
 
     /// <summary>
     /// Builds the row of an event that has no effect. It is logged without its target, so that code that reads the log

@@ -13,11 +13,9 @@ internal sealed class CampaignRetention(
     CampaignStore campaigns,
     CampaignLifecycleStore lifecycles,
     CampaignRetentionStore store,
-    CampaignErasureStore erasureStore,
     CertificateEraser certificates,
     AnonymisationMailer mailer,
     RetentionPeriods periods,
-    ErasureStore erasures,
     TimeProvider time
 )
 {
@@ -38,18 +36,6 @@ internal sealed class CampaignRetention(
             line => ApplyToCampaignAsync(line, period, cancellationToken),
             cancellationToken
         );
-    }
-
-    /// <summary>
-    /// Repeats the erasure of campaigns that have new rows. A write can be under way when a campaign is closed.
-    /// </summary>
-    public async Task RepeatErasuresAsync(CancellationToken cancellationToken)
-    {
-        foreach (var (campaign, stage) in await erasureStore.ListWithNewRowsAsync(cancellationToken))
-        {
-            var erasure = stage == CampaignStage.Deleted ? CampaignErasure.Deletion : CampaignErasure.Anonymisation;
-            await erasures.RequestAsync(CampaignErasureKinds.Get(erasure), campaign, cancellationToken);
-        }
     }
 
     private static DateTimeOffset GetLatest(params DateTimeOffset?[] times) => times.Max().GetValueOrDefault();

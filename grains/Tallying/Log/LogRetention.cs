@@ -9,6 +9,7 @@ internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     EntryRulesCache rules,
     CampaignRetention campaigns,
+    ErasureRepeater erasureRepeater,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -18,7 +19,7 @@ internal sealed partial class LogRetention(
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
             [
-                () => campaigns.RepeatErasuresAsync(cancellationToken),
+                () => erasureRepeater.RepeatAsync(cancellationToken),
                 () => campaigns.ApplyAsync(cancellationToken),
                 () => DeleteScansAsync(cancellationToken),
             ],

@@ -17,6 +17,9 @@ internal sealed class LastSyncTracker
     /// </summary>
     private static readonly TimeSpan s_maxUploadDuration = TimeSpan.FromMinutes(10);
 
+    private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(10);
+
+    private DateTimeOffset _savedLastSync;
     private DateTimeOffset? _firstBatchAt;
     private bool _areAllScansConfirmed = true;
 
@@ -73,5 +76,17 @@ internal sealed class LastSyncTracker
 
         _firstBatchAt = null;
         _areAllScansConfirmed = true;
+    }
+
+    /// <summary>Returns the time to store so that it survives a deactivation, or null if none is due.</summary>
+    public DateTimeOffset? TakeTimeToSave()
+    {
+        if (LastFinishedSyncAt is not { } finishedAt || finishedAt - _savedLastSync < s_saveInterval)
+        {
+            return null;
+        }
+
+        _savedLastSync = finishedAt;
+        return finishedAt;
     }
 }

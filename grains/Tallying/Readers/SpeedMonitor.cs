@@ -1,7 +1,12 @@
 namespace Actors.Tallying;
 
-// This part raises a warning if the reader scans faster than people can walk.
-internal sealed partial class ReaderGrain
+/// <summary>Raises a warning if a reader scans faster than people can walk. Each reader grain has its own.</summary>
+internal sealed partial class SpeedMonitor(
+    SpeedWarningStore speedWarnings,
+    IOptions<TallyingOptions> options,
+    TimeProvider time,
+    ILogger<ReaderGrain> logger
+)
 {
     private const int MaxSpeedWarningAttempts = 3;
 
@@ -10,32 +15,33 @@ internal sealed partial class ReaderGrain
 
     private readonly ScanSpeedRule _speedRule = new(options.Value.MaxPassagesPerMinute);
     private DateTimeOffset _nextSpeedWarningAt;
-    private Task _speedWarningWrite = Task.CompletedTask;
 
-    public async Task DismissSpeedWarningAsync()
+    /// <summary>The write of a warning that is in progress, or a completed task.</summary>
+    public Task PendingWrite { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Records a time at which the reader had nothing left to upload.</summary>
+    public void MarkCaughtUp(DateTimeOffset at) => _speedRule.MarkCaughtUp(at);
+
+    public async Task DismissAsync(ReaderInfo reader)
     {
-        if (_reader is not { } reader)
-        {
-            return;
-        }
-
         // Let a write in progress finish first. Otherwise it could bring the warning back.
-        await _speedWarningWrite;
-        await speedWarnings.DeleteAsync(reader.Campaign, ReaderRules.GetPublicId(Id), CancellationToken.None);
+        await PendingWrite;
+        await speedWarnings.DeleteAsync(reader.Campaign, ReaderRules.GetPublicId(reader.Id), CancellationToken.None);
         _speedRule.Reset(time.GetUtcNow());
         _nextSpeedWarningAt = default;
     }
 
     /// <summary>Counts the passages that a batch has added to the scan log. It does not wait for any write.</summary>
-    private void CheckSpeed(
+    public void Check(
+        ReaderInfo reader,
         SyncScans command,
         List<ReceivedScan> scans,
         Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses,
         DateTimeOffset now
     )
     {
-        _speedRule.MarkCaughtUp(_reader!.CreatedAt ?? DateTimeOffset.MinValue);
-        _speedRule.MarkCaughtUp(_reader.ValidityStart ?? DateTimeOffset.MinValue);
+        _speedRule.MarkCaughtUp(reader.CreatedAt ?? DateTimeOffset.MinValue);
+        _speedRule.MarkCaughtUp(reader.ValidityStart ?? DateTimeOffset.MinValue);
         var isTooFast = false;
         var hasOldScans = false;
         foreach (var received in scans)
@@ -59,12 +65,12 @@ internal sealed partial class ReaderGrain
             _speedRule.MarkCaughtUp(now);
         }
 
-        if (isTooFast && now >= _nextSpeedWarningAt && _speedWarningWrite.IsCompleted)
+        if (isTooFast && now >= _nextSpeedWarningAt && PendingWrite.IsCompleted)
         {
             _nextSpeedWarningAt = now + s_speedWarningInterval;
-            var warning = new SpeedWarning(_reader.Campaign, ReaderRules.GetPublicId(Id), _reader.Name, now);
+            var warning = new SpeedWarning(reader.Campaign, ReaderRules.GetPublicId(reader.Id), reader.Name, now);
             LogTooFast(warning.ReaderId, warning.Campaign, options.Value.MaxPassagesPerMinute);
-            _speedWarningWrite = SaveSpeedWarningAsync(warning);
+            PendingWrite = SaveSpeedWarningAsync(warning);
         }
     }
 

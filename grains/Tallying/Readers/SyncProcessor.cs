@@ -1,0 +1,163 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Corrects the times of uploaded scans, passes the scans to their certificate grains, and notifies the campaign's
+/// other readers.
+/// </summary>
+/// <remarks>All reader grains of a silo share one instance. Each passes its own state, within its turn.</remarks>
+internal sealed partial class SyncProcessor(
+    IGrainFactory grains,
+    ITallyLog tallyLog,
+    RecoveryStore recovery,
+    ConflictNotifier conflicts,
+    TallyingInstruments instruments,
+    IOptions<TallyingOptions> options,
+    TimeProvider time,
+    ILogger<ReaderGrain> logger
+)
+{
+    /// <summary>
+    /// The timeout for reading the scan log. After it, the grain responds from its silo's event cache instead. It must
+    /// expire before the API process's call to the grain times out.
+    /// </summary>
+    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>Returns the response to each scan. Unconfirmed scans are omitted.</summary>
+    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> ProcessScansAsync(
+        IReaderGrain grain,
+        ReaderInfo reader,
+        LastSyncTracker tracker,
+        SpeedMonitor speed,
+        CampaignGossip gossip,
+        SyncScans command,
+        DateTimeOffset now
+    )
+    {
+        instruments.ScansPerBatch.Record(command.Events.Length);
+        if (!tracker.IsInitialized && !command.Events.IsEmpty)
+        {
+            tracker.SetLastSync(await tallyLog.FindLastSyncAsync(reader.Id));
+            speed.MarkCaughtUp(tracker.LastSyncAt ?? DateTimeOffset.MinValue);
+        }
+
+        var loss = command.Events.Any(report => report.Resent)
+            ? await recovery.FindPossibleLossAsync(reader, CancellationToken.None)
+            : null;
+        var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
+        var lastSync = command.Relayed ? tracker.LastSyncAt : tracker.BeginBatch(now);
+        var scans = command
+            .Events.DistinctBy(report => (report.EventId, report.CertificateId))
+            .Select(Receive)
+            .ToList();
+        TimeCorrection.SeparateClampedScans(scans);
+        var responses = await new ScanDispatcher(grains, tallyLog, time, options.Value, logger).DispatchAsync(scans);
+        if (!command.Relayed)
+        {
+            // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
+            var hasMore = command.More || (command.Events.IsEmpty && command.Unsent > 0);
+            tracker.EndBatch(now, hasMore, areAllScansConfirmed: responses.Count == scans.Count);
+        }
+
+        if (scans.Count > 0 && tracker.TakeTimeToSave() is { } finishedAt)
+        {
+            tallyLog.SaveLastSyncAsync(reader.Id, finishedAt).Ignore();
+        }
+
+        var decided = scans
+            .Where(scan => responses.TryGetValue(scan.Key, out var response) && response.Place is not null)
+            .Select(scan => new TallyRow(
+                scan.Certificate,
+                SequenceNumber: null,
+                responses[scan.Key].Stored!,
+                responses[scan.Key].Decision,
+                State: null,
+                responses[scan.Key].Place!.Value
+            ))
+            .OrderBy(row => row.Position)
+            .ToList();
+        gossip.Publish([.. decided.SelectMany(row => row.ToEvents())]);
+        conflicts.Notify(grain, reader.Id, responses);
+        speed.Check(reader, command, scans, responses, now);
+        return responses;
+
+        ReceivedScan Receive(ScanReport report)
+        {
+            if (report.Resent && loss is not null && loss.ScanTimes.Contains(report.ReaderTime))
+            {
+                var notBefore = reader.CreatedAt > loss.ScanTimes.From ? reader.CreatedAt : loss.ScanTimes.From;
+                return ReceivedScan.Create(reader, report, now, offset, notBefore) with { Loss = loss };
+            }
+
+            return ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, tracker, report, lastSync));
+        }
+    }
+
+    /// <summary>
+    /// Builds the result of a scan. If the certificate grain did not respond, the scan is unconfirmed. The result
+    /// then includes any check-in found in this silo's event cache, as a hint for the reader page.
+    /// </summary>
+    public ScanResult CreateResult(ReaderInfo reader, CampaignGossip gossip, ScanReport report, ScanResponse? response)
+    {
+        if (response is null)
+        {
+            instruments.CountScan(summary: null);
+            var known = gossip.FindFirstScan(report.CertificateId, reader.ZoneId);
+            return new ScanResult(report.EventId, Summary: null, known);
+        }
+
+        var summary = response.Stored is { } stored
+            ? ScanSummary.Create(stored.Type, stored.Answer, response.Decision.Effect, stored.Terms)
+            : ScanSummary.CreateRejected(report.Type);
+        instruments.CountScan(summary);
+        return new ScanResult(
+            report.EventId,
+            summary,
+            response.Decision.First,
+            response.Returning,
+            response.Stored,
+            response.Certificate
+        );
+    }
+
+    public async Task<EventPage> ReadEventsAsync(
+        ReaderInfo reader,
+        CampaignGossip gossip,
+        ListEvents list,
+        LogSource source
+    )
+    {
+        var since = time.GetUtcNow() - TallyLog.RecentWindow;
+        try
+        {
+            return await tallyLog
+                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, source)
+                .WaitAsync(s_logReadTimeout, time);
+        }
+        catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)
+        {
+            LogServedFromCache(exception, new MaskedUuid(reader.Id));
+            return gossip.ReadCachedEvents(
+                list.After > 0 ? list.After : LogPositionCounter.GetPositionAt(since),
+                list.Limit
+            );
+        }
+    }
+
+    /// <summary>Returns the time before which a scan cannot have been made, or null if there is no limit.</summary>
+    private static DateTimeOffset? GetEarliestTime(
+        ReaderInfo reader,
+        LastSyncTracker tracker,
+        ScanReport report,
+        DateTimeOffset? lastSync
+    )
+    {
+        var earliest = report is { Offline: true, Answer: not null } ? tracker.LastFinishedSyncAt : lastSync;
+        return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
+    )]
+    private partial void LogServedFromCache(Exception exception, MaskedUuid reader);
+}
