@@ -222,7 +222,7 @@ internal static class AttendanceEndpoints
     )
     {
         var replacement = await replacements.ReplaceCertificateAsync(caller, slug, uuid);
-        return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
     }
 
     private static async Task<CertificateView> TransferAsync(
@@ -241,7 +241,7 @@ internal static class AttendanceEndpoints
             ToPairs(body.Data),
             ToPairs(body.Metadata)
         );
-        return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
 
         static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
             fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];

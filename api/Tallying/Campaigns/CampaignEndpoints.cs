@@ -202,14 +202,14 @@ internal static class CampaignEndpoints
         TallyService tally,
         string slug,
         string uuid
-    ) => ToResponse(await tally.GetCertificateAsync(caller, slug, uuid));
+    ) => CertificateView.From(await tally.GetCertificateAsync(caller, slug, uuid));
 
     private static async Task<CertificateView> RevokeAsync(
         Caller caller,
         TallyService tally,
         string slug,
         string uuid
-    ) => ToResponse(await tally.RevokeAsync(caller, slug, uuid));
+    ) => CertificateView.From(await tally.RevokeAsync(caller, slug, uuid));
 
     /// <summary>
     /// Returns a function that converts a reader's UUID to the ID to put in a response. Callers with the
@@ -272,24 +272,6 @@ internal static class CampaignEndpoints
             conflict.ResolvedAt,
             WireNames.Format(conflict.Reason),
             conflict.Zone
-        );
-
-    public static CertificateView ToResponse((CertificateInfo Certificate, CertificateLink? Link) found) =>
-        new(
-            found.Certificate.Id,
-            CertificateResponses.ToDictionary(found.Certificate.Data),
-            CertificateResponses.ToDictionary(found.Certificate.Metadata),
-            found.Certificate.ValidityStart,
-            found.Certificate.ValidityEnd,
-            found.Certificate.Version,
-            found.Certificate.Revoked,
-            found.Link?.ShortCode,
-            found.Link?.QrCodeUrl,
-            found.Certificate.Type,
-            found.Certificate.Blocked,
-            found.Certificate.Note,
-            found.Certificate.Barcodes?.Length ?? 0,
-            found.Certificate.Erased
         );
 }
 

@@ -8,6 +8,9 @@ internal sealed class CertificateBody : ValidityBody
 {
     private const int MaxKeyLength = 100;
 
+    /// <summary>The CSV columns that <see cref="ReadTextColumns"/> reads.</summary>
+    public static readonly ImmutableArray<string> TextColumns = ["type", "note"];
+
     [JsonConverter(typeof(TextPairsConverter))]
     public ImmutableArray<TextPair> Data { get; set; } = [];
 
@@ -43,10 +46,35 @@ internal sealed class CertificateBody : ValidityBody
             hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
         }
 
-        var changesTicket = Type is not null || Note is not null || Blocked is not null || hashes is not null;
-        var ticket = changesTicket ? new TicketChange(Type, Blocked, Note?.Trim(), hashes) : null;
+        var change = new TicketChange(Type, Blocked, Note?.Trim(), hashes);
+        var ticket = change == new TicketChange() ? null : change;
         return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }
+
+    /// <summary>Sets the fields that a CSV row gives as plain text.</summary>
+    public void ReadTextColumns(Func<string, string?> getCell)
+    {
+        Type = getCell("type")?.Trim();
+        Note = getCell("note");
+    }
+
+    /// <summary>Identifies a row of a batch. UUIDs are derived from this text, so its format must not change.</summary>
+    public string GetFingerprint(string idempotencyKey, int line) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                idempotencyKey,
+                Line = line,
+                Data,
+                Metadata,
+                Barcodes,
+                Type,
+                Note,
+                Blocked,
+                ValidityStart,
+                ValidityEnd,
+            }
+        );
 
     protected override IEnumerable<LocalizableText> GetErrors()
     {

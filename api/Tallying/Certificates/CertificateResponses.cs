@@ -82,14 +82,48 @@ internal static class CertificateResponses
     public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
         texts.ToDictionary(text => text.Key, text => text.Value);
 
+    /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>
+    public static void WriteTicket(Utf8JsonWriter json, CertificateChange certificate)
+    {
+        json.WriteStartObject("ticket");
+        json.WriteString("type", certificate.Type);
+        json.WriteBoolean("blocked", certificate.Blocked);
+        json.WriteString("note", certificate.Note);
+        json.WriteBoolean("revoked", certificate.Revoked);
+        json.WriteString("validityStart", Times.Format(certificate.ValidityStart));
+        json.WriteString("validityEnd", Times.Format(certificate.ValidityEnd));
+        json.WriteNumber("version", certificate.Version);
+        json.WriteNumber("revision", certificate.Revision);
+        if (certificate.Erased)
+        {
+            json.WriteBoolean("erased", true);
+        }
+
+        json.WriteEndObject();
+    }
+
+    /// <summary>Writes a certificate's state in the compact form of a snapshot.</summary>
+    public static void WriteSnapshotFields(Utf8JsonWriter json, CertificateChange certificate)
+    {
+        json.WriteNumber("version"u8, certificate.Version);
+        json.WriteNumber("revision"u8, certificate.Revision);
+        json.WriteIfSet("type"u8, certificate.Type);
+        json.WriteIfSet("revoked"u8, certificate.Revoked);
+        json.WriteIfSet("erased"u8, certificate.Erased);
+        json.WriteIfSet("blocked"u8, certificate.Blocked);
+        json.WriteIfSet("note"u8, certificate.Note);
+        json.WriteIfSet("validityStart"u8, certificate.ValidityStart);
+        json.WriteIfSet("validityEnd"u8, certificate.ValidityEnd);
+    }
+
+    private static string[]? NullIfEmpty(string[] hashes) => hashes.Length > 0 ? hashes : null;
+
     private sealed record SavedCertificate(
         Guid Uuid,
         string QrcodeUrl,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? BarcodeCount,
         [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint
     );
-
-    private static string[]? NullIfEmpty(string[] hashes) => hashes.Length > 0 ? hashes : null;
 
     private sealed record CertificateChangeItem(
         Guid Certificate,

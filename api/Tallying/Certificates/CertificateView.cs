@@ -32,4 +32,23 @@ public sealed record CertificateView(
     string? Note,
     int BarcodeCount,
     bool Erased
-);
+)
+{
+    internal static CertificateView From((CertificateInfo Certificate, CertificateLink? Link) found) =>
+        new(
+            found.Certificate.Id,
+            CertificateResponses.ToDictionary(found.Certificate.Data),
+            CertificateResponses.ToDictionary(found.Certificate.Metadata),
+            found.Certificate.ValidityStart,
+            found.Certificate.ValidityEnd,
+            found.Certificate.Version,
+            found.Certificate.Revoked,
+            found.Link?.ShortCode,
+            found.Link?.QrCodeUrl,
+            found.Certificate.Type,
+            found.Certificate.Blocked,
+            found.Certificate.Note,
+            found.Certificate.Barcodes?.Length ?? 0,
+            found.Certificate.Erased
+        );
+}

@@ -25,4 +25,29 @@ public sealed record DeskAttendee(
     bool Erased,
     bool Replaced,
     bool IsReplacement
-);
+)
+{
+    internal static DeskAttendee From(AttendeeLine line, List<Attendee> found)
+    {
+        // The store returns the replacement in place of a replaced certificate.
+        var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid);
+        return new(
+            line.Uuid,
+            line.Name,
+            MaskEmail(line.Email),
+            line.Status,
+            line.Type,
+            line.Blocked,
+            current?.Certificate.Note,
+            line.Erased,
+            Replaced: current is null,
+            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Uuid) is true
+        );
+    }
+
+    private static string? MaskEmail(string? email)
+    {
+        var at = email?.LastIndexOf('@') ?? -1;
+        return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
+    }
+}

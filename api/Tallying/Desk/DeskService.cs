@@ -72,25 +72,10 @@ internal sealed class DeskService(
         var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
         var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Uuid), cancellationToken);
         await audit.AddAccessAsync(caller, slug);
-        return new DeskSearchResponse([.. page.Items.Select(ToDeskAttendee)], More: page.Total > MaxResults);
-
-        DeskAttendee ToDeskAttendee(AttendeeLine line)
-        {
-            // The store returns the replacement in place of a replaced certificate.
-            var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid);
-            return new(
-                line.Uuid,
-                line.Name,
-                MaskEmail(line.Email),
-                line.Status,
-                line.Type,
-                line.Blocked,
-                current?.Certificate.Note,
-                line.Erased,
-                Replaced: current is null,
-                IsReplacement: current?.Rows.Any(row => row.Certificate != line.Uuid) is true
-            );
-        }
+        return new DeskSearchResponse(
+            [.. page.Items.Select(line => DeskAttendee.From(line, found))],
+            More: page.Total > MaxResults
+        );
     }
 
     /// <summary>
@@ -106,10 +91,4 @@ internal sealed class DeskService(
 
     private static int CountLetters(string word) =>
         word.Where(char.IsLetterOrDigit).Sum(letter => letter >= FirstIdeograph ? 2 : 1);
-
-    private static string? MaskEmail(string? email)
-    {
-        var at = email?.LastIndexOf('@') ?? -1;
-        return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
-    }
 }

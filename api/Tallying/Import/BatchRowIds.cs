@@ -14,21 +14,7 @@ internal static class BatchRowIds
             return row;
         }
 
-        var content = JsonSerializer.Serialize(
-            new
-            {
-                idempotencyKey,
-                row.Line,
-                body.Data,
-                body.Metadata,
-                body.Barcodes,
-                body.Type,
-                body.Note,
-                body.Blocked,
-                body.ValidityStart,
-                body.ValidityEnd,
-            }
-        );
+        var content = body.GetFingerprint(idempotencyKey, row.Line);
         return row with { Id = secret.GetAttendeeId($"batch:{content}") };
     }
 }

@@ -20,8 +20,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
         "uuid",
         "validity_start",
         "validity_end",
-        "type",
-        "note",
+        .. CertificateBody.TextColumns,
         "blocked",
         "barcodes",
     ];
@@ -240,11 +239,10 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             Metadata = Entries(MetadataPrefix),
             ValidityStart = start,
             ValidityEnd = end,
-            Type = Value("type")?.Trim(),
-            Note = Value("note"),
             Blocked = blocked,
             Barcodes = barcodes,
         };
+        body.ReadTextColumns(Value);
         return BatchRow.Create(line, id, body, campaign) with { HasRandomId = Value("uuid") is null };
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;

@@ -117,15 +117,7 @@ internal sealed class SnapshotWriter : IDisposable
         _buffer.Advance(UuidLength);
         _buffer.Write("\t"u8);
         _json.WriteStartObject();
-        _json.WriteNumber("version"u8, certificate.Version);
-        _json.WriteNumber("revision"u8, certificate.Revision);
-        WriteIfSet("type"u8, certificate.Type);
-        WriteIfSet("revoked"u8, certificate.Revoked);
-        WriteIfSet("erased"u8, certificate.Erased);
-        WriteIfSet("blocked"u8, certificate.Blocked);
-        WriteIfSet("note"u8, certificate.Note);
-        WriteIfSet("validityStart"u8, certificate.ValidityStart);
-        WriteIfSet("validityEnd"u8, certificate.ValidityEnd);
+        CertificateResponses.WriteSnapshotFields(_json, certificate);
         if (_key.Content.HasNames && !certificate.Data.IsEmpty)
         {
             _json.WriteStartObject("data"u8);
@@ -146,7 +138,7 @@ internal sealed class SnapshotWriter : IDisposable
         {
             var selected = SnapshotEvents.Select(history, _key.EntryLimit);
             _events.WriteEvents(_json, selected.Events);
-            WriteIfSet("truncated"u8, selected.IsTruncated);
+            _json.WriteIfSet("truncated"u8, selected.IsTruncated);
         }
 
         EndJsonObject();
@@ -167,31 +159,6 @@ internal sealed class SnapshotWriter : IDisposable
         }
 
         _buffer.Write("\n"u8);
-    }
-
-    private void WriteIfSet(ReadOnlySpan<byte> name, string? value)
-    {
-        if (!string.IsNullOrEmpty(value))
-        {
-            _json.WriteString(name, value);
-        }
-    }
-
-    private void WriteIfSet(ReadOnlySpan<byte> name, bool value)
-    {
-        if (value)
-        {
-            _json.WriteBoolean(name, value);
-        }
-    }
-
-    /// <summary>Writes whole seconds, which is the precision of the certificates feed.</summary>
-    private void WriteIfSet(ReadOnlySpan<byte> name, DateTimeOffset? value)
-    {
-        if (value is { } time)
-        {
-            _json.WriteNumber(name, time.ToUnixTimeSeconds());
-        }
     }
 
     /// <summary>Ends a top-level object, so that other bytes can be written to the buffer.</summary>

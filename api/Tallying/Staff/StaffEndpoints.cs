@@ -115,7 +115,7 @@ internal static class StaffEndpoints
     )
     {
         var id = await tickets.ChangeTicketAsync(caller, slug, uuid, body);
-        return CampaignEndpoints.ToResponse(await tally.GetCertificateAsync(caller, slug, id.ToString()));
+        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, id.ToString()));
     }
 
     private static async Task<IResult> CheckOutEverybodyAsync(

@@ -29,9 +29,9 @@ internal sealed class TicketService(
 
     /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, FormatAuditSubject(uuid, request), async () =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, request.FormatAuditSubject(uuid), async () =>
         {
-            var change = ParseChange(request);
+            var change = request.ToChange();
             await zones.EnsureExistsAsync(slug, zone: null);
             await grains.EnsureCampaignIsOpenAsync(slug);
             var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
@@ -48,50 +48,6 @@ internal sealed class TicketService(
     /// <summary>Returns the scope with which the caller checks attendees in and out. Either scope is enough.</summary>
     private static string GetScanScope(Caller caller, string slug) =>
         caller.HasScope(TallyScopes.Desk, slug) ? TallyScopes.Desk : TallyScopes.Write;
-
-    /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
-    private static string FormatAuditSubject(string uuid, ChangeTicketRequest request)
-    {
-        string?[] parts =
-        [
-            uuid,
-            request.Type is null ? null : "type",
-            request.Blocked is true ? "block" : null,
-            request.Blocked is false ? "unblock" : null,
-            request.Note is null ? null : "note",
-        ];
-        return string.Join(' ', parts.OfType<string>());
-    }
-
-    private static TicketChange ParseChange(ChangeTicketRequest request)
-    {
-        if (request is { Type: null, Blocked: null, Note: null })
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("Set 'type', 'blocked' or 'note'. To remove the type or the note, send an empty string.")
-            );
-        }
-
-        if (!string.IsNullOrEmpty(request.Type) && !TextRules.IsSlug(request.Type))
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.")
-            );
-        }
-
-        var note = request.Note?.Trim();
-        if (note is not null && (note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(note)))
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("The note must be one line of at most {max} characters.", TicketChange.MaxNoteLength)
-            );
-        }
-
-        return new TicketChange(request.Type, request.Blocked, note);
-    }
 
     private static ScanAnswer[]? ParseOverride(string[]? names, TallyEventType type)
     {

@@ -101,7 +101,7 @@ internal static class SyncResponseWriter
 
         if (result.Certificate is { } certificate)
         {
-            WriteTicket(json, certificate);
+            CertificateResponses.WriteTicket(json, certificate);
         }
     }
 
@@ -285,26 +285,6 @@ internal static class SyncResponseWriter
         }
 
         json.WriteEndArray();
-    }
-
-    /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>
-    private static void WriteTicket(Utf8JsonWriter json, CertificateChange certificate)
-    {
-        json.WriteStartObject("ticket");
-        json.WriteString("type", certificate.Type);
-        json.WriteBoolean("blocked", certificate.Blocked);
-        json.WriteString("note", certificate.Note);
-        json.WriteBoolean("revoked", certificate.Revoked);
-        json.WriteString("validityStart", Times.Format(certificate.ValidityStart));
-        json.WriteString("validityEnd", Times.Format(certificate.ValidityEnd));
-        json.WriteNumber("version", certificate.Version);
-        json.WriteNumber("revision", certificate.Revision);
-        if (certificate.Erased)
-        {
-            json.WriteBoolean("erased", true);
-        }
-
-        json.WriteEndObject();
     }
 
     private static void WriteZoneCount(Utf8JsonWriter json, ZoneCount count, DateTimeOffset countedAt)

@@ -3,6 +3,10 @@ namespace Actors.Tallying;
 /// <summary>The columns in <see cref="HolderStore.Columns"/>.</summary>
 internal record HolderRow : CertificateRowBase
 {
+    public required string Metadata { get; init; }
+
+    public required string QrText { get; init; }
+
     public required string Code { get; init; }
 
     public required long Change { get; init; }

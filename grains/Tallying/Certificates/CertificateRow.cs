@@ -1,19 +1,33 @@
 namespace Actors.Tallying;
 
 /// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
-internal record CertificateRow : CertificateRowBase
+internal record CertificateRow : ReaderCertificateRow
 {
-    public const string Columns =
-        "certificate, campaign, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
-        + "ticket_type, blocked, note, past_terms, barcodes, erased";
+    public const string Columns = $"{ReaderColumns}, campaign, metadata, qr_text, past_terms";
+
+    /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
+    public const string OuterJoinColumns = """
+        coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
+        coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
+        coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
+        coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
+        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased
+        """;
+
+    /// <summary>The columns that every save replaces.</summary>
+    public const string OverwrittenColumnDefinitions =
+        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
+        + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
+        + "blocked boolean, note text, past_terms text, erased boolean";
+
+    /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
+    public const string ErasePersonalDataSql = "data = '[]', metadata = '[]', qr_text = '', note = NULL";
 
     public required string Campaign { get; init; }
 
-    public required long Version { get; init; }
+    public required string Metadata { get; init; }
 
-    public required long Revision { get; init; }
-
-    public required string? Note { get; init; }
+    public required string QrText { get; init; }
 
     public required string? PastTerms { get; init; }
 
@@ -33,6 +47,58 @@ internal record CertificateRow : CertificateRowBase
             Blocked,
             Note,
             ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
+            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+            Erased
+        );
+
+    /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
+    public static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
+        [
+            certificate.Id,
+            certificate.Campaign,
+            code,
+            certificate.Version,
+            certificate.Revoked,
+            ColumnTypes.ToTicks(certificate.ValidityStart),
+            ColumnTypes.ToTicks(certificate.ValidityEnd),
+            certificate.Data,
+            certificate.Metadata,
+            certificate.QrText,
+            certificate.Revision,
+            certificate.Type,
+            certificate.Blocked,
+            certificate.Note,
+            certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
+            certificate.Erased,
+            BarcodeStore.ToColumnValue(certificate.Barcodes),
+        ];
+}
+
+/// <summary>The part of a <see cref="CertificateRow"/> that readers download.</summary>
+internal abstract record ReaderCertificateRow : CertificateRowBase
+{
+    public const string ReaderColumns =
+        "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
+        + "barcodes, erased";
+
+    public required long Version { get; init; }
+
+    public required long Revision { get; init; }
+
+    public required string? Note { get; init; }
+
+    public CertificateChange ToChange() =>
+        new(
+            Certificate,
+            Version,
+            Revoked,
+            ValidityStart,
+            ValidityEnd,
+            TextPairColumn.Parse(Data),
+            Revision,
+            TicketType,
+            Blocked,
+            Note,
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased
         );

@@ -13,10 +13,6 @@ internal abstract record CertificateRowBase
 
     public required string Data { get; init; }
 
-    public required string Metadata { get; init; }
-
-    public required string QrText { get; init; }
-
     public required string? TicketType { get; init; }
 
     public required bool Blocked { get; init; }

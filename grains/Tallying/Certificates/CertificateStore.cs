@@ -3,12 +3,7 @@ namespace Actors.Tallying;
 /// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
 public class CertificateStore : IDisposable
 {
-    private const string OverwrittenColumnDefinitions =
-        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
-        + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
-        + "blocked boolean, note text, past_terms text, erased boolean";
-
-    private static readonly string s_columns = Tables.GetColumnNames(OverwrittenColumnDefinitions);
+    private static readonly string s_columns = Tables.GetColumnNames(CertificateRow.OverwrittenColumnDefinitions);
 
     /// <summary>
     /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
@@ -48,10 +43,8 @@ public class CertificateStore : IDisposable
     )
     {
         var rows = await _tables.ListAsync<ChangeRow>(
-            """
-            SELECT change, certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type,
-              blocked, note, barcodes, erased
-            FROM tally_certificate
+            $"""
+            SELECT change, {ReaderCertificateRow.ReaderColumns} FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
             new
@@ -102,11 +95,7 @@ public class CertificateStore : IDisposable
         var found = await _tables
             .ListAsync<CertificateLookupRow>(
                 $"""
-                SELECT item.certificate, coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
-                  coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
-                  coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
-                  coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
-                  c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, newest.number, newest.state
+                SELECT item.certificate, {CertificateRow.OuterJoinColumns}, newest.number, newest.state
                 FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
                 LEFT JOIN tally_certificate c ON c.certificate = item.certificate
                 LEFT JOIN tally_event newest ON newest.certificate = item.certificate
@@ -134,7 +123,7 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                $"{OverwrittenColumnDefinitions}, barcodes text",
+                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text",
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   import_baseline = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.import_baseline END,
@@ -146,67 +135,18 @@ public class CertificateStore : IDisposable
                       AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
                         AND tally_certificate.version <= excluded.version)) END
                 """,
-                [.. rows.Select(row => ToColumnValues(row.Certificate, row.Code))],
+                [.. rows.Select(row => CertificateRow.ToColumnValues(row.Certificate, row.Code))],
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );
         return written.IsRowStored;
     }
 
-    private static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
-        [
-            certificate.Id,
-            certificate.Campaign,
-            code,
-            certificate.Version,
-            certificate.Revoked,
-            ColumnTypes.ToTicks(certificate.ValidityStart),
-            ColumnTypes.ToTicks(certificate.ValidityEnd),
-            certificate.Data,
-            certificate.Metadata,
-            certificate.QrText,
-            certificate.Revision,
-            certificate.Type,
-            certificate.Blocked,
-            certificate.Note,
-            certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
-            certificate.Erased,
-            BarcodeStore.ToColumnValue(certificate.Barcodes),
-        ];
-
     private sealed record PendingWrite(CertificateInfo Certificate, string Code, bool AffectsBarcodes);
 
-    private sealed record ChangeRow(
-        long Change,
-        Guid Certificate,
-        long Version,
-        bool Revoked,
-        DateTimeOffset? ValidityStart,
-        DateTimeOffset? ValidityEnd,
-        string Data,
-        long Revision,
-        string? TicketType,
-        bool Blocked,
-        string? Note,
-        string? Barcodes,
-        bool Erased
-    )
+    private sealed record ChangeRow : ReaderCertificateRow
     {
-        public CertificateChange ToChange() =>
-            new(
-                Certificate,
-                Version,
-                Revoked,
-                ValidityStart,
-                ValidityEnd,
-                TextPairColumn.Parse(Data),
-                Revision,
-                TicketType,
-                Blocked,
-                Note,
-                ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-                Erased
-            );
+        public required long Change { get; init; }
     }
 
     /// <summary>

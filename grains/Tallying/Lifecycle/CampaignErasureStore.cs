@@ -146,7 +146,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             {TallyCounters.Certificates.AdvanceSql};
             {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
             UPDATE tally_certificate
-            SET data = '[]', metadata = '[]', qr_text = '', note = NULL, barcodes = NULL, erased = TRUE,
+            SET {CertificateRow.ErasePersonalDataSql}, barcodes = NULL, erased = TRUE,
               import_baseline = NULL,
               revision = revision + 1, change = ({TallyCounters.Certificates.SelectSql}) - item.step
             FROM {personalRows} WHERE certificate = item.wanted;
