@@ -1,12 +1,9 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Operations on campaigns, certificates and readers, shared by the console and the HTTP API.</summary>
+/// <summary>Operations on campaigns and their scan logs, shared by the console and the HTTP API.</summary>
 internal sealed class TallyService(
     IGrainFactory grains,
-    CertificateSecrets secrets,
-    CertificateLinks links,
     CampaignStore campaigns,
-    HolderStore holders,
     CampaignLifecycleStore lifecycles,
     PollCache cache,
     AuditTrail audit
@@ -45,7 +42,7 @@ internal sealed class TallyService(
             async () =>
             {
                 var slug = TextRules.ToSlug(campaign.Name);
-                ThrowIfInvalidSlug(slug);
+                RouteValues.ThrowIfInvalidSlug(slug);
                 var change = ToChange(campaign);
                 var details = await ParseEventDetailsAsync(slug, campaign);
                 var created = await grains.GetCampaignGrain(slug).CreateAsync(Guid.NewGuid(), change)
@@ -153,7 +150,7 @@ internal sealed class TallyService(
         {
             await grains.EnsureCampaignIsOpenAsync(slug);
             var conflict = await GetCampaignGrain(slug)
-                .ResolveConflictAsync(ParseUuid(eventId, TallyProblems.ConflictUnknown));
+                .ResolveConflictAsync(RouteValues.ParseUuid(eventId, TallyProblems.ConflictUnknown));
             cache.Invalidate(caller);
             return conflict ?? throw new ProblemException(TallyProblems.ConflictUnknown);
         });
@@ -163,186 +160,6 @@ internal sealed class TallyService(
         caller.EnsureScope(TallyScopes.Read, slug);
         return await GetCampaignGrain(slug).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-    }
-
-    /// <summary>Creates or updates a certificate.</summary>
-    /// <param name="expected">
-    /// The content that the user started editing. The save fails if the stored content differs. Pass null to skip this
-    /// check.
-    /// </param>
-    public Task<(CertificateInfo Certificate, CertificateLink Link)> SaveCertificateAsync(
-        Caller caller,
-        string campaign,
-        string uuid,
-        CertificateBody certificate,
-        CertificateContent? expected = null
-    ) =>
-        audit.DoCountedAsync(
-            caller.ForCampaign(TallyScopes.Write, campaign),
-            TallyScopes.Write,
-            campaign,
-            uuid,
-            async () =>
-            {
-                ThrowIfInvalidSlug(campaign);
-                ProblemException.ThrowIfInvalid(certificate);
-                var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-                await grains.EnsureCampaignIsEditableAsync(campaign);
-                var command = await certificate.ToCommandAsync(campaign, secrets, expected);
-                var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
-                cache.Invalidate(caller);
-                if (TallyProblems.FromOutcome(outcome) is { } problem)
-                {
-                    throw new ProblemException(problem);
-                }
-
-                return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
-            }
-        );
-
-    /// <summary>
-    /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.
-    /// </summary>
-    public async Task<(CertificateInfo Certificate, CertificateLink? Link)> GetCertificateAsync(
-        Caller caller,
-        string campaign,
-        string uuid
-    )
-    {
-        var mayWrite = caller.HasScope(TallyScopes.Write, campaign);
-        if (!mayWrite)
-        {
-            caller.EnsureScope(TallyScopes.Read, campaign);
-        }
-
-        var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-        if (await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
-        {
-            throw new ProblemException(TallyProblems.CertificateUnknown);
-        }
-
-        await audit.AddAccessAsync(caller, campaign, $"{id}");
-        return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
-    }
-
-    /// <summary>Revokes a certificate permanently, with any replacement that its holder has.</summary>
-    public Task<(CertificateInfo Certificate, CertificateLink? Link)> RevokeAsync(
-        Caller caller,
-        string campaign,
-        string uuid
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, uuid, async () =>
-        {
-            var id = ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            await grains.EnsureCampaignIsOpenAsync(campaign);
-            var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
-                ?? throw new ProblemException(TallyProblems.CertificateUnknown);
-            await holders.EnsureNotTransferredAsync(id);
-
-            // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
-            await grains.GetAttendeeGrain(id).RevokeAsync(campaign);
-            cache.Invalidate(caller);
-            return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
-        });
-
-    /// <summary>Saves a batch of certificates.</summary>
-    /// <param name="idempotencyKey">The Idempotency-Key header, or an empty string.</param>
-    public Task<BatchReport> ImportAsync(
-        Caller caller,
-        string slug,
-        IAsyncEnumerable<BatchRow> rows,
-        string idempotencyKey,
-        Language language,
-        CancellationToken cancellationToken
-    ) =>
-        audit.DoForCampaignAsync(
-            caller,
-            TallyScopes.Write,
-            slug,
-            slug,
-            async () =>
-            {
-                var campaign = await GetCampaignOrThrowAsync(slug);
-                CampaignChecks.EnsureEditable(campaign.Lifecycle);
-                if (idempotencyKey.Length > 0)
-                {
-                    var secret = await secrets.FindAsync(slug)
-                        ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-                    rows = rows.Select(row => BatchRowIds.Derive(row, idempotencyKey, secret));
-                }
-
-                var import = new BatchImport(grains, secrets, links, caller, language);
-                var report = await RunBatchAsync(import, rows, cancellationToken);
-                var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
-                return report with { BarcodeHint = hint };
-            },
-            static report => $"{report.Saved} saved, {report.RefusedCount} refused"
-        );
-
-    /// <exception cref="ProblemException">An outage interrupted the batch. The problem says what was saved.</exception>
-    private static async Task<BatchReport> RunBatchAsync(
-        BatchImport import,
-        IAsyncEnumerable<BatchRow> rows,
-        CancellationToken cancellationToken
-    )
-    {
-        try
-        {
-            return await import.RunAsync(rows, cancellationToken);
-        }
-        catch (Exception exception) when (Outages.IsOutage(exception))
-        {
-            var saved = import.SavedRowCount;
-            var detail = Translatable(
-                "An outage interrupted the batch. Rows saved: at least {saved}. Sending it again creates no duplicates "
-                    + "if every row has a UUID, or if both requests have the same Idempotency-Key header.",
-                saved
-            );
-            throw new ProblemException(Problem.Unavailable, detail, ("saved", saved)) { Cause = exception };
-        }
-    }
-
-    /// <summary>
-    /// Creates or updates a reader. The audit log records the reader's public ID, because its UUID is a credential.
-    /// </summary>
-    public Task<Guid> SaveReaderAsync(Caller caller, string campaign, string uuid, ReaderBody reader)
-    {
-        ThrowIfInvalidSlug(campaign);
-        var id = ParseUuid(uuid, TallyProblems.ReaderUnknown);
-        var about = $"reader {ReaderRules.GetPublicId(id)}";
-        return audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, about, async () =>
-        {
-            await grains.EnsureCampaignIsEditableAsync(campaign);
-            var grain = grains.GetReaderGrain(id);
-            var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
-            var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
-            if (TallyProblems.FromStatus(status) is { } problem)
-            {
-                throw new ProblemException(problem);
-            }
-
-            return id;
-        });
-    }
-
-    public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)
-    {
-        caller.EnsureScope(TallyScopes.Write, campaign);
-        return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
-    }
-
-    /// <summary>
-    /// Returns a reader, or null if it is not found. No scope is checked, because knowing the reader's UUID is the
-    /// authorisation.
-    /// </summary>
-    public async Task<ReaderInfo?> FindReaderAsync(string campaign, string uuid)
-    {
-        if (!Uuids.TryParse(uuid, out var id))
-        {
-            return null;
-        }
-
-        var reader = await grains.GetReaderGrain(id).GetAsync();
-        return reader?.Campaign == campaign ? reader : null;
     }
 
     private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
@@ -434,21 +251,10 @@ internal sealed class TallyService(
             )
         );
 
-    private static Guid ParseUuid(string uuid, Problem notFound) =>
-        Uuids.TryParse(uuid, out var id) ? id : throw new ProblemException(notFound);
-
-    private static void ThrowIfInvalidSlug(string slug)
-    {
-        if (!TextRules.IsSlug(slug))
-        {
-            throw new ProblemException(TallyProblems.CampaignUnknown);
-        }
-    }
-
     /// <exception cref="ProblemException">The slug is not valid.</exception>
     private ICampaignGrain GetCampaignGrain(string slug)
     {
-        ThrowIfInvalidSlug(slug);
+        RouteValues.ThrowIfInvalidSlug(slug);
         return grains.GetCampaignGrain(slug);
     }
 

@@ -40,6 +40,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketLookup>();
         services.AddSingleton<TicketMessageService>();
         services.AddSingleton<TicketMail>();
+        services.AddSingleton<TicketMailSender>();
         services.AddSingleton<TicketPage>();
         services.AddSingleton<TicketPdf>();
         services.AddSingleton<TicketFileLimiter>();
@@ -59,10 +60,17 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<WalkInService>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
+        services.AddSingleton<AttendanceExportService>();
+        services.AddSingleton<AttendeeService>();
+        services.AddSingleton<AttendeeSearchService>();
+        services.AddSingleton<AttendeeListReader>();
+        services.AddSingleton<AttendeeCodeLookup>();
+        services.AddSingleton<AttendeeBatch>();
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
         services.AddSingleton(new OfflinePage(Product, "/reader.html"));
         services.AddSingleton(new OfflinePage(Product, "/scanner-check.html"));
+        services.AddSingleton<ReaderCredentialService>();
         services.AddSingleton<EntryRulesService>();
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<StaffZones>();
@@ -72,6 +80,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<DeskService>();
         services.AddSingleton<BulkScanService>();
         services.AddSingleton<TallyService>();
+        services.AddSingleton<CertificateService>();
         services.AddSingleton<EventOverviewService>();
         services.AddSingleton<CampaignLifecycleService>();
         services.AddSingleton<SampleEventService>();

@@ -35,7 +35,7 @@ internal static class AttendanceEndpoints
                 "certificates/{uuid}/scans",
                 (
                     Caller caller,
-                    AttendanceService people,
+                    AttendeeService people,
                     string slug,
                     string uuid,
                     [AsParameters] ListQuery query,
@@ -103,7 +103,7 @@ internal static class AttendanceEndpoints
 
     private static Task<ListPage<AttendeeLine>> ListCertificatesAsync(
         Caller caller,
-        AttendanceService people,
+        AttendeeSearchService people,
         string slug,
         [AsParameters] ListQuery query,
         string? status,
@@ -145,7 +145,7 @@ internal static class AttendanceEndpoints
 
     private static async Task<IResult> ExportCsvAsync(
         Caller caller,
-        AttendanceService people,
+        AttendanceExportService people,
         string slug,
         string? language,
         string? status,
@@ -174,7 +174,7 @@ internal static class AttendanceEndpoints
 
     private static async Task<IResult> ExportWorkbookAsync(
         Caller caller,
-        AttendanceService people,
+        AttendanceExportService people,
         string slug,
         string? language,
         string? status,
@@ -203,7 +203,7 @@ internal static class AttendanceEndpoints
 
     private static async Task<IResult> UndoAsync(
         Caller caller,
-        AttendanceService people,
+        AttendeeService people,
         string slug,
         string uuid,
         string eventId
@@ -216,19 +216,19 @@ internal static class AttendanceEndpoints
     private static async Task<CertificateView> ReplaceAsync(
         Caller caller,
         ReplacementService replacements,
-        TallyService tally,
+        CertificateService certificates,
         string slug,
         string uuid
     )
     {
         var replacement = await replacements.ReplaceCertificateAsync(caller, slug, uuid);
-        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, replacement.ToString()));
     }
 
     private static async Task<CertificateView> TransferAsync(
         Caller caller,
         ReplacementService replacements,
-        TallyService tally,
+        CertificateService certificates,
         string slug,
         string uuid,
         TransferRequest body
@@ -241,7 +241,7 @@ internal static class AttendanceEndpoints
             ToPairs(body.Data),
             ToPairs(body.Metadata)
         );
-        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, replacement.ToString()));
+        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, replacement.ToString()));
 
         static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
             fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];

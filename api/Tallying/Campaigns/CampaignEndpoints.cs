@@ -199,17 +199,17 @@ internal static class CampaignEndpoints
 
     private static async Task<CertificateView> GetCertificateAsync(
         Caller caller,
-        TallyService tally,
+        CertificateService certificates,
         string slug,
         string uuid
-    ) => CertificateView.From(await tally.GetCertificateAsync(caller, slug, uuid));
+    ) => CertificateView.From(await certificates.GetCertificateAsync(caller, slug, uuid));
 
     private static async Task<CertificateView> RevokeAsync(
         Caller caller,
-        TallyService tally,
+        CertificateService certificates,
         string slug,
         string uuid
-    ) => CertificateView.From(await tally.RevokeAsync(caller, slug, uuid));
+    ) => CertificateView.From(await certificates.RevokeAsync(caller, slug, uuid));
 
     /// <summary>
     /// Returns a function that converts a reader's UUID to the ID to put in a response. Callers with the

@@ -20,11 +20,11 @@ internal static class CertificateEndpoints
                 (
                     HttpContext http,
                     Caller caller,
-                    TallyService tally,
+                    CertificateService certificates,
                     IGrainFactory grains,
                     EntryRulesLookup rules,
                     string campaign
-                ) => SaveAsync(http, caller, tally, grains, rules, campaign, Guid.NewGuid().ToString())
+                ) => SaveAsync(http, caller, certificates, grains, rules, campaign, Guid.NewGuid().ToString())
             )
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -70,7 +70,7 @@ internal static class CertificateEndpoints
     private static async Task<IResult> SaveAsync(
         HttpContext http,
         Caller caller,
-        TallyService tally,
+        CertificateService certificates,
         IGrainFactory grains,
         EntryRulesLookup rules,
         string campaign,
@@ -79,20 +79,20 @@ internal static class CertificateEndpoints
     {
         var timeZone = await rules.GetTimeZoneAsync(campaign);
         var body = await TemplateBodies.BindAsync<CertificateBody>(http, RequestBodies.MaxEntityBytes, timeZone);
-        var (certificate, link) = await tally.SaveCertificateAsync(caller, campaign, uuid, body);
+        var (certificate, link) = await certificates.SaveCertificateAsync(caller, campaign, uuid, body);
         var hint = await BarcodeHints.GetHintAsync(grains, certificate);
         return Envelope.Success(CertificateResponses.ForSave(certificate, link, hint), SnakeJson.Options);
     }
 
     private static async Task<IResult> GetAsync(
         Caller caller,
-        TallyService tally,
+        CertificateService certificates,
         IGrainFactory grains,
         string campaign,
         string uuid
     )
     {
-        var (certificate, link) = await tally.GetCertificateAsync(caller, campaign, uuid);
+        var (certificate, link) = await certificates.GetCertificateAsync(caller, campaign, uuid);
         var hint = await BarcodeHints.GetHintAsync(grains, certificate);
         return Envelope.Success(CertificateResponses.ForStaff(certificate, link!, hint), SnakeJson.Options);
     }

@@ -6,11 +6,9 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class CodeMailer(
     CodeMailStore mails,
-    MailQueue queue,
     MailServerProvider mailServer,
     TicketLookup tickets,
-    TicketMail ticketMail,
-    PublicOptions publicOptions,
+    TicketMailSender sender,
     SkippedItemTracker skipped,
     JobScheduler scheduler,
     TimeProvider time,
@@ -33,7 +31,11 @@ internal sealed class CodeMailer(
         {
             try
             {
-                await EnqueueAsync(mail, await GetContextAsync(mail.Template.Campaign, contexts), cancellationToken);
+                await sender.EnqueueAsync(
+                    mail,
+                    await GetContextAsync(mail.Template.Campaign, contexts),
+                    cancellationToken
+                );
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
@@ -61,17 +63,5 @@ internal sealed class CodeMailer(
         }
 
         return context;
-    }
-
-    private async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
-    {
-        var (holder, queueId, address, template) = requested;
-        var recipient = MailAddresses.Parse(address);
-        var id = queueId.Split('>')[0];
-
-        // The template's site came from a request's Host header, so the configured address wins.
-        var site = publicOptions.Url?.GetLeftPart(UriPartial.Authority) ?? template.Site;
-        var mail = ticketMail.Create(id, recipient, template, context.CreateTicket(holder, site));
-        await queue.EnqueueAsync(mail, cancellationToken);
     }
 }

@@ -7,7 +7,7 @@ namespace Actors.Api.Tallying;
 internal sealed class DeskService(
     IGrainFactory grains,
     CampaignStore campaigns,
-    AttendanceService attendance,
+    AttendeeSearchService attendance,
     AttendanceStore attendees,
     EntryRulesLookup rules,
     ActionLimiter limiter,

@@ -35,7 +35,7 @@ internal static class BatchEndpoint
     private static async Task<BatchReport> CreateAsync(
         HttpContext http,
         Caller caller,
-        TallyService tally,
+        CertificateService certificates,
         EntryRulesLookup rules,
         TimeProvider time,
         string slug,
@@ -66,7 +66,14 @@ internal static class BatchEndpoint
                 ),
             };
             var language = http.FindRequestedLanguage(area: null) ?? Language.English;
-            var report = await tally.ImportAsync(caller, slug, rows, idempotencyKey ?? "", language, linked.Token);
+            var report = await certificates.ImportAsync(
+                caller,
+                slug,
+                rows,
+                idempotencyKey ?? "",
+                language,
+                linked.Token
+            );
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
                 throw new ProblemException(

@@ -20,8 +20,13 @@ internal static class ReaderEndpoints
         staff
             .MapPost(
                 "save-reader",
-                (HttpContext http, Caller caller, TallyService tally, EntryRulesLookup rules, string campaign) =>
-                    SaveAsync(http, caller, tally, rules, campaign, Guid.NewGuid().ToString())
+                (
+                    HttpContext http,
+                    Caller caller,
+                    ReaderCredentialService credentials,
+                    EntryRulesLookup rules,
+                    string campaign
+                ) => SaveAsync(http, caller, credentials, rules, campaign, Guid.NewGuid().ToString())
             )
             .WithExample(Examples.SaveReader, Examples.ReaderSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -115,7 +120,7 @@ internal static class ReaderEndpoints
     private static async Task<IResult> SaveAsync(
         HttpContext http,
         Caller caller,
-        TallyService tally,
+        ReaderCredentialService credentials,
         EntryRulesLookup rules,
         string campaign,
         string uuid
@@ -123,13 +128,18 @@ internal static class ReaderEndpoints
     {
         var timeZone = await rules.GetTimeZoneAsync(campaign);
         var body = await TemplateBodies.BindAsync<ReaderBody>(http, RequestBodies.MaxEntityBytes, timeZone);
-        var id = await tally.SaveReaderAsync(caller, campaign, uuid, body);
+        var id = await credentials.SaveReaderAsync(caller, campaign, uuid, body);
         return Envelope.Success(new { Uuid = id, Url = GetUrl(caller, campaign, id) });
     }
 
-    private static async Task<IResult> GetAsync(Caller caller, TallyService tally, string campaign, string uuid)
+    private static async Task<IResult> GetAsync(
+        Caller caller,
+        ReaderCredentialService credentials,
+        string campaign,
+        string uuid
+    )
     {
-        var reader = await tally.GetReaderAsync(caller, campaign, uuid);
+        var reader = await credentials.GetReaderAsync(caller, campaign, uuid);
         return Envelope.Success(
             new
             {
@@ -157,7 +167,7 @@ internal static class ReaderEndpoints
     /// </summary>
     private static async Task<IResult> ServeReaderPageAsync(
         HttpContext http,
-        TallyService tally,
+        ReaderCredentialService credentials,
         BrandedPages pages,
         SnapshotKeyLookup keys,
         SnapshotCache snapshots,
@@ -171,7 +181,7 @@ internal static class ReaderEndpoints
             return TallyProblems.ReaderUnknown.ToResult();
         }
 
-        var reader = await tally.FindReaderAsync(campaign, uuid);
+        var reader = await credentials.FindReaderAsync(campaign, uuid);
         var known = reader is not null;
         if (!known && await http.CountFailedAttemptAsync(TallyGuesses.Readers) is { } wait)
         {
@@ -189,13 +199,13 @@ internal static class ReaderEndpoints
     }
 
     private static async Task<IResult> GetManifestAsync(
-        TallyService tally,
+        ReaderCredentialService credentials,
         OrganisationProvider organisation,
         string campaign,
         string uuid
     )
     {
-        if (await tally.FindReaderAsync(campaign, uuid) is not { } reader)
+        if (await credentials.FindReaderAsync(campaign, uuid) is not { } reader)
         {
             return TallyProblems.ReaderUnknown.ToResult();
         }

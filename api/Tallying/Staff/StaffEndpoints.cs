@@ -108,14 +108,14 @@ internal static class StaffEndpoints
     private static async Task<CertificateView> ChangeTicketAsync(
         Caller caller,
         TicketService tickets,
-        TallyService tally,
+        CertificateService certificates,
         string slug,
         string uuid,
         ChangeTicketRequest body
     )
     {
         var id = await tickets.ChangeTicketAsync(caller, slug, uuid, body);
-        return CertificateView.From(await tally.GetCertificateAsync(caller, slug, id.ToString()));
+        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, id.ToString()));
     }
 
     private static async Task<IResult> CheckOutEverybodyAsync(

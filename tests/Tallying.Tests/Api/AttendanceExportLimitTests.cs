@@ -12,7 +12,7 @@ public sealed class AttendanceExportLimitTests
     {
         await using var api = new TallyApi();
         using var campaign = await api.NewCampaignAsync();
-        var service = api.Services.GetRequiredService<AttendanceService>();
+        var service = api.Services.GetRequiredService<AttendanceExportService>();
         var slow = new Caller("slow", "Slow", [TallyScopes.Read]);
         var first = await ExportAsync();
         var second = ExportAsync();
