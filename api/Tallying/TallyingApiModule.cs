@@ -32,6 +32,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
+        services.AddSingleton<ImportPlanner>();
+        services.AddSingleton<ImportWriter>();
         services.AddSingleton<GuessableBarcodeService>();
         services.AddSingleton<FontLibrary>();
         services.AddSingleton<BadgeRenderer>();

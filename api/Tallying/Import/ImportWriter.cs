@@ -1,0 +1,148 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Carries out an <see cref="ImportPlan"/> in batches, and records its progress.</summary>
+internal sealed class ImportWriter(
+    IGrainFactory grains,
+    ImportBaselineStore baselineStore,
+    ImportProgressStore progressStore,
+    CertificateSecrets secrets,
+    CertificateLinks links,
+    ReplacementService replacements,
+    AuditTrail audit
+)
+{
+    private const int BatchSize = 200;
+    private const int MaxConcurrentTransfers = 16;
+
+    public async Task AddTicketTypesAsync(string slug, TicketType[] types)
+    {
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(new EntryRulesChange(TypesToAdd: types));
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+    }
+
+    /// <exception cref="ProblemException">An outage interrupted the import. The problem says what was saved.</exception>
+    public async Task SaveRowsAsync(Caller caller, string slug, ImportPlan plan, IProgress<int>? progress)
+    {
+        var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
+        var done = 0;
+        try
+        {
+            foreach (var batch in plan.Rows.Chunk(BatchSize))
+            {
+                await SaveAsync(caller, slug, batch);
+
+                // If this write is lost, the tickets agree with the file, so the next import only repeats it.
+                var saved = batch.Where(HasTicketAfterImport);
+                await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
+                await progressStore.UpdateAsync(slug, import, done + batch.Length, CancellationToken.None);
+                done += batch.Length;
+                progress?.Report(done);
+            }
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var detail = Translatable(
+                "An outage interrupted the import. Rows saved: {done} of {total}. Import the same file again to "
+                    + "continue. No attendee gets a second ticket.",
+                done,
+                plan.Rows.Count
+            );
+            throw new ProblemException(
+                Problem.Unavailable,
+                detail,
+                ("processedRows", done),
+                ("rowCount", plan.Rows.Count)
+            )
+            {
+                Cause = exception,
+            };
+        }
+    }
+
+    private static bool HasTicketAfterImport(PersonRow row) =>
+        row.Result.Outcome
+            is ImportOutcome.New
+                or ImportOutcome.Updated
+                or ImportOutcome.Transferred
+                or ImportOutcome.Unchanged
+                or ImportOutcome.Blocked;
+
+    private async Task SaveAsync(Caller caller, string slug, PersonRow[] rows)
+    {
+        var changed = rows.Index()
+            .Where(row =>
+                row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Blocked
+            )
+            .Select(row =>
+                BatchRow.Create(
+                    row.Index,
+                    row.Item.CertificateId,
+                    row.Item.ToCertificateBody(),
+                    slug,
+                    row.Item.ExistingCertificate?.Content
+                )
+            )
+            .ToList();
+        var import = new BatchImport(grains, secrets, links, caller, Language.English);
+        var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
+        foreach (var (index, code, reason) in report.Refused)
+        {
+            // The report's messages are already in English. Look up the translatable version, by error code or by row.
+            var error = changed.Find(row => row.Line == index)?.Error;
+            var problem = PersonRowProblems.FindSaveProblem(code) ?? new ImportProblem(code, error ?? Verbatim(reason));
+            rows[index].Result = rows[index].Result.RejectIfProblem(problem);
+        }
+
+        await Parallel.ForEachAsync(
+            rows.Where(row => row.Result.Outcome is ImportOutcome.Transferred),
+            new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentTransfers },
+            async (row, _) => await TransferAsync(caller, slug, row)
+        );
+
+        foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
+        {
+            await audit.DoForCampaignAsync(
+                caller,
+                TallyScopes.Write,
+                slug,
+                $"{row.CertificateId}",
+                () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
+                action: "Revoke"
+            );
+        }
+    }
+
+    private async Task TransferAsync(Caller caller, string slug, PersonRow row)
+    {
+        var body = row.ToCertificateBody();
+        if (RequestBodies.GetValidationError(body) is { } error)
+        {
+            row.Result = row.Result.RejectIfProblem(new(Problem.Invalid.Code, error));
+            return;
+        }
+
+        var newHolder = new SaveCertificate(
+            slug,
+            body.Data,
+            body.Metadata,
+            body.ValidityStart,
+            body.ValidityEnd,
+            row.ExistingCertificate!.Content,
+            new TicketChange(body.Type, Barcodes: row.ListedBarcodes)
+        );
+        try
+        {
+            row.CertificateId = await replacements.TransferCertificateAsync(caller, row.CertificateId, newHolder);
+        }
+        catch (ProblemException exception)
+            when (PersonRowProblems.FindSaveProblem(exception.Problem.Code) is { } problem)
+        {
+            row.Result = row.Result.RejectIfProblem(problem);
+        }
+    }
+}
