@@ -1,9 +1,9 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>Explains the answer to a simulated entry.</summary>
 /// <param name="entry">The entry as <see cref="AdmissionRules.Decide"/> returned it.</param>
 /// <param name="visit">The certificate's state in the zone before the entry.</param>
-internal sealed class AdmissionExplainer(
+public sealed class AdmissionExplainer(
     EntryRulesHistory history,
     CertificateInfo certificate,
     Scan entry,

@@ -1,7 +1,7 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>The names of zones, ticket types and answers, as staff see them.</summary>
-internal static class AdmissionTexts
+public static class AdmissionTexts
 {
     public static string GetZoneName(Language language, EntryRules rules, string zoneId) =>
         rules.FindZone(zoneId)?.Name ?? (zoneId == Zone.MainId ? language.L("Main entrance") : zoneId);

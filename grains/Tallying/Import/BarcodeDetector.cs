@@ -1,12 +1,12 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>
 /// Finds barcodes in the texts of an import, such as a ticket number or a ticket's URL, so that they are never stored
 /// in clear.
 /// </summary>
-internal sealed partial class BarcodeDetector
+public sealed partial class BarcodeDetector
 {
     /// <summary>The length from which a barcode is unlikely to occur in an unrelated text.</summary>
     public const int MinDistinctiveLength = 8;

@@ -1,7 +1,7 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>The days for which an event can have day tickets. <see cref="ZoneDays"/> defines their periods.</summary>
-internal static class EventDays
+public static class EventDays
 {
     /// <summary>The highest number of days for which presets and the console offer day tickets.</summary>
     public const int MaxDays = 31;

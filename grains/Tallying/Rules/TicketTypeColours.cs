@@ -1,7 +1,7 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>The colours by which badges, tickets and the console tell ticket types apart.</summary>
-internal static class TicketTypeColours
+public static class TicketTypeColours
 {
     /// <summary>The colours of types that have none of their own. White text is readable on each.</summary>
     private static readonly string[] s_defaults = ["#2447c5", "#0a7580", "#5b6b1a", "#8e2a9b", "#b8480b", "#2b303b"];

@@ -1,7 +1,7 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>Recognises barcodes that a spreadsheet may have changed by treating them as numbers.</summary>
-internal static class SpreadsheetDamage
+public static class SpreadsheetDamage
 {
     /// <summary>The number of significant digits that a spreadsheet stores.</summary>
     private const int StoredDigits = 15;

@@ -1,9 +1,9 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>When a ticket admits its attendee: within its own dates, and within the periods of its type.</summary>
 /// <param name="Start">The start of the ticket's own validity, or null.</param>
 /// <param name="End">The exclusive end of the ticket's own validity, or null.</param>
-internal sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTimeOffset? Start, DateTimeOffset? End)
+public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTimeOffset? Start, DateTimeOffset? End)
 {
     /// <summary>Returns the span from the first valid moment to the last, or null if there is none.</summary>
     public TimeWindow? GetSpan()

@@ -1,10 +1,10 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>
 /// The values by which an import recognises an attendee: the normalised ticket number, email address and name. A
 /// missing value is an empty string.
 /// </summary>
-internal sealed record PersonKey(string TicketNumber, string Email, string Name)
+public sealed record PersonKey(string TicketNumber, string Email, string Name)
 {
     /// <summary>
     /// The text that identifies the attendee: the ticket number if there is one, otherwise the email address and name.

@@ -1,7 +1,7 @@
-namespace Actors.Api.Tallying;
+namespace Actors.Tallying;
 
 /// <summary>Describes entry rules in plain words. Times are shown in the event's time zone.</summary>
-internal sealed class RuleSentences(EntryRules rules, Language language)
+public sealed class RuleSentences(EntryRules rules, Language language)
 {
     private const int MaxListedPeriods = 5;
 
