@@ -81,7 +81,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeErasureService>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<BulkScanService>();
-        services.AddSingleton<TallyService>();
+        services.AddSingleton<CampaignService>();
         services.AddSingleton<CertificateService>();
         services.AddSingleton<EventOverviewService>();
         services.AddSingleton<CampaignLifecycleService>();

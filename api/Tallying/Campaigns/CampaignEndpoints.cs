@@ -12,7 +12,7 @@ internal static class CampaignEndpoints
                 "/api/campaigns",
                 (
                     Caller caller,
-                    TallyService tally,
+                    CampaignService tally,
                     [AsParameters] ListQuery query,
                     bool? archived,
                     CancellationToken cancellationToken
@@ -104,7 +104,7 @@ internal static class CampaignEndpoints
 
     private static async Task<IResult> CreateAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         EntryRulesLookup rules,
         SaveCampaign body
     )
@@ -115,7 +115,7 @@ internal static class CampaignEndpoints
 
     private static async Task<CampaignResponse> SaveAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         EntryRulesLookup rules,
         string slug,
         SaveCampaign body
@@ -123,12 +123,12 @@ internal static class CampaignEndpoints
 
     private static async Task<CampaignResponse> GetAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         EntryRulesLookup rules,
         string slug
     ) => await ToResponseAsync(await tally.GetCampaignAsync(caller, slug), rules);
 
-    private static async Task<IResult> GetKeysAsync(HttpContext http, TallyService tally, string slug)
+    private static async Task<IResult> GetKeysAsync(HttpContext http, CampaignService tally, string slug)
     {
         var keys = await tally.GetKeysAsync(slug);
         http.Response.Headers.CacheControl = "public, max-age=60";
@@ -137,7 +137,7 @@ internal static class CampaignEndpoints
 
     private static async Task<IResult> RotateKeyAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         EntryRulesLookup rules,
         string slug
     )
@@ -148,7 +148,7 @@ internal static class CampaignEndpoints
 
     private static async Task<EventsResponse> ListEventsAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         string slug,
         string? cursor,
         int? limit
@@ -164,7 +164,7 @@ internal static class CampaignEndpoints
 
     private static async Task<ConflictsResponse> ListConflictsAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         string slug,
         string? cursor,
         int? limit
@@ -176,7 +176,7 @@ internal static class CampaignEndpoints
 
     private static async Task<ConflictView> ResolveAsync(
         Caller caller,
-        TallyService tally,
+        CampaignService tally,
         string slug,
         string eventId
     ) => ToResponse(await tally.ResolveConflictAsync(caller, slug, eventId));

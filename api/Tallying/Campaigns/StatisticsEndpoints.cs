@@ -32,10 +32,13 @@ internal static class StatisticsEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<StatisticsResponse> GetStatisticsAsync(Caller caller, TallyService tally, string slug) =>
-        ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller, slug));
+    private static async Task<StatisticsResponse> GetStatisticsAsync(
+        Caller caller,
+        CampaignService tally,
+        string slug
+    ) => ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller, slug));
 
-    private static async Task<IResult> ExportCsvAsync(Caller caller, TallyService tally, string slug) =>
+    private static async Task<IResult> ExportCsvAsync(Caller caller, CampaignService tally, string slug) =>
         Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
 
     /// <summary>

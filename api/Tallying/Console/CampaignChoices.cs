@@ -4,7 +4,7 @@ using Actors.Api.Tallying;
 namespace Actors.Api.StaffConsole.Tallying;
 
 /// <summary>Offers the campaigns that are not archived.</summary>
-internal sealed class CampaignChoices(TallyService tally) : ICampaignChoices
+internal sealed class CampaignChoices(CampaignService tally) : ICampaignChoices
 {
     private const int MaxListed = 1_000;
 

@@ -40,7 +40,7 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
                 return await GetCampaignGrain(slug).ConfigureAsync(change)
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
             },
-            action: nameof(TallyService.SaveCampaignAsync)
+            action: nameof(CampaignService.SaveCampaignAsync)
         );
 
     private ICampaignGrain GetCampaignGrain(string slug) =>

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Creates the campaign, rules, readers and tickets of the sample event. Every step is idempotent.</summary>
 internal sealed class SampleEventContent(
     IGrainFactory grains,
-    TallyService tally,
+    CampaignService tally,
     EntryRulesService rules,
     ReaderService readers,
     PublicOptions publicOptions,

@@ -74,9 +74,9 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
     {
         var access = new AccessCatalog(TallyScopes.Access);
         var caller = new Caller("id", "Ada", [.. access.Limit(access.LimitableScopes, ["own"])]);
-        var methods = typeof(TallyService)
+        var methods = typeof(CampaignService)
             .Assembly.GetTypes()
-            .Where(type => type.Namespace == typeof(TallyService).Namespace)
+            .Where(type => type.Namespace == typeof(CampaignService).Namespace)
             .Where(type => type.Name.EndsWith("Service", StringComparison.Ordinal))
             .SelectMany(type => type.GetMethods(BindingFlags.Public | BindingFlags.Instance))
             .Where(method => method.GetParameters() is [{ Name: "caller" }, { Name: "slug" or "campaign" }, ..])

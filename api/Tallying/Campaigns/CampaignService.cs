@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Operations on campaigns and their scan logs, shared by the console and the HTTP API.</summary>
-internal sealed class TallyService(
+internal sealed class CampaignService(
     IGrainFactory grains,
     CampaignStore campaigns,
     CampaignLifecycleStore lifecycles,
