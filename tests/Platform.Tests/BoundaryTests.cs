@@ -8,11 +8,7 @@ namespace Actors.Platform.Tests;
 /// </summary>
 public sealed class BoundaryTests
 {
-    private static readonly Assembly[] s_assemblies =
-    [
-        Assembly.Load("Actors.GrainInterfaces"),
-        Assembly.Load("Actors.Grains"),
-    ];
+    private static readonly Assembly[] s_assemblies = [.. ProductAssemblies.All.Except(ProductAssemblies.Api)];
 
     private static readonly HashSet<Type> s_scalarTypes =
     [

@@ -2,7 +2,7 @@ using Actors.Api.Formats;
 using Actors.Api.Notifications;
 using Actors.Api.Operations;
 
-namespace Actors.Api.Tests.Notifications;
+namespace Actors.Notifications.Tests.Api;
 
 public sealed class PushStatusCheckTests
 {

@@ -2,7 +2,7 @@ using Actors.Api.Formats;
 using Actors.Api.Operations;
 using Actors.Api.Permits;
 
-namespace Actors.Api.Tests.Permits;
+namespace Actors.Permits.Tests.Api;
 
 public sealed class ScheduleStatusCheckTests
 {

@@ -1,68 +1,42 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 
 namespace Actors.Platform.Tests.Architecture;
 
 /// <summary>Enforces the rules of docs/architecture.md that project references cannot express.</summary>
 public sealed class LayerTests
 {
-    /// <summary>
-    /// The capabilities (feature areas) in dependency order. A capability may depend only on those listed before it.
-    /// Privacy comes first: it reaches the others only through the handlers and rules that they register.
-    /// </summary>
-    private static readonly string[] s_capabilities =
-    [
-        "Privacy",
-        "Tallying",
-        "Webhooks",
-        "Notifications",
-        "Meetings",
-        "Permits",
-        "Printing",
-    ];
-
-    private static readonly Assembly s_infrastructureAssembly = Assembly.Load("Actors.Infrastructure");
-    private static readonly Assembly s_apiAssembly = Assembly.Load("Actors.Api");
-
-    private static readonly Assembly[] s_productAssemblies =
-    [
-        s_infrastructureAssembly,
-        Assembly.Load("Actors.GrainInterfaces"),
-        Assembly.Load("Actors.Grains"),
-        Assembly.Load("Actors.Silo"),
-        s_apiAssembly,
-    ];
+    private static readonly Assembly s_grainInterfaces = typeof(IWatchedGrain).Assembly;
 
     // Lazy, because test discovery also runs the static initializers.
     private static readonly Lazy<TypeDependency[]> s_dependencies = new(() =>
-        [.. s_productAssemblies.SelectMany(TypeDependencies.Read)]
+        [.. ProductAssemblies.All.SelectMany(TypeDependencies.Read)]
     );
 
-    public static TheoryData<string> CapabilitiesExceptTheLast => [.. s_capabilities.SkipLast(1)];
+    public static TheoryData<string> ModuleNames => [.. ApiModules.All.Select(ProductAssemblies.GetFolderName)];
 
+    /// <summary>All modules share one assembly of grain interfaces, so the compiler cannot check this.</summary>
     [Theory]
-    [MemberData(nameof(CapabilitiesExceptTheLast))]
-    public void Capability_InAnyLayer_DependsOnlyOnEarlierCapabilities(string capability)
+    [MemberData(nameof(ModuleNames))]
+    public void Module_InAnyLayer_UsesOnlyTheGrainInterfacesOfModulesThatItReferences(string module)
     {
-        var own = GetNamespacePattern([capability]);
-        var later = GetNamespacePattern(s_capabilities.SkipWhile(name => name != capability).Skip(1));
+        string[] allowed = [module, .. ListReferencedFolders(module)];
 
-        var dependencies = s_dependencies.Value.Where(dependency => own.IsMatch(dependency.Type)).ToList();
+        var dependencies = ListDependenciesOnModules().Where(dependency => FindOwner(dependency) == module).ToList();
 
         Assert.NotEmpty(dependencies);
-        Assert.DoesNotContain(dependencies, dependency => later.IsMatch(dependency.Uses));
+        Assert.DoesNotContain(dependencies, dependency =>
+            !allowed.Contains(ProductAssemblies.FindModule(dependency.Uses), StringComparer.Ordinal)
+        );
     }
 
     [Fact]
-    public void Infrastructure_DoesNotDependOnAnyCapability()
+    public void SharedCode_ExceptTheHosts_UsesNoTypeOfAModule()
     {
-        Assert.DoesNotContain(s_infrastructureAssembly.GetReferencedAssemblies(), reference =>
-            IsProductAssembly(reference.Name)
-        );
-        var capabilities = GetNamespacePattern(s_capabilities);
-        Assert.DoesNotContain(s_dependencies.Value, dependency =>
-            dependency.Assembly == s_infrastructureAssembly && capabilities.IsMatch(dependency.Type)
+        Assert.DoesNotContain(ListDependenciesOnModules(), dependency =>
+            dependency.Assembly.EntryPoint is null && FindOwner(dependency) is null
         );
     }
 
@@ -76,13 +50,13 @@ public sealed class LayerTests
         var accesses = s_dependencies.Value.Where(dependency => databaseAccess.IsMatch(dependency.Uses)).ToList();
 
         Assert.NotEmpty(accesses);
-        Assert.DoesNotContain(accesses, access => access.Assembly == s_apiAssembly);
+        Assert.DoesNotContain(accesses, access => ProductAssemblies.Api.Contains(access.Assembly));
     }
 
     [Fact]
     public void Internals_AreHiddenFromOtherProductAssemblies()
     {
-        var friends = s_productAssemblies.SelectMany(assembly =>
+        var friends = ProductAssemblies.All.SelectMany(assembly =>
             assembly.GetCustomAttributes<InternalsVisibleToAttribute>()
         );
 
@@ -92,8 +66,8 @@ public sealed class LayerTests
     [Fact]
     public void EveryGrainMethod_IsMarkedIdempotentOrAtMostOnce()
     {
-        var methods = s_productAssemblies
-            .SelectMany(assembly => assembly.GetTypes())
+        var methods = ProductAssemblies
+            .All.SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))
             .Where(type => !type.IsAssignableTo(typeof(IGrainObserver)))
             .SelectMany(type => type.GetMethods())
@@ -108,11 +82,36 @@ public sealed class LayerTests
         );
     }
 
-    private static Regex GetNamespacePattern(IEnumerable<string> capabilities) =>
-        CreatePattern($@"^Actors\.(Api\.)?({string.Join('|', capabilities)})\.");
+    private static IEnumerable<TypeDependency> ListDependenciesOnModules() =>
+        s_dependencies.Value.Where(dependency => ProductAssemblies.FindModule(dependency.Uses) is not null);
+
+    /// <summary>Returns the module of the type that has the dependency, or null for shared code.</summary>
+    private static string? FindOwner(TypeDependency dependency)
+    {
+        if (dependency.Assembly == s_grainInterfaces)
+        {
+            return ProductAssemblies.FindModule(dependency.Type);
+        }
+
+        return ApiModules
+            .All.Where(module =>
+                dependency.Assembly == module.GetType().Assembly
+                || dependency.Assembly == module.Grains.GetType().Assembly
+            )
+            .Select(ProductAssemblies.GetFolderName)
+            .SingleOrDefault();
+    }
+
+    /// <summary>Reads the project files, because the compiler drops a reference whose types are not used.</summary>
+    private static IEnumerable<string> ListReferencedFolders(string module) =>
+        from layer in (string[])["grains", "api"]
+        from project in Directory.EnumerateFiles(Repository.PathOf($"{layer}/{module}"), "*.csproj")
+        from reference in XDocument.Load(project).Descendants("ProjectReference")
+        from folder in ((string?)reference.Attribute("Include") ?? "").Split('/')
+        select folder;
 
     private static Regex CreatePattern(string pattern) => new(pattern, RegexOptions.ExplicitCapture, Poll.Timeout);
 
     private static bool IsProductAssembly(string? name) =>
-        s_productAssemblies.Any(assembly => assembly.GetName().Name == name);
+        ProductAssemblies.All.Any(assembly => assembly.GetName().Name == name);
 }

@@ -13,7 +13,7 @@ namespace Actors.Platform.Tests.Auth;
 public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFixture<AccessTests.ApiWithoutRateLimits>
 {
     /// <summary>
-    /// The access rule of each route and hub method. On console pages, the caller is signed in with their token.
+    /// The access rules of the platform's routes. On console pages, the caller is signed in with their token.
     /// <list type="bullet">
     /// <item><c>anyone</c>: no credential, or only a credential in the path, such as a PIN.</item>
     /// <item><c>token</c>: any API token.</item>
@@ -27,162 +27,11 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     /// Declare an exception with a suffix: <c>@any</c> for a list that shows only the caller's campaigns, or
     /// <c>@all</c> for a route that needs the scope for all campaigns although its path names one.
     /// </summary>
-    internal const string AccessRuleTable = """
+    private const string PlatformRules = """
         anyone                    GET    /
         token                     GET    /_framework/opaque-redirect
-        print.terminal.service    POST   /admin/reboot
-        print.terminal.service    POST   /admin/update
-        permits.admin             DELETE /api/20190501/alerts
-        permits.read              GET    /api/20190501/alerts/download
-        permits.admin             POST   /api/20190501/alerts/sync-all
-        permits.admin             POST   /api/20190501/monthly-reports/sync-all
-        permits.read              GET    /api/20190501/monthly-reports/{year}/{month}/{group}/download
-        permits.read              GET    /api/alerts
-        permits.read              GET    /api/alerts/search
-        permits.write             PATCH  /api/alerts/{key}/{code:int}
         audit.read                GET    /api/audit
         audit.read                GET    /api/audit/search
-        tally.read@any            GET    /api/campaigns
-        tally.admin               POST   /api/campaigns
-        tally.read                GET    /api/campaigns/{slug}/
-        tally.admin               PUT    /api/campaigns/{slug}/
-        tally.read                GET    /api/campaigns/{slug}/attendance
-        tally.read                GET    /api/campaigns/{slug}/attendance.csv
-        tally.read                GET    /api/campaigns/{slug}/attendance.xlsx
-        tally.read                GET    /api/campaigns/{slug}/certificates
-        tally.write               POST   /api/campaigns/{slug}/certificates
-        tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
-        tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/admission
-        tally.write               PATCH  /api/campaigns/{slug}/certificates/{uuid}
-        tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
-        tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
-        tally.admin               GET    /api/campaigns/{slug}/certificates/{uuid}/erasure
-        tally.admin               POST   /api/campaigns/{slug}/certificates/{uuid}/erasure
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/transfer
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
-        tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
-        tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
-        tally.write               GET    /api/campaigns/{slug}/check-out
-        tally.write               POST   /api/campaigns/{slug}/check-out
-        tally.write               GET    /api/campaigns/{slug}/codes.pdf
-        tally.read                GET    /api/campaigns/{slug}/conflicts
-        tally.read                GET    /api/campaigns/{slug}/conflicts/open
-        tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
-        tally.desk                POST   /api/campaigns/{slug}/desk/search
-        tally.read                GET    /api/campaigns/{slug}/events
-        tally.write               GET    /api/campaigns/{slug}/import
-        tally.write               POST   /api/campaigns/{slug}/import
-        tally.admin               POST   /api/campaigns/{slug}/anonymise
-        tally.admin               PUT    /api/campaigns/{slug}/archive
-        tally.admin@all           POST   /api/campaigns/{slug}/copy
-        tally.admin               POST   /api/campaigns/{slug}/delete
-        tally.read                GET    /api/campaigns/{slug}/lifecycle
-        tally.admin               PUT    /api/campaigns/{slug}/postponement
-        anyone                    GET    /api/campaigns/{slug}/keys
-        tally.admin               POST   /api/campaigns/{slug}/keys
-        tally.write               DELETE /api/campaigns/{slug}/mailing
-        tally.write               GET    /api/campaigns/{slug}/mailing
-        tally.write               POST   /api/campaigns/{slug}/mailing
-        tally.write               PUT    /api/campaigns/{slug}/mailing/message
-        tally.write               POST   /api/campaigns/{slug}/mailing/preview
-        tally.write               POST   /api/campaigns/{slug}/mailing/test
-        tally.write               GET    /api/campaigns/{slug}/mails
-        tally.write               POST   /api/campaigns/{slug}/mails/{uuid}
-        tally.read                GET    /api/campaigns/{slug}/metadata-names
-        tally.read tally.desk     GET    /api/campaigns/{slug}/badge-printers
-        tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/badge
-        tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/badge-printer
-        tally.write+print.terminal.service PUT /api/campaigns/{slug}/readers/{readerId}/badge-printer
-        tally.read                GET    /api/campaigns/{slug}/presets
-        tally.admin               POST   /api/campaigns/{slug}/presets/{preset}
-        tally.read                GET    /api/campaigns/{slug}/readers
-        tally.write               POST   /api/campaigns/{slug}/readers
-        tally.write               PUT    /api/campaigns/{slug}/readers/{readerId}/
-        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/end
-        tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/link
-        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/reopen
-        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/replace
-        tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/speed-warning
-        tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/void
-        tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/void
-        tally.read                GET    /api/campaigns/{slug}/statistics
-        tally.read                GET    /api/campaigns/{slug}/statistics.csv
-        tally.read                GET    /api/campaigns/{slug}/ticket-types
-        tally.admin               DELETE /api/campaigns/{slug}/ticket-types/{type}
-        tally.read                GET    /api/campaigns/{slug}/ticket-types/{type}
-        tally.admin               PUT    /api/campaigns/{slug}/ticket-types/{type}
-        tally.read                GET    /api/campaigns/{slug}/zones
-        tally.read                GET    /api/campaigns/{slug}/zones/{zone}
-        tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
-        permits.read              GET    /api/dossiers/
-        permits.write             POST   /api/dossiers/import
-        permits.read              GET    /api/dossiers/problems
-        permits.write             DELETE /api/dossiers/{key}
-        permits.read              GET    /api/dossiers/{key}
-        permits.write             PUT    /api/dossiers/{key}
-        permits.write+tally.write POST   /api/dossiers/{key}/certificate
-        push.send                 DELETE /api/groups/{id}/members/
-        push.send                 GET    /api/groups/{id}/members/
-        push.send                 POST   /api/groups/{id}/members/
-        push.send                 PUT    /api/groups/{id}/members/
-        permits.read              GET    /api/mails/{template}/preview
-        meetings.manage           GET    /api/meetings
-        meetings.read             GET    /api/meetings/servers
-        meetings.manage           GET    /api/meetings/servers/status
-        admin                     DELETE /api/meetings/servers/{name}/
-        admin                     PATCH  /api/meetings/servers/{name}/
-        admin                     PUT    /api/meetings/servers/{name}/
-        meetings.manage           POST   /api/meetings/servers/{name}/test
-        anyone                    GET    /api/meetings/{guid}
-        push.send                 POST   /api/notification/add/
-        push.send                 POST   /api/notifications/
-        push.send                 GET    /api/notifications/{id}
-        permits.admin             GET    /api/permits/checks
-        permits.read              GET    /api/permits/overview
-        permits.read              GET    /api/permits/reports
-        anyone                    POST   /api/print/claims
-        anyone                    GET    /api/print/configuration
-        print.file.service        GET    /api/print/desk/counts
-        print.file.service        GET    /api/print/desk/files
-        print.file.service        DELETE /api/print/desk/files/{fileId}/
-        print.file.service        DELETE /api/print/desk/files/{fileId}/job
-        print.file.service        POST   /api/print/desk/files/{fileId}/pin
-        print.file.service        PUT    /api/print/desk/files/{fileId}/refunds/{printId}
-        anyone                    GET    /api/print/files/{pin}/
-        anyone                    PUT    /api/print/files/{pin}/document
-        anyone                    DELETE /api/print/files/{pin}/job
-        print.user.update         GET    /api/print/guests
-        print.user.update         PUT    /api/print/guests
-        print.user.update         GET    /api/print/members
-        print.user.create         POST   /api/print/members
-        print.user.delete         DELETE /api/print/members/by-id/{memberId}/
-        print.user.update         POST   /api/print/members/by-id/{memberId}/grants
-        print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
-        print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
-        print.user.create+print.user.update+print.user.delete POST /api/print/members/import
-        print.user.update         GET    /api/print/members/search
-        print.user.delete         DELETE /api/print/members/{number}
-        anyone                    POST   /api/print/pairings
-        anyone                    GET    /api/print/pairings/{id}
-        anyone                    POST   /api/print/printers
-        anyone                    DELETE /api/print/printers/{secret}/
-        anyone                    GET    /api/print/printers/{secret}/
-        anyone                    PUT    /api/print/printers/{secret}/mail
-        anyone                    POST   /api/print/printers/{secret}/mail/codes
-        anyone                    GET    /api/print/printers/{secret}/printer.mobileconfig
-        anyone                    GET    /api/print/printers/{secret}/qr.svg
-        anyone                    POST   /api/print/printers/{secret}/tokens
-        print.terminal.service    GET    /api/print/statistics
-        anyone                    POST   /api/print/terminal-printer
-        print.terminal.service    GET    /api/print/terminals/
-        print.terminal.service    POST   /api/print/terminals/
-        print.terminal.service    POST   /api/print/terminals/pair
-        print.terminal.service    DELETE /api/print/terminals/{id}
-        print.terminal.service    GET    /api/print/terminals/{id}
-        print.terminal.service    PATCH  /api/print/terminals/{id}
-        print.terminal.service    POST   /api/print/terminals/{id}/commands
-        print.terminal.service    DELETE /api/print/terminals/{id}/jobs/{jobId}
         privacy.manage            GET    /api/privacy/erasures
         privacy.manage            POST   /api/privacy/erasures
         privacy.manage            POST   /api/privacy/erasures/status
@@ -190,17 +39,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /api/privacy/retention
         admin                     PUT    /api/privacy/retention
         privacy.manage            POST   /api/privacy/search
-        push.manage               GET    /api/push/groups
-        push.manage               GET    /api/push/groups/{id}
-        push.manage               GET    /api/push/messages
-        push.manage               GET    /api/push/messages/{reference}
-        push.manage               GET    /api/push/messages/{reference}/recipients
-        console.read              GET    /api/push/services
-        push.manage               GET    /api/push/users
-        push.manage               GET    /api/push/users/{id}
-        push.manage               GET    /api/push/users/{id}/messages
-        permits.read              GET    /api/schedules
-        permits.admin             POST   /api/schedules/{name}/run
         admin                     GET    /api/sessions/
         admin                     DELETE /api/sessions/{id}
         admin                     DELETE /api/organisation/logo
@@ -215,10 +53,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     PUT    /api/organisation/profile
         admin                     GET    /api/settings/
         admin                     GET    /api/settings/secrets
-        admin                     POST   /api/settings/secrets/user-token-key
-        admin                     POST   /api/settings/tests/bbb
         admin                     POST   /api/settings/tests/mail
-        admin                     POST   /api/settings/tests/push
         admin                     GET    /api/staff/
         admin                     POST   /api/staff/
         admin                     DELETE /api/staff/{accountId}
@@ -233,8 +68,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /api/tokens/
         admin                     POST   /api/tokens/
         admin                     DELETE /api/tokens/{id}
-        push.user                 POST   /api/users/{id}/tokens
-        anyone                    GET    /api/v1/apt_validity_check/{ds_id}/{date}
         admin                     GET    /api/webhooks/
         admin                     POST   /api/webhooks/
         admin                     DELETE /api/webhooks/{id}/
@@ -247,25 +80,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     POST   /api/webhooks/{id}/enable
         admin                     POST   /api/webhooks/{id}/secret
         admin                     POST   /api/webhooks/{id}/test
-        token                     GET    /auth/me
-        meetings.write            POST   /bbb/{slug}/meeting/
-        anyone                    GET    /bbb/{slug}/meeting/{guid}
-        meetings.manage           GET    /bbb/{slug}/meeting/{guid}/attendance
-        meetings.write            POST   /bbb/{slug}/meeting/{guid}/cancel
-        meetings.write            POST   /bbb/{slug}/meeting/{guid}/end
-        anyone                    GET    /bbb/{slug}/meeting/{guid}/ended/{token}
-        anyone                    GET    /bbb/{slug}/meeting/{guid}/is-running
-        anyone                    GET    /bbb/{slug}/meeting/{guid}/join/agent/{key}
-        anyone                    GET    /bbb/{slug}/meeting/{guid}/join/link/{key}
-        anyone                    POST   /bbb/{slug}/meeting/{guid}/join/link/{key}
-        anyone                    GET    /bbb/{slug}/meeting/{guid}/join/user/{key}
-        meetings.read             GET    /bbb/{slug}/meeting/{guid}/links/
-        meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/
-        meetings.write            DELETE /bbb/{slug}/meeting/{guid}/links/{id}
-        meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/{id}/invitation
-        meetings.read             GET    /bbb/{slug}/meeting/{guid}/recordings
-        meetings.write            DELETE /bbb/{slug}/meeting/{guid}/recordings/{recordingId}
-        meetings.write            POST   /bbb/{slug}/meeting/{guid}/reschedule
         anyone                    GET    /brand/apple-touch-icon.png
         anyone                    GET    /brand/icon-192.png
         anyone                    GET    /brand/icon-512.png
@@ -273,58 +87,20 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         anyone                    GET    /brand/maskable-512.png
         anyone                    GET    /brand/organisation.json
         anyone                    GET    /brand/theme.css
-        anyone                    GET    /campaign/{slug}
         token                     GET    /console
         token                     GET    /console/account
         account                   POST   /console/account/passkeys
         account                   POST   /console/account/passkeys/challenge
         account                   POST   /console/account/password
         audit.read                GET    /console/audit
-        tally.read@any            GET    /console/campaigns
-        tally.read                GET    /console/campaigns/{slug}
-        tally.write               GET    /console/campaigns/{slug}/badges
-        tally.write               GET    /console/campaigns/{slug}/tickets
-        tally.write               GET    /console/campaigns/{slug}/import
-        tally.read                GET    /console/campaigns/{slug}/people
-        tally.read                GET    /console/campaigns/{slug}/people/{uuid}
-        tally.read                GET    /console/campaigns/{slug}/readers
-        tally.read                GET    /console/campaigns/{slug}/reports
-        tally.read                GET    /console/campaigns/{slug}/rules
-        tally.admin               GET    /console/campaigns/{slug}/settings
-        tally.desk@any            GET    /console/desk
-        tally.desk                GET    /console/desk/{slug}
         anyone                    GET    /console/forgot-password
         anyone                    POST   /console/forgot-password
         anyone                    GET    /console/invitation
         anyone                    POST   /console/link
         anyone                    POST   /console/link/check
-        meetings.manage           GET    /console/meetings
-        meetings.manage           GET    /console/meetings/servers
-        meetings.manage           GET    /console/meetings/{reference:int}
-        push.manage               GET    /console/notifications
-        push.manage               GET    /console/notifications/groups
-        push.manage               GET    /console/notifications/groups/group
-        push.manage               GET    /console/notifications/messages/{reference}
-        push.manage               GET    /console/notifications/people
-        push.manage               GET    /console/notifications/people/person
-        console.read              GET    /console/notifications/services
-        push.manage+push.send     GET    /console/notifications/write
         anyone                    GET    /console/oidc
         anyone                    POST   /console/oidc/backchannel-logout
-        permits.read              GET    /console/permits
-        permits.read              GET    /console/permits/departments
-        permits.read              GET    /console/permits/problems
-        permits.read              GET    /console/permits/reports
-        permits.read              GET    /console/permits/schedules
-        admin                     GET    /console/permits/source
         privacy.manage            GET    /console/personal-data
-        print.file.service        GET    /console/print/files
-        print.user.update         GET    /console/print/guests
-        print.user.update         GET    /console/print/members
-        print.user.create+print.user.update+print.user.delete GET /console/print/members/import
-        print.terminal.service    GET    /console/print/terminals
-        print.terminal.service    GET    /console/print/terminals/statistics
-        print.terminal.service    GET    /console/print/terminals/{terminalId}/jobs
         token                     POST   /console/proxy-check
         admin                     POST   /console/proxy-check/upload
         anyone                    GET    /console/reset
@@ -348,97 +124,21 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /console/tokens
         admin                     GET    /console/webhooks
         admin                     GET    /console/webhooks/{id}
-        anyone                    GET    /demo/bbb/api/join
-        anyone                    GET    /demo/bbb/playback
-        anyone                    GET    /demo/bbb/room/{person}
-        anyone                    POST   /demo/bbb/room/{person}/end
-        anyone                    POST   /demo/bbb/room/{person}/leave
-        anyone                    GET    /demo/device/{id}
         anyone                    GET    /healthz
-        anyone                    GET    /ipp/print/{key}/
-        anyone                    POST   /ipp/print/{key}/
-        anyone                    POST   /ipp/print/{key}/{job:int}
-        anyone                    GET    /meeting/{guid}
-        anyone                    GET    /notifications
         anyone                    GET    /openapi/{documentName}.json
         admin                     GET    /orleans/{**path}
-        anyone                    GET    /permit
-        anyone                    GET    /permits
-        reader                    POST   /pointage/
-        reader                    POST   /pointage/badge
-        reader                    POST   /pointage/barcode
-        reader                    GET    /pointage/certificates
-        own reader                GET    /pointage/code/{code}
-        reader                    GET    /pointage/configuration
-        reader                    POST   /pointage/peers
-        reader                    GET    /pointage/readers
-        reader                    POST   /pointage/relay
-        reader                    POST   /pointage/search
-        reader                    GET    /pointage/snapshot
-        reader                    POST   /pointage/walk-ins
-        anyone                    GET    /print
-        anyone                    GET    /print.{language}.webmanifest
-        print.terminal.service    POST   /print/admin/reboot
-        print.terminal.service    POST   /print/admin/update
-        anyone                    POST   /print/file
-        anyone                    DELETE /print/file/{pin}/
-        anyone                    GET    /print/file/{pin}/
-        anyone                    PATCH  /print/file/{pin}/
-        anyone                    POST   /print/file/{pin}/
-        anyone                    GET    /print/is_union_member
-        print.user.create+print.user.update+print.user.delete POST /print/is_union_member
-        anyone                    GET    /print/qr
-        anyone                    POST   /print/qr
-        anyone                    POST   /print/share
-        anyone                    GET    /print/static/{filename}
-        anyone                    GET    /push-services
-        user                      GET    /push/notifications/
-        user                      POST   /push/notifications/{id}/ack
-        user                      GET    /push/notifications/{id}/deliveries
-        user                      POST   /push/notifications/{id}/forget
-        user                      POST   /push/notifications/{id}/shown
-        user                      GET    /push/preferences/
-        user                      PUT    /push/preferences/
-        anyone                    GET    /push/public-key
-        user                      DELETE /push/subscriptions/
-        user                      GET    /push/subscriptions/
-        user                      POST   /push/subscriptions/
-        user                      DELETE /push/subscriptions/{id}
-        user                      PATCH  /push/subscriptions/{id}
-        user                      POST   /push/subscriptions/{id}/test
-        anyone                    GET    /qr
-        anyone                    POST   /qr
-        tally.write               GET    /qrcode/{campaign}/get-certificate/{uuid}
-        tally.write               GET    /qrcode/{campaign}/get-qrcode/{uuid}
-        tally.write               GET    /qrcode/{campaign}/get-reader/{uuid}
-        own reader                GET    /qrcode/{campaign}/open-reader/{uuid}
-        own reader                GET    /qrcode/{campaign}/read-metadata/{reader}
-        own reader                GET    /qrcode/{campaign}/reader/{uuid}/manifest.webmanifest
-        tally.write               POST   /qrcode/{campaign}/save-certificate
-        tally.write               POST   /qrcode/{campaign}/save-certificate/{uuid}
-        tally.write               POST   /qrcode/{campaign}/save-reader
-        tally.write               POST   /qrcode/{campaign}/save-reader/{uuid}
-        reader                    POST   /qrcode/{campaign}/tally/{reader}
         anyone                    GET    /readyz
-        anyone                    GET    /scanner-check
         anyone                    GET    /privacy
-        anyone                    GET    /terminal
-        anyone                    GET    /terminals
-        anyone                    GET    /ticket/{campaign}/{uuid}
-        anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
-        anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf
-        anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pkpass
-        reader                    HUB    ReadersHub.Scan
-        reader                    HUB    ReadersHub.Sync
-        print.qr_task.get         HUB    TerminalsHub.Acknowledge
-        print.qr_task.get         HUB    TerminalsHub.Print
-        print.qr_task.get         HUB    TerminalsHub.Printer
-        print.qr_task.get         HUB    TerminalsHub.Progress
-        user                      HUB    NotificationsHub.Acknowledge
-        user                      HUB    NotificationsHub.Forget
         """;
 
     private static readonly HttpStatusCode[] s_deniedStatuses = [HttpStatusCode.Unauthorized, HttpStatusCode.Forbidden];
+
+    /// <summary>The rows of the platform and of every module.</summary>
+    internal static string AccessRuleTable =>
+        string.Join(
+            '\n',
+            ModuleFacts.All.Select(module => module.AccessRules).Where(rules => rules is not "").Prepend(PlatformRules)
+        );
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -539,7 +239,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
 
     private static void AssertTableMatches(string[] endpoints, string[] rows)
     {
-        const string Table = $"{nameof(AccessTests)}.{nameof(AccessRuleTable)}";
+        const string Table = $"the module's {nameof(ModuleFacts.AccessRules)} or {nameof(PlatformRules)}";
         var missing = endpoints
             .Except(rows)
             .Select(endpoint => $"Add the row '<rule> {endpoint}' to {Table}, whose comment lists the access rules.");
@@ -735,10 +435,10 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         public ApiWithoutRateLimits()
         {
             Settings["Limits:Misses"] = "1000000";
-            Settings["Print:PinMisses"] = "1000000";
-            Settings["Print:TotalPinMisses"] = "1000000";
-            Settings["Bbb:Demo"] = "true";
-            Settings["Push:Demo"] = "true";
+            foreach (var (name, value) in ModuleFacts.All.SelectMany(module => module.AccessSettings))
+            {
+                Settings[name] = value;
+            }
         }
     }
 

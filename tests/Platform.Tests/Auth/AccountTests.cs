@@ -208,14 +208,14 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
     public async Task Session_WhenRolesChangeOrExpire_FollowsThem()
     {
         using var browser = await JoinAsync("auditor");
-        RoleAssignment[] roles = [new("meetings", [], api.Now.AddMinutes(10))];
+        RoleAssignment[] roles = [new("privacy", [], api.Now.AddMinutes(10))];
 
         await SendAsAdminAsync(HttpMethod.Put, $"/api/staff/{await GetAccountIdAsync()}/roles", new { roles });
 
         Assert.Equal(HttpStatusCode.Forbidden, await browser.GetStatusAsync("/console/audit"));
-        Assert.Equal(HttpStatusCode.OK, await browser.GetStatusAsync("/console/meetings"));
+        Assert.Equal(HttpStatusCode.OK, await browser.GetStatusAsync("/console/personal-data"));
         api.AdvanceClock(TimeSpan.FromMinutes(10));
-        Assert.Equal(HttpStatusCode.Forbidden, await browser.GetStatusAsync("/console/meetings"));
+        Assert.Equal(HttpStatusCode.Forbidden, await browser.GetStatusAsync("/console/personal-data"));
     }
 
     [Fact]

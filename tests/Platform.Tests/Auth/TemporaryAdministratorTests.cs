@@ -1,29 +1,29 @@
 using Actors.Api.Auth;
-using Actors.Api.Permits;
-using Actors.Api.Problems;
 
 namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests that an administrator whose access expires cannot obtain access that lasts longer.</summary>
-public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
+public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
     : IClassFixture<AdjustableClockApi>,
         IAsyncLifetime
 {
     private const string MailServer = """{"host":"127.0.0.1","port":1,"from":"mallory@example.org"}""";
-    private const string BbbServer = """{"url":"http://127.0.0.1:1/mallory/","secret":"mallory"}""";
     private const string Webhook = """
         {"name":"Mallory","url":"https://mallory.example.org/","events":["print.printed"],"email":"m@example.org"}
         """;
 
     /// <summary>The routes that need permanent access, with a body for which they do.</summary>
-    private static readonly Dictionary<string, string> s_refused = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string> s_refused = new(
+        ModuleFacts
+            .All.SelectMany(module => module.LastingChanges)
+            .Select(change => KeyValuePair.Create(change.Route, change.Body)),
+        StringComparer.Ordinal
+    )
     {
         ["PUT /api/organisation/mail-server"] = MailServer,
         ["DELETE /api/organisation/mail-server"] = "{}",
         ["POST /api/organisation/mail-server/test"] = $$"""{"to":"m@example.org","server":{{MailServer}} }""",
         ["PUT /api/organisation/profile"] = """{"contactEmail":"mallory@example.org"}""",
-        ["PUT /api/meetings/servers/{name}/"] = BbbServer,
-        ["PATCH /api/meetings/servers/{name}/"] = BbbServer,
         ["POST /api/webhooks/"] = Webhook,
         ["PUT /api/webhooks/{id}/"] = Webhook,
         ["POST /api/webhooks/{id}/enable"] = "{}",
@@ -33,16 +33,12 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
     /// <summary>The routes that give no access, or only access that ends with the caller's.</summary>
     private static readonly string[] s_allowed =
     [
-        "DELETE /api/meetings/servers/{name}/",
         "DELETE /api/organisation/logo",
         "PUT /api/organisation/logo",
         "PUT /api/organisation/modules/{name}",
         "PUT /api/privacy/retention",
         "DELETE /api/sessions/{id}",
-        "POST /api/settings/secrets/user-token-key",
-        "POST /api/settings/tests/bbb",
         "POST /api/settings/tests/mail",
-        "POST /api/settings/tests/push",
         "POST /api/staff/",
         "DELETE /api/staff/{accountId}",
         "POST /api/staff/{accountId}/deactivate",
@@ -59,6 +55,7 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
         "POST /api/webhooks/{id}/disable",
         "POST /api/webhooks/{id}/test",
         "POST /console/proxy-check/upload",
+        .. ModuleFacts.All.SelectMany(module => module.TemporaryChanges),
     ];
 
     private readonly HttpClient _permanent = api.CreateClientWithToken();
@@ -123,19 +120,6 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
     }
 
     [Fact]
-    public async Task SaveDossierSource_WithAnExpiringRole_IsForbidden()
-    {
-        var invited = await InviteAsync(_permanent, _expiresAt);
-        var caller = new Caller((string)invited["accountId"]!, "Mallory", [Scopes.Admin]);
-        var request = new DossierSourceRequest("http://127.0.0.1:1", 1, "token", new DossierMapping());
-        var sources = api.Services.GetRequiredService<DossierSourceService>();
-
-        var error = await Assert.ThrowsAsync<ProblemException>(() => sources.SaveDossierSourceAsync(caller, request));
-
-        Assert.Equal(Problem.Forbidden, error.Problem);
-    }
-
-    [Fact]
     public async Task IssueLink_ForAColleagueWhoseRolesWereRemovedFirst_IsForbidden()
     {
         var invited = await InviteAsync(_permanent, _expiresAt.AddDays(1));
@@ -183,28 +167,6 @@ public sealed class TemporaryAdministratorTests(AdjustableClockApi api)
         Assert.All(answers, answer => Assert.DoesNotContain(Secret, answer, StringComparison.Ordinal));
         Assert.Equal(0, (int)found!["total"]!);
         Assert.Contains(Secret, await _permanent.GetStringAsync(path.ToUri(), Cancellation), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task ChangeBbbServer_ToAnotherUrl_NeverKeepsAStoredSecret()
-    {
-        var path = $"/api/meetings/servers/{_name}";
-        using var added = await SendAsync(_permanent, "PUT", path, """{"url":"http://127.0.0.1:1/a/","secret":"a"}""");
-        using var drained = await SendAsync(_temporary, "PATCH", path, """{"weight":0}""");
-        Assert.Equal(HttpStatusCode.NoContent, drained.StatusCode);
-
-        using var kept = await SendAsync(_permanent, "PATCH", path, """{"url":"http://127.0.0.1:1/b/"}""");
-        using var moved = await SendAsync(
-            _permanent,
-            "PATCH",
-            path,
-            """{"url":"http://127.0.0.1:1/c/","secret":"c","keepPreviousSecret":true}"""
-        );
-
-        await kept.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
-        Assert.Equal(HttpStatusCode.NoContent, moved.StatusCode);
-        var servers = await api.Services.GetRequiredService<BbbServerStore>().ListAsync(Cancellation);
-        Assert.Null(servers.Single(server => server.Name == _name).Settings.PreviousSecret);
     }
 
     private static async Task<HttpResponseMessage> SendAsync(HttpClient client, string method, string path, string json)

@@ -1,6 +1,5 @@
 using System.Reflection;
 using Actors.Api.Auth;
-using Actors.Api.StaffConsole;
 using Microsoft.AspNetCore.Components;
 
 namespace Actors.Platform.Tests.StaffConsole;
@@ -8,13 +7,20 @@ namespace Actors.Platform.Tests.StaffConsole;
 [Collection(nameof(ConsoleHost))]
 public sealed class ConsoleNavigationTests(ConsoleHost host)
 {
+    public static TheoryData<string, string> RoleMenus =>
+        new(ModuleFacts.All.SelectMany(module => module.RoleMenus))
+        {
+            {
+                "admin",
+                string.Join(", ", ModuleFacts.All.SelectMany(module => module.MenuEntries))
+                    + ", Team, Integrations, Data protection, Audit log, System status, Settings"
+            },
+        };
+
     public static TheoryData<string> RouteTemplates =>
         [
-            .. ApiModules
-                .All.Select(module => module.GetType().Assembly)
-                .Union([typeof(ConsoleState).Assembly])
-                .SelectMany(assembly => assembly.GetTypes())
-                .SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
+            .. ProductAssemblies
+                .Types.SelectMany(type => type.GetCustomAttributes<RouteAttribute>())
                 .Select(route => route.Template),
         ];
 
@@ -59,18 +65,9 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     }
 
     [Theory]
-    [InlineData("tallying", "Events")]
-    [InlineData("desk", "Check-in desk")]
-    [InlineData("printing", "Printing")]
-    [InlineData("meetings", "Meetings")]
-    [InlineData("notifications", "Notifications, System status")]
-    [InlineData("permits", "Permits")]
     [InlineData("privacy", "Data protection")]
     [InlineData("auditor", "Audit log")]
-    [InlineData(
-        "admin",
-        "Events, Check-in desk, Printing, Meetings, Notifications, Permits, Team, Integrations, Data protection, Audit log, System status, Settings"
-    )]
+    [MemberData(nameof(RoleMenus))]
     public async Task Menu_ForARole_OffersOnlyPagesThatItCanOpen(string role, string entries)
     {
         var user = await host.SignInWithScopesAsync(

@@ -6,7 +6,6 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
     private static readonly string[] s_cacheableRoutes =
     [
         "GET /",
-        "GET /api/campaigns/{slug}/keys",
         "GET /brand/apple-touch-icon.png",
         "GET /brand/icon-192.png",
         "GET /brand/icon-512.png",
@@ -14,13 +13,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
         "GET /brand/maskable-512.png",
         "GET /brand/organisation.json",
         "GET /brand/theme.css",
-        "GET /meeting/{guid}",
-        "GET /notifications",
-        "GET /permit",
-        "GET /print",
-        "GET /print.{language}.webmanifest",
-        "GET /scanner-check",
-        "GET /terminal",
+        .. ModuleFacts.All.SelectMany(module => module.CacheableRoutes),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -54,7 +47,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
             }
         }
 
-        Assert.Equal(string.Join('\n', s_cacheableRoutes), string.Join('\n', cacheable));
+        Assert.Equal(string.Join('\n', s_cacheableRoutes.Order(StringComparer.Ordinal)), string.Join('\n', cacheable));
         Assert.True(await HasNoStoreHeaderAsync("GET", "/no-such-route", token: null));
     }
 

@@ -130,20 +130,12 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
 
         var sync = paths["/pointage"]!["post"]!;
         Assert.NotNull(sync["requestBody"]!["content"]!["application/json"]!["example"]!["events"]);
-        var link = paths["/bbb/{slug}/meeting/{guid}/links"]!["post"]!;
-        Assert.Equal("meetings.write", (string?)link["security"]![0]!["Bearer"]![0]);
-        Assert.NotNull(link["requestBody"]!["content"]!["application/json"]!["example"]!["invite"]);
         var device = paths["/push/subscriptions/{id}"]!["patch"]!;
         Assert.Equal(
             ["200", "400", "401", "403", "404", "408", "413", "415", "429", "503"],
             device["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
         );
         Assert.Equal("UserToken", device["security"]![0]!.AsObject().Single().Key);
-        var use = paths["/bbb/{slug}/meeting/{guid}/join/link/{key}"]!["post"]!;
-        Assert.Equal(
-            ["200", "302", "403", "404", "410", "429", "503"],
-            use["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
-        );
         Assert.Equal(
             ["200", "400", "403", "404", "408", "413", "415", "429", "503"],
             sync["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)

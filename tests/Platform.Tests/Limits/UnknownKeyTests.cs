@@ -11,6 +11,9 @@ public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
 
     private const int RequestCount = MaxNewActivations + 50;
 
+    public static TheoryData<string, bool> PathsWithGrainKeys =>
+        new(ModuleFacts.All.SelectMany(module => module.PathsWithGrainKeys));
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     /// <summary>
@@ -18,16 +21,7 @@ public sealed class UnknownKeyTests(UnknownKeyTests.ApiWithoutRateLimit api)
     /// for a counter.
     /// </summary>
     [Theory]
-    [InlineData("/pointage/configuration?uuid={0}", false)]
-    [InlineData("/hubs/readers?reader={0}", false)]
-    [InlineData("/api/campaigns/c{0}/keys", false)]
-    [InlineData("/qrcode/c{0}/get-qrcode/{0}?key=x", false)]
-    [InlineData("/api/meetings/{0}", false)]
-    [InlineData("/api/print/pairings/AA{1}secret", false)]
-    [InlineData("/api/print/files/{1}", true)]
-    [InlineData("/qrcode/fair/get-certificate/{0}", true)]
-    [InlineData("/api/dossiers/1-{2}", true)]
-    [InlineData("/api/notifications/{1}", true)]
+    [MemberData(nameof(PathsWithGrainKeys))]
     public async Task Get_ManyUnknownIds_LeavesFewGrainsActive(string path, bool needsToken)
     {
         using var client = needsToken ? api.CreateClientWithToken() : api.CreateClient();

@@ -48,10 +48,7 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
             $"--Mail:Port={_smtp.Port}",
             "--Mail:Security=none",
             "--Mail:From=counter@example.org",
-            $"--Bbb:Servers:visio:Url={Bbb.Address}",
-            $"--Bbb:Servers:visio:Secret={Bbb.Secret}",
-            "--Bbb:PollInterval=00:00:00.2",
-            "--Bbb:Timeout=00:00:30",
+            .. PersonalDataCatalog.Modules.SelectMany(module => module.GetSiloSettings(this)),
             "--Push:AllowPrivateEndpoints=true",
             "--Webhooks:InternalHosts=127.0.0.1",
         ];
@@ -98,7 +95,11 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         await PlantAttendeesAsync();
         await PlantDossiersAsync();
         await PlantNotificationsAsync();
-        await PlantMeetingsAsync(readAsync);
+        foreach (var module in PersonalDataCatalog.Modules)
+        {
+            await module.PlantAsync(this, readAsync);
+        }
+
         foreach (var person in Users)
         {
             await PlantMemberAsync(person);
@@ -113,9 +114,9 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
     /// <summary>Ends what would count as use for ever: running conferences and active staff accounts.</summary>
     public async Task StopActivityAsync()
     {
-        foreach (var meeting in _runningMeetings)
+        foreach (var module in PersonalDataCatalog.Modules)
         {
-            await PostAsync($"{meeting}/end");
+            await module.StopActivityAsync(this);
         }
 
         foreach (var account in _staffAccounts)

@@ -1,4 +1,4 @@
-namespace Actors.TestKit;
+namespace Actors.ApiKit;
 
 /// <summary>An entry of <see cref="PersonalDataCatalog"/>.</summary>
 /// <param name="Name">The name of the table, or of the grain state.</param>

@@ -1,4 +1,4 @@
-namespace Actors.TestKit;
+namespace Actors.ApiKit;
 
 /// <summary>Whether a table or grain state is personal, and what the marker tests expect of it.</summary>
 public enum StorageKind

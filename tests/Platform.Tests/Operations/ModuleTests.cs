@@ -18,12 +18,14 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
 
     private static readonly string[] s_routeOfEachModule =
     [
-        "/api/campaigns",
-        "/api/print/configuration",
-        "/api/meetings/servers",
-        "/api/push/messages",
-        "/api/alerts",
+        .. ModuleFacts.All.SelectMany(module => module.Switches).Select(row => row.Route),
     ];
+
+    public static TheoryData<string, string, string> Switches =>
+        new(ModuleFacts.All.SelectMany(module => module.Switches));
+
+    public static TheoryData<string, string> PageAliases =>
+        new(ModuleFacts.All.SelectMany(module => module.PageAliases));
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -42,11 +44,7 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     }
 
     [Theory]
-    [InlineData("events", "/api/campaigns", "/console/campaigns")]
-    [InlineData("printing", "/api/print/configuration", "/print")]
-    [InlineData("meetings", "/api/meetings/servers", "/console/meetings")]
-    [InlineData("notifications", "/api/push/messages", "/notifications")]
-    [InlineData("permits", "/api/alerts", "/permit")]
+    [MemberData(nameof(Switches))]
     public async Task SwitchOff_Module_HidesItsRoutesUntilItIsSwitchedOn(string name, string route, string page)
     {
         using var admin = api.CreateClientWithToken();
@@ -89,14 +87,7 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     }
 
     [Theory]
-    [InlineData("events", "/reader.html")]
-    [InlineData("events", "/scanner-check")]
-    [InlineData("events", "/scanner-check.html")]
-    [InlineData("printing", "/print.html")]
-    [InlineData("printing", "/terminal.html")]
-    [InlineData("meetings", "/meeting.html")]
-    [InlineData("notifications", "/notifications.html")]
-    [InlineData("permits", "/permit.html")]
+    [MemberData(nameof(PageAliases))]
     public async Task SwitchOff_Module_HidesEveryAliasOfItsPages(string name, string path)
     {
         using var admin = api.CreateClientWithToken();

@@ -34,22 +34,15 @@ public sealed class OperationsTests
             "MAIL_USERNAME",
             "MAIL_PASSWORD",
             "Otlp:Headers",
-            "Push:PrivateKey",
-            "DS_API_LOGIN",
-            "DS_API_PASSWORD",
-            "Bbb:Servers:one:Secret",
-            "Bbb:Servers:one:PreviousSecret",
             "Kestrel:Certificates:Default:Password",
+            .. ModuleFacts.All.SelectMany(module => module.SecretSettings),
         ];
         string[] addresses =
         [
             "Oidc:Authority",
             "Otlp:Endpoint",
-            "DS_API",
-            "Bbb:Servers:one:Url",
-            "Push:Subject",
-            "QR_TOKEN_PREFIX",
             "Cors:Origins:0",
+            .. ModuleFacts.All.SelectMany(module => module.AddressSettings),
         ];
         var services = new ServiceCollection();
         KnownSettings

@@ -2,7 +2,7 @@ using System.Text.Json.Schema;
 using Actors.Api.Formats;
 using Microsoft.AspNetCore.Http.Json;
 
-namespace Actors.Api.Tests.Operations;
+namespace Actors.Platform.Tests.Operations;
 
 public sealed class ResponsePartsTests
 {

@@ -37,15 +37,7 @@ public sealed class SettingTextsTests
             "Organisation:Phone",
             "Organisation:Address",
             "Sessions:IdleTimeout",
-            "Mailbox:Address",
-            "Mailbox:Interval",
-            "Bbb:Servers:*:Url",
-            "Permits:MaxReceivedDays",
-            "Permits:MONTHLY_REPORT_EMAIL_RECIPIENT",
-            "Permits:VALIDITY_CHECK_CRON",
-            "Permits:ALERT_CRON",
-            "Permits:ALERT_EMAIL_CRON",
-            "Permits:MONTHLY_REPORT_CRON",
+            .. ModuleFacts.All.SelectMany(module => module.SelfExplanatorySettings),
         ];
 
         var unexplained = SettingTexts

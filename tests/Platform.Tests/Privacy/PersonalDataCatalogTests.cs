@@ -62,7 +62,11 @@ public sealed partial class PersonalDataCatalogTests
     {
         var declared = declarations.Select(declaration => declaration.Name).ToList();
         Assert.Distinct(declared);
-        Assert.Empty(existing.Except(declared).Select(name => $"Declare {name} in PersonalDataCatalog."));
+        Assert.Empty(
+            existing
+                .Except(declared)
+                .Select(name => $"Declare {name} in a ModulePersonalData or in PersonalDataCatalog.")
+        );
         Assert.Empty(declared.Except(existing).Select(name => $"{name} no longer exists."));
     }
 }

@@ -7,14 +7,13 @@ namespace Actors.Platform.Tests.Privacy;
 
 public sealed class PrivacyNoticeTests(SharedApiFactory api)
 {
+    public static TheoryData<string> PublicPages => new(ModuleFacts.All.SelectMany(module => module.PublicPages));
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("/")]
-    [InlineData("/meeting/0198c0de-0000-7000-8000-000000000000")]
-    [InlineData("/notifications")]
-    [InlineData("/permit")]
-    [InlineData("/print")]
+    [MemberData(nameof(PublicPages))]
     public async Task PublicPage_LinksToTheNotice(string page)
     {
         using var visitor = api.CreateClient();

@@ -90,7 +90,7 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
         new(
             handlers,
             api.Services.GetRequiredService<ErasureStore>(),
-            [api.Services.GetRequiredService<RecordingDeletionQueue>()],
+            api.Services.GetServices<IRemoteErasures>(),
             api.Services.GetRequiredService<TeamService>(),
             api.Services.GetRequiredService<AuditTrail>(),
             api.Services.GetRequiredService<ActionLimiter>(),

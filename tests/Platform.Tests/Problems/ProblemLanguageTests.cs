@@ -85,10 +85,8 @@ public sealed class ProblemLanguageTests(SharedApiFactory api)
     public void EveryValidationAttribute_OfARequestBody_HasAFrenchMessage()
     {
         // Skip settings and the print-api routes, whose validation messages are always in English.
-        var messages = ApiModules
-            .All.Select(module => module.GetType().Assembly)
-            .Append(typeof(Problem).Assembly)
-            .SelectMany(assembly => assembly.GetTypes())
+        var messages = ProductAssemblies
+            .Api.SelectMany(assembly => assembly.GetTypes())
             .Where(type => !type.IsAssignableTo(typeof(ISettings)) && type.Namespace != "Actors.Api.Printing")
             .SelectMany(type => type.GetProperties())
             .SelectMany(property => property.GetCustomAttributes<ValidationAttribute>())

@@ -221,25 +221,7 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
     [Fact]
     public async Task EveryRoute_WithAnInterceptedUrl_IsRefusedUnlessPublikNeedsIt()
     {
-        string[] needed =
-        [
-            "POST /api/notification/add/",
-            "POST /bbb/{slug}/meeting/",
-            "POST /bbb/{slug}/meeting/{guid}/cancel",
-            "POST /bbb/{slug}/meeting/{guid}/end",
-            "GET /bbb/{slug}/meeting/{guid}/links/",
-            "POST /bbb/{slug}/meeting/{guid}/links/",
-            "DELETE /bbb/{slug}/meeting/{guid}/links/{id}",
-            "POST /bbb/{slug}/meeting/{guid}/links/{id}/invitation",
-            "POST /bbb/{slug}/meeting/{guid}/reschedule",
-            "GET /qrcode/{campaign}/get-certificate/{uuid}",
-            "GET /qrcode/{campaign}/get-qrcode/{uuid}",
-            "GET /qrcode/{campaign}/get-reader/{uuid}",
-            "POST /qrcode/{campaign}/save-certificate",
-            "POST /qrcode/{campaign}/save-certificate/{uuid}",
-            "POST /qrcode/{campaign}/save-reader",
-            "POST /qrcode/{campaign}/save-reader/{uuid}",
-        ];
+        string[] needed = [.. ModuleFacts.All.SelectMany(module => module.SignedRoutes)];
         var site = await PublikSite.CreateAsync(_admin, "admin");
         var accepted = new List<string>();
 
@@ -253,7 +235,7 @@ public sealed class SignedUrlTests(SignedUrlApi api) : IClassFixture<SignedUrlAp
             }
         }
 
-        Assert.Equal(needed, accepted);
+        Assert.Equal(needed.Order(StringComparer.Ordinal), accepted.Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -1,19 +1,32 @@
 namespace Actors.Platform.Tests.Releases;
 
 /// <summary>
-/// Checks that this build can read what the last release stored, which <c>last-release.txt</c> describes.
-/// CONTRIBUTING.md explains when to update that file.
+/// Checks that this build can read what the last release stored, which the <c>last-release.txt</c> files describe.
+/// CONTRIBUTING.md explains when to update them.
 /// </summary>
 public sealed class LastReleaseTests
 {
+    private const string FileName = "last-release.txt";
+
     [Fact]
     public void StoredFormats_OfTheLastRelease_AreStillReadable()
     {
-        File.WriteAllLines(
-            Repository.PathOf("artifacts/stored-formats.txt"),
-            StoredFormats.DescribeCurrentBuild().Select(line => $"{line.Key} = {line.Value}")
-        );
-        var released = File.ReadLines(Repository.PathOf("tests/Platform.Tests/Releases/last-release.txt"))
+        foreach (
+            var module in StoredFormats
+                .DescribeCurrentBuild()
+                .GroupBy(line => StoredFormats.FindModule(line.Key), StringComparer.Ordinal)
+        )
+        {
+            var folder = Directory.CreateDirectory(Repository.PathOf($"artifacts/stored-formats/{module.Key}"));
+            File.WriteAllLines(
+                Path.Combine(folder.FullName, FileName),
+                module.Select(line => $"{line.Key} = {line.Value}")
+            );
+        }
+
+        var released = Directory
+            .EnumerateFiles(Repository.PathOf("tests/Platform.Tests/Releases"), FileName, SearchOption.AllDirectories)
+            .SelectMany(File.ReadLines)
             .Select(line => line.Split(" = ", 2))
             .ToDictionary(line => line[0], line => line[1]);
 

@@ -44,39 +44,10 @@ internal static class StoredFormats
 
     /// <summary>The types of grain state and of JSON columns, each with the serializer options that write it.</summary>
     private static readonly Dictionary<string, (Type Type, JsonSerializerOptions Options)> s_storedTypes = new(
-        from parameter in s_productTypes
-            .SelectMany(type => type.GetConstructors())
-            .SelectMany(constructor => constructor.GetParameters())
-        let state = parameter.GetCustomAttribute<PersistentStateAttribute>()
-        where state is not null
-        select KeyValuePair.Create(
-            $"stored {state.StateName}",
-            (parameter.ParameterType.GetGenericArguments()[0], GetSerializerOptions(typeof(JsonStateSerializer)))
-        )
+        ListGrainStates().Concat(ListModuleColumns())
     )
     {
-        ["stored row admission-state"] = (typeof(AdmissionState), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row entry-terms"] = (typeof(EntryTerms), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row counts"] = (typeof(CountChange), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row conflicts"] = (typeof(ConflictChange), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row past-terms"] = (typeof(PastTicketTerms), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row text"] = (typeof(TextPair), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row conference"] = (typeof(MeetingEndedPayload), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row bbb-server"] = (typeof(BbbServerOptions), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row process"] = (typeof(Actors.Operations.ProcessInfo), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row dossier"] = (
-            typeof(DossierStore).GetNestedType("Document", AllMemberFlags)!,
-            GetSerializerOptions(typeof(DossierCodec))
-        ),
-        ["stored row permit"] = (typeof(Permit), GetSerializerOptions(typeof(DossierCodec))),
-        ["stored row alert"] = (typeof(PermitAlert), GetSerializerOptions(typeof(DossierCodec))),
-        ["stored row report"] = (typeof(MonthlyReport), GetSerializerOptions(typeof(DossierCodec))),
-        ["stored row notification"] = (
-            typeof(NotificationContent),
-            GetSerializerOptions(typeof(NotificationContentCodec))
-        ),
-        ["stored row document-settings"] = (typeof(DocumentSettings), GetSerializerOptions(typeof(ColumnTypes))),
-        ["stored row notified-device"] = (typeof(NotifiedDevice), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row role"] = (typeof(RoleAssignment), GetSerializerOptions(typeof(ColumnTypes))),
         ["stored row mail"] = (typeof(MailPayload), JsonSerializerOptions.Default),
     };
@@ -157,6 +128,38 @@ internal static class StoredFormats
             }
         }
     }
+
+    /// <summary>Returns the module that a format belongs to, or null for the platform.</summary>
+    public static string? FindModule(string key)
+    {
+        var words = key.Split(' ');
+        var type = words[0] switch
+        {
+            "stored" => s_storedTypes[key].Type,
+            "reminder" => s_productTypes.First(grain => grain.Name == words[1]),
+            "enum" => s_productTypes.FirstOrDefault(candidate => candidate.FullName == words[1]),
+            _ => ApiModules
+                .All.Select(module => module.Grains.GetType())
+                .FirstOrDefault(module => module.Assembly.GetManifestResourceInfo(words[1]) is not null),
+        };
+        return ProductAssemblies.FindModule(type?.FullName ?? "");
+    }
+
+    private static IEnumerable<KeyValuePair<string, (Type, JsonSerializerOptions)>> ListGrainStates() =>
+        from parameter in s_productTypes
+            .SelectMany(type => type.GetConstructors())
+            .SelectMany(constructor => constructor.GetParameters())
+        let state = parameter.GetCustomAttribute<PersistentStateAttribute>()
+        where state is not null
+        select KeyValuePair.Create(
+            $"stored {state.StateName}",
+            (parameter.ParameterType.GetGenericArguments()[0], GetSerializerOptions(typeof(JsonStateSerializer)))
+        );
+
+    private static IEnumerable<KeyValuePair<string, (Type, JsonSerializerOptions)>> ListModuleColumns() =>
+        from module in ModuleFacts.All
+        from column in module.JsonColumns
+        select KeyValuePair.Create($"stored row {column.Name}", (column.Type, GetSerializerOptions(column.Writer)));
 
     private static IEnumerable<string> FlattenValues(JsonNode? node) =>
         node switch

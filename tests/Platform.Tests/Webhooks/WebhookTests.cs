@@ -5,12 +5,11 @@ namespace Actors.Platform.Tests.Webhooks;
 /// <summary>
 /// Tests webhook delivery end to end, from the grain that raises an event to a real HTTP server. The clock is fake.
 /// </summary>
-public sealed class WebhookTests : IAsyncLifetime
+public sealed partial class WebhookTests : IAsyncLifetime
 {
     private const string WebhookId = "crm";
 
     private readonly string _secret = WebhookSender.CreateSecret();
-    private readonly ScriptedBbb _bbb = new();
     private WebhookReceiver _receiver = null!;
     private TallyWorld _world = null!;
 
@@ -24,19 +23,17 @@ public sealed class WebhookTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        var servers = new Dictionary<string, BbbServerOptions>
-        {
-            ["visio"] = new() { Url = new Uri("https://bbb.example.org/"), Secret = "s" },
-        };
         _receiver = await WebhookReceiver.StartAsync();
         _world = await TallyWorld.StartAsync(options =>
             options.ConfigureServices = services =>
+            {
+                AddConferenceServer(services);
                 services
-                    .AddModuleServices([new MeetingsGrainModule()])
                     .AddSingleton(Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1"] }))
-                    .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
-                    .AddSingleton<IBbbApi>(_bbb)
-                    .AddSingleton<IPushSender>(new ScriptedPushSender { Respond = _ => new(PushAnswerKind.Wrong, 400) })
+                    .AddSingleton<IPushSender>(
+                        new ScriptedPushSender { Respond = _ => new(PushAnswerKind.Wrong, 400) }
+                    );
+            }
         );
         await WebhookStore.AddAsync(
             new(
@@ -151,46 +148,7 @@ public sealed class WebhookTests : IAsyncLifetime
         await WaitForWebhookEventAsync("tally.first_entry");
     }
 
-    [Fact]
-    public async Task MeetingEndedEvent_IsSentEvenIfTheConferenceEndedWhileTheSilosWereDown()
-    {
-        var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEndedWebhooks>());
-        var content = new MeetingDefinition(
-            "visio",
-            "form-1",
-            "RDV",
-            [],
-            [],
-            [],
-            UserFullName: null,
-            AgentFullName: null,
-            "{}",
-            NotBefore: null,
-            NotAfter: null
-        );
-        await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
-        foreach (var isKilled in (bool[])[true, false])
-        {
-            _bbb.SetParticipantCount(id, 2);
-            await AdvanceUntilAsync(async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == 1);
-            Assert.Equal(0, _receiver.UnreadCount);
-
-            if (isKilled)
-            {
-                await _world.Cluster.StopAsync(graceful: false);
-                await _bbb.EndAsync("visio", $"{id}", "", Cancellation);
-                await _world.Cluster.StartAgainAsync();
-            }
-            else
-            {
-                await Grains.GetMeetingGrain(id).EndConferenceAsync(close: true);
-            }
-
-            var ended = await WaitForWebhookEventAsync("meeting.ended");
-            Assert.Equal("visio form-1 RDV", $"{ended["slug"]} {ended["idempotentId"]} {ended["name"]}");
-            Assert.DoesNotMatch($"{id}", $"{ended}");
-        }
-    }
+    partial void AddConferenceServer(IServiceCollection services);
 
     private async Task ScanAsync(
         Guid reader,

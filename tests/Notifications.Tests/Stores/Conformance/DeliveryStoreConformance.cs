@@ -193,7 +193,7 @@ public abstract class DeliveryStoreConformance<THarness> : StorageConformance<TH
         await AddAsync(Sample.CreateDelivery("n1", "d1"), Sample.CreateDelivery("n1", "d2"));
         await Storage
             .GetService<WebhookStore>()
-            .AddAsync(new("crm", "CRM", "", WebhookEventTypes.MessageFailed, "", "", ""), Cancellation);
+            .AddAsync(new("crm", "CRM", "", "message.failed", "", "", ""), Cancellation);
 
         await Deliveries.CancelPendingAsync("ada", "d1", Cancellation);
 

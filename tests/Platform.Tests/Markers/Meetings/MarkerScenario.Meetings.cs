@@ -7,7 +7,7 @@ internal sealed partial class MarkerScenario
     private readonly List<string> _runningMeetings = [];
 
     /// <summary>Gives each user a link to a shared meeting, a past appointment and a running one.</summary>
-    private async Task PlantMeetingsAsync(Func<Task<StoredData>> readAsync)
+    public async Task PlantMeetingsAsync(Func<Task<StoredData>> readAsync)
     {
         var council = await PostAsync(MeetingsPath, new { name = "Council", idempotent_id = "council" });
         var toEnd = new List<string>();
@@ -30,6 +30,14 @@ internal sealed partial class MarkerScenario
         var count = toEnd.Count + _runningMeetings.Count;
         await Eventually.TrueAsync(async () => (await readAsync()).CountRows("webhook_conference") == count);
         foreach (var meeting in toEnd)
+        {
+            await PostAsync($"{meeting}/end");
+        }
+    }
+
+    public async Task EndMeetingsAsync()
+    {
+        foreach (var meeting in _runningMeetings)
         {
             await PostAsync($"{meeting}/end");
         }

@@ -9,7 +9,7 @@ namespace Actors.Platform.Tests.Stores;
 [Trait("Category", "Gate")]
 public abstract class SecretsConformance : IDisposable
 {
-    protected const string Marker = "planted-secret";
+    protected internal const string Marker = "planted-secret";
 
     private const string Passphrase = "six words that nobody will guess";
     private const string OtherPassphrase = "another passphrase of adequate length";
@@ -20,15 +20,15 @@ public abstract class SecretsConformance : IDisposable
     [
         SecretSetting.ClusterCertificate,
         SecretSetting.DataProtectionKey,
-        MeetingSecrets.KeySetting,
-        NotificationSecrets.UserTokenKeys,
-        NotificationSecrets.VapidKey,
+        .. TestModules.CreateAll<ModuleSecrets>().SelectMany(module => module.Keys),
     ];
-    private static readonly BbbServerOptions s_bbb = new() { Url = new("https://bbb.example.org/"), Secret = Marker };
 
     private readonly TemporaryFolder _folder = new();
 
     protected static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private static IEnumerable<string> SecretStateNames =>
+        TestModules.CreateAll<ModuleSecrets>().SelectMany(module => module.StateNames);
 
     public void Dispose()
     {
@@ -126,7 +126,11 @@ public abstract class SecretsConformance : IDisposable
         var hooks = services.GetRequiredService<WebhookStore>();
         await hooks.AddAsync(new("crm", "CRM", $"https://example.org/{Marker}", "", "", Marker, ""), Cancellation);
         await hooks.SetSecretAsync("crm", $"{Marker}-2", BackupSample.Now.AddHours(1), Cancellation);
-        await services.GetRequiredService<BbbServerStore>().AddAsync(new("one", Pool: null, s_bbb), Cancellation);
+        foreach (var module in TestModules.CreateAll<ModuleSecrets>())
+        {
+            await module.PlantAsync(services, Cancellation);
+        }
+
         await services
             .GetRequiredService<SessionStore>()
             .InsertAsync(
@@ -142,7 +146,7 @@ public abstract class SecretsConformance : IDisposable
         var cipher = services.GetRequiredService<SecretCipher>();
         var source = services.GetRequiredService<OrleansDatabase>().Source;
         await using var states = await source.OpenConnectionAsync(Cancellation);
-        foreach (var name in (string[])["campaign", "meeting"])
+        foreach (var name in SecretStateNames)
         {
             await states.ExecuteAsync(
                 "INSERT INTO grain_state VALUES ('actors', @name, 0, 0, 'kind:id', @payload, 1)",
@@ -170,15 +174,16 @@ public abstract class SecretsConformance : IDisposable
         var keys = await services.GetRequiredService<TokenStore>().ListSigningKeysAsync("example.org", Cancellation);
         Assert.Equal(Marker, Assert.Single(keys).Secret);
 
-        var servers = services.GetRequiredService<BbbServerStore>();
-        Assert.Equal(Marker, Assert.Single(await servers.ListAsync(Cancellation)).Settings.Secret);
-        Assert.True(await servers.AddAsync(new("one", Pool: null, s_bbb), Cancellation));
+        foreach (var module in TestModules.CreateAll<ModuleSecrets>())
+        {
+            await module.AssertReadableAsync(services, Cancellation);
+        }
 
         var cipher = services.GetRequiredService<SecretCipher>();
         await using var states = await services
             .GetRequiredService<OrleansDatabase>()
             .Source.OpenConnectionAsync(Cancellation);
-        foreach (var name in (string[])["campaign", "meeting"])
+        foreach (var name in SecretStateNames)
         {
             var payload = await states.QuerySingleAsync<string>(
                 "SELECT payload FROM grain_state WHERE grain_type = @name",

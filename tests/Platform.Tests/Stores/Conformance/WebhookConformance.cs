@@ -4,7 +4,7 @@ using Actors.Webhooks;
 
 namespace Actors.Platform.Tests.Stores;
 
-public abstract class WebhookConformance<THarness> : StorageConformance<THarness>
+public abstract partial class WebhookConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private WebhookStore WebhookStore => Storage.GetService<WebhookStore>();
@@ -210,40 +210,6 @@ public abstract class WebhookConformance<THarness> : StorageConformance<THarness
         Assert.Equal(new(1, 0, 1, null), await Storage.GetService<StatusStore>().ReadWebhookQueueAsync(Cancellation));
         await WebhookStore.SetEnabledAsync("crm", enabled: false, Cancellation);
         Assert.Equal(new(0, 0, 0, null), await Storage.GetService<StatusStore>().ReadWebhookQueueAsync(Cancellation));
-    }
-
-    [Fact]
-    public async Task Conference_MovedBetweenServers_RaisesOneEndedEvent()
-    {
-        var content = new MeetingDefinition(
-            "visio",
-            "form-1",
-            "RDV",
-            [],
-            [],
-            [],
-            UserFullName: null,
-            AgentFullName: null,
-            "{}",
-            NotBefore: null,
-            NotAfter: null
-        );
-        await AddWebhookAsync("crm", WebhookEventTypes.MeetingEnded);
-
-        foreach (var (second, people) in new[] { 0, 1, 2, 0, 0 }.Index())
-        {
-            await Storage
-                .GetService<MeetingEndedWebhooks>()
-                .RecordStatusAsync(
-                    Guid.Empty,
-                    $"server-{second}",
-                    content,
-                    new(people > 0, people, 0, Now.AddSeconds(second))
-                );
-        }
-
-        Assert.Equal(Now.AddSeconds(3), Assert.Single(await Queue.ReadWaitingAsync("crm", 9, Cancellation)).Time);
-        Assert.Empty(await Storage.GetService<MeetingEndedWebhooks>().ListStartedConferencesAsync(Cancellation));
     }
 
     private async Task EnterAsync(params string[] campaigns)

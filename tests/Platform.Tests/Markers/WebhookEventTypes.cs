@@ -1,4 +1,4 @@
-namespace Actors.TestKit;
+namespace Actors.ApiKit;
 
 /// <summary>The webhook event types as docs/how-to/webhooks.md publishes them.</summary>
 public static class WebhookEventTypes
@@ -21,7 +21,7 @@ public static class WebhookEventTypes
     /// <summary>An alert was opened for a dossier.</summary>
     public const string AlertOpened = "alert.opened";
 
-    /// <summary>All event types, in the order in which the console lists them.</summary>
+    /// <summary>The event types of all modules.</summary>
     public static ImmutableArray<string> All { get; } =
-    [FirstEntry, Conflict, Printed, MeetingEnded, MessageFailed, AlertOpened];
+    [.. PersonalDataCatalog.Modules.SelectMany(module => module.WebhookEvents)];
 }

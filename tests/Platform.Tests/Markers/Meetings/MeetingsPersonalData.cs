@@ -1,0 +1,33 @@
+using static Actors.ApiKit.StorageKind;
+
+namespace Actors.ApiKit;
+
+internal sealed class MeetingsPersonalData : ModulePersonalData
+{
+    public override string[] WebhookEvents => [WebhookEventTypes.MeetingEnded];
+
+    public override StorageDeclaration[] Tables =>
+        [
+            new("meeting", Deleted, "A meeting's name"),
+            new("meeting_record", Deleted, "Search words, email address and user ID"),
+            new("meeting_recording_deletion", Pseudonymous, "The GUID of a meeting whose recordings are being deleted"),
+            new("webhook_conference", Deleted, "The name of a running meeting"),
+            new("bbb_server", NotPersonal, "Settings of BigBlueButton servers"),
+        ];
+
+    public override StorageDeclaration[] GrainStates =>
+        [new("meeting", Blanked, "Names, parameters, metadata, personal links and attendance")];
+
+    public override string[] GetSiloSettings(MarkerScenario scenario) =>
+        [
+            $"--Bbb:Servers:visio:Url={scenario.Bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={scenario.Bbb.Secret}",
+            "--Bbb:PollInterval=00:00:00.2",
+            "--Bbb:Timeout=00:00:30",
+        ];
+
+    public override Task PlantAsync(MarkerScenario scenario, Func<Task<StoredData>> readAsync) =>
+        scenario.PlantMeetingsAsync(readAsync);
+
+    public override Task StopActivityAsync(MarkerScenario scenario) => scenario.EndMeetingsAsync();
+}

@@ -1,0 +1,25 @@
+using static Actors.ApiKit.StorageKind;
+
+namespace Actors.ApiKit;
+
+internal sealed class NotificationsPersonalData : ModulePersonalData
+{
+    public override string[] WebhookEvents => [WebhookEventTypes.MessageFailed];
+
+    public override StorageDeclaration[] Tables =>
+        [
+            new("push_user", Deleted, "User ID and last activity"),
+            new("push_subscriber", Deleted, "User ID and push endpoint"),
+            new("push_group_member", Deleted, "A user's groups"),
+            new("push_message", Deleted, "Text and recipient"),
+            new("notification", Deleted, "A user's list of notifications"),
+            new("push_delivery", Deleted, "Deliveries to a user's devices"),
+            new("push_message_users", Blanked, "The recipients of a message to several users"),
+        ];
+
+    public override StorageDeclaration[] GrainStates =>
+        [
+            new("user", Deleted, "User ID, devices and preferences"),
+            new("push-statistics", NotPersonal, "Counts per push service"),
+        ];
+}

@@ -1,0 +1,24 @@
+using static Actors.ApiKit.StorageKind;
+
+namespace Actors.ApiKit;
+
+internal sealed class PermitsPersonalData : ModulePersonalData
+{
+    public override string[] WebhookEvents => [WebhookEventTypes.AlertOpened];
+
+    public override StorageDeclaration[] Tables =>
+        [
+            new("permit_case", Deleted, "Dossiers"),
+            new("permit", Deleted, "Masked name, birth date and form fields"),
+            new("permit_alert", Deleted, "Dossier key, comment and instructors"),
+            new("permit_lookup", Deleted, "Dossier number and IP address of a check"),
+            new("permit_report", Blanked, "Dossier keys"),
+            new("permit_run", NotPersonal, "When jobs ran, and their errors"),
+            new("permit_expired", Pseudonymous, "Hashes of dossier keys"),
+            new("permit_source", NotPersonal, "The address and token of the dossier source, and the mapping of fields"),
+            new("permit_source_cursor", NotPersonal, "Where the next synchronisation starts"),
+            new("permit_removed_count", NotPersonal, "Counts by month, department and nationality"),
+        ];
+
+    public override StorageDeclaration[] GrainStates => [new("schedule", NotPersonal, "When a schedule is due")];
+}

@@ -1,0 +1,45 @@
+using static Actors.ApiKit.StorageKind;
+
+namespace Actors.ApiKit;
+
+internal sealed class TallyingPersonalData : ModulePersonalData
+{
+    public override string[] WebhookEvents => [WebhookEventTypes.FirstEntry, WebhookEventTypes.Conflict];
+
+    public override StorageDeclaration[] Tables =>
+        [
+            new("tally_certificate", Blanked, "Name, other fields, QR text, note and import hashes of a ticket"),
+            new("tally_attendee", Blanked, "Name, email address and ticket number for the attendee list"),
+            new("tally_code_mail", Deleted, "Name and address of a ticket email"),
+            new("tally_event", Blanked, "Scans, with the names of scanners and gates"),
+            new("tally_entry", Blanked, "Check-ins, with the name of the gate"),
+            new("tally_open_conflict", Blanked, "Conflicts, with the name of a scanner"),
+            new("tally_walk_in", Blanked, "The name of the scanner that added a walk-in"),
+            new("tally_reader_list", Blanked, "Names of scanners and gates"),
+            new("tally_speed_warning", NotPlanted, "A scanner's name, only after a flood of scans"),
+            new("tally_barcode", Pseudonymous, "Keyed hashes of barcodes"),
+            new("tally_replacement", Pseudonymous, "Which ticket replaced which"),
+            new("tally_stay", Pseudonymous, "Until when a ticket is inside a zone"),
+            new("tally_contact", Pseudonymous, "When a scanner was last online"),
+            new("tally_reader", Pseudonymous, "When a scanner last synchronised"),
+            new("tally_recovery", Pseudonymous, "How many lost scans a scanner has sent again"),
+            new("tally_campaign_list", NotPersonal, "Names of events"),
+            new("tally_campaign_details", NotPersonal, "Dates and places of events"),
+            new("tally_campaign_lifecycle", NotPersonal, "Stages of events"),
+            new("tally_data_generation", NotPersonal, "A counter per event"),
+            new("tally_import", NotPersonal, "How many rows the latest import has saved"),
+            new("tally_letter", NotPersonal, "The template of ticket emails"),
+            new("tally_attendee_cursor", NotPersonal, "Log positions"),
+        ];
+
+    public override StorageDeclaration[] GrainStates =>
+        [
+            new("reader", Blanked, "Names of a scanner and its gate"),
+            new("campaign", Blanked, "Names of gates"),
+            new("campaign-zone-counts", NotPlanted, "Names of scanners and gates, saved only periodically"),
+            new("attendee-intent", NotPlanted, "A ticket that is being replaced, and the new holder during a transfer"),
+            new("bulk-scan-intent", Pseudonymous, "A running check-out or void"),
+            new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
+            new("campaign-copy-intent", NotPersonal, "An event that is being copied"),
+        ];
+}

@@ -1,0 +1,93 @@
+namespace Actors.Platform.Tests;
+
+internal sealed class MeetingsFacts : ModuleFacts
+{
+    private const string BbbServer = """{"url":"http://127.0.0.1:1/mallory/","secret":"mallory"}""";
+
+    public override string AccessRules =>
+        """
+            meetings.manage           GET    /api/meetings
+            meetings.read             GET    /api/meetings/servers
+            meetings.manage           GET    /api/meetings/servers/status
+            admin                     DELETE /api/meetings/servers/{name}/
+            admin                     PATCH  /api/meetings/servers/{name}/
+            admin                     PUT    /api/meetings/servers/{name}/
+            meetings.manage           POST   /api/meetings/servers/{name}/test
+            anyone                    GET    /api/meetings/{guid}
+            admin                     POST   /api/settings/tests/bbb
+            meetings.write            POST   /bbb/{slug}/meeting/
+            anyone                    GET    /bbb/{slug}/meeting/{guid}
+            meetings.manage           GET    /bbb/{slug}/meeting/{guid}/attendance
+            meetings.write            POST   /bbb/{slug}/meeting/{guid}/cancel
+            meetings.write            POST   /bbb/{slug}/meeting/{guid}/end
+            anyone                    GET    /bbb/{slug}/meeting/{guid}/ended/{token}
+            anyone                    GET    /bbb/{slug}/meeting/{guid}/is-running
+            anyone                    GET    /bbb/{slug}/meeting/{guid}/join/agent/{key}
+            anyone                    GET    /bbb/{slug}/meeting/{guid}/join/link/{key}
+            anyone                    POST   /bbb/{slug}/meeting/{guid}/join/link/{key}
+            anyone                    GET    /bbb/{slug}/meeting/{guid}/join/user/{key}
+            meetings.read             GET    /bbb/{slug}/meeting/{guid}/links/
+            meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/
+            meetings.write            DELETE /bbb/{slug}/meeting/{guid}/links/{id}
+            meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/{id}/invitation
+            meetings.read             GET    /bbb/{slug}/meeting/{guid}/recordings
+            meetings.write            DELETE /bbb/{slug}/meeting/{guid}/recordings/{recordingId}
+            meetings.write            POST   /bbb/{slug}/meeting/{guid}/reschedule
+            meetings.manage           GET    /console/meetings
+            meetings.manage           GET    /console/meetings/servers
+            meetings.manage           GET    /console/meetings/{reference:int}
+            anyone                    GET    /demo/bbb/api/join
+            anyone                    GET    /demo/bbb/playback
+            anyone                    GET    /demo/bbb/room/{person}
+            anyone                    POST   /demo/bbb/room/{person}/end
+            anyone                    POST   /demo/bbb/room/{person}/leave
+            anyone                    GET    /meeting/{guid}
+            """;
+
+    public override (string Name, string Value)[] AccessSettings => [("Bbb:Demo", "true")];
+
+    public override (string Route, string Body)[] LastingChanges =>
+        [("PUT /api/meetings/servers/{name}/", BbbServer), ("PATCH /api/meetings/servers/{name}/", BbbServer)];
+
+    public override string[] TemporaryChanges =>
+        ["DELETE /api/meetings/servers/{name}/", "POST /api/settings/tests/bbb"];
+
+    public override string[] CacheableRoutes => ["GET /meeting/{guid}"];
+
+    public override string[] SignedRoutes =>
+        [
+            "POST /bbb/{slug}/meeting/",
+            "POST /bbb/{slug}/meeting/{guid}/cancel",
+            "POST /bbb/{slug}/meeting/{guid}/end",
+            "GET /bbb/{slug}/meeting/{guid}/links/",
+            "POST /bbb/{slug}/meeting/{guid}/links/",
+            "DELETE /bbb/{slug}/meeting/{guid}/links/{id}",
+            "POST /bbb/{slug}/meeting/{guid}/links/{id}/invitation",
+            "POST /bbb/{slug}/meeting/{guid}/reschedule",
+        ];
+
+    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys => [("/api/meetings/{0}", false)];
+
+    public override (string Name, string Route, string Page)[] Switches =>
+        [("meetings", "/api/meetings/servers", "/console/meetings")];
+
+    public override (string Name, string Path)[] PageAliases => [("meetings", "/meeting.html")];
+
+    public override string[] PublicPages => ["/meeting/0198c0de-0000-7000-8000-000000000000"];
+
+    public override (string Role, string Entries)[] RoleMenus => [("meetings", "Meetings")];
+
+    public override string[] MenuEntries => ["Meetings"];
+
+    public override string[] SecretSettings => ["Bbb:Servers:one:Secret", "Bbb:Servers:one:PreviousSecret"];
+
+    public override string[] AddressSettings => ["Bbb:Servers:one:Url"];
+
+    public override string[] SelfExplanatorySettings => ["Bbb:Servers:*:Url"];
+
+    public override (string Name, Type Type, Type Writer)[] JsonColumns =>
+        [
+            ("conference", typeof(MeetingEndedPayload), typeof(ColumnTypes)),
+            ("bbb-server", typeof(BbbServerOptions), typeof(ColumnTypes)),
+        ];
+}

@@ -1,0 +1,59 @@
+namespace Actors.Platform.Tests.Webhooks;
+
+public sealed partial class WebhookTests
+{
+    private readonly ScriptedBbb _bbb = new();
+
+    [Fact]
+    public async Task MeetingEndedEvent_IsSentEvenIfTheConferenceEndedWhileTheSilosWereDown()
+    {
+        var (id, events) = (Guid.NewGuid(), Services.GetRequiredService<MeetingEndedWebhooks>());
+        var content = new MeetingDefinition(
+            "visio",
+            "form-1",
+            "RDV",
+            [],
+            [],
+            [],
+            UserFullName: null,
+            AgentFullName: null,
+            "{}",
+            NotBefore: null,
+            NotAfter: null
+        );
+        await Grains.GetMeetingGrain(id).CreateAsync(new(content, "https://example.org"));
+        foreach (var isKilled in (bool[])[true, false])
+        {
+            _bbb.SetParticipantCount(id, 2);
+            await AdvanceUntilAsync(async () => (await events.ListStartedConferencesAsync(Cancellation)).Length == 1);
+            Assert.Equal(0, _receiver.UnreadCount);
+
+            if (isKilled)
+            {
+                await _world.Cluster.StopAsync(graceful: false);
+                await _bbb.EndAsync("visio", $"{id}", "", Cancellation);
+                await _world.Cluster.StartAgainAsync();
+            }
+            else
+            {
+                await Grains.GetMeetingGrain(id).EndConferenceAsync(close: true);
+            }
+
+            var ended = await WaitForWebhookEventAsync("meeting.ended");
+            Assert.Equal("visio form-1 RDV", $"{ended["slug"]} {ended["idempotentId"]} {ended["name"]}");
+            Assert.DoesNotMatch($"{id}", $"{ended}");
+        }
+    }
+
+    partial void AddConferenceServer(IServiceCollection services)
+    {
+        var servers = new Dictionary<string, BbbServerOptions>
+        {
+            ["visio"] = new() { Url = new Uri("https://bbb.example.org/"), Secret = "s" },
+        };
+        services
+            .AddModuleServices([new MeetingsGrainModule()])
+            .AddSingleton(Options.Create(new MeetingOptions { Servers = servers }))
+            .AddSingleton<IBbbApi>(_bbb);
+    }
+}

@@ -1,0 +1,86 @@
+namespace Actors.Platform.Tests;
+
+internal sealed class NotificationsFacts : ModuleFacts
+{
+    public override string AccessRules =>
+        """
+            push.send                 DELETE /api/groups/{id}/members/
+            push.send                 GET    /api/groups/{id}/members/
+            push.send                 POST   /api/groups/{id}/members/
+            push.send                 PUT    /api/groups/{id}/members/
+            push.send                 POST   /api/notification/add/
+            push.send                 POST   /api/notifications/
+            push.send                 GET    /api/notifications/{id}
+            push.manage               GET    /api/push/groups
+            push.manage               GET    /api/push/groups/{id}
+            push.manage               GET    /api/push/messages
+            push.manage               GET    /api/push/messages/{reference}
+            push.manage               GET    /api/push/messages/{reference}/recipients
+            console.read              GET    /api/push/services
+            push.manage               GET    /api/push/users
+            push.manage               GET    /api/push/users/{id}
+            push.manage               GET    /api/push/users/{id}/messages
+            admin                     POST   /api/settings/secrets/user-token-key
+            admin                     POST   /api/settings/tests/push
+            push.user                 POST   /api/users/{id}/tokens
+            push.manage               GET    /console/notifications
+            push.manage               GET    /console/notifications/groups
+            push.manage               GET    /console/notifications/groups/group
+            push.manage               GET    /console/notifications/messages/{reference}
+            push.manage               GET    /console/notifications/people
+            push.manage               GET    /console/notifications/people/person
+            console.read              GET    /console/notifications/services
+            push.manage+push.send     GET    /console/notifications/write
+            anyone                    GET    /demo/device/{id}
+            anyone                    GET    /notifications
+            anyone                    GET    /push-services
+            user                      GET    /push/notifications/
+            user                      POST   /push/notifications/{id}/ack
+            user                      GET    /push/notifications/{id}/deliveries
+            user                      POST   /push/notifications/{id}/forget
+            user                      POST   /push/notifications/{id}/shown
+            user                      GET    /push/preferences/
+            user                      PUT    /push/preferences/
+            anyone                    GET    /push/public-key
+            user                      DELETE /push/subscriptions/
+            user                      GET    /push/subscriptions/
+            user                      POST   /push/subscriptions/
+            user                      DELETE /push/subscriptions/{id}
+            user                      PATCH  /push/subscriptions/{id}
+            user                      POST   /push/subscriptions/{id}/test
+            user                      HUB    NotificationsHub.Acknowledge
+            user                      HUB    NotificationsHub.Forget
+            """;
+
+    public override (string Name, string Value)[] AccessSettings => [("Push:Demo", "true")];
+
+    public override string[] TemporaryChanges =>
+        ["POST /api/settings/secrets/user-token-key", "POST /api/settings/tests/push"];
+
+    public override string[] CacheableRoutes => ["GET /notifications"];
+
+    public override string[] SignedRoutes => ["POST /api/notification/add/"];
+
+    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys => [("/api/notifications/{1}", true)];
+
+    public override (string Name, string Route, string Page)[] Switches =>
+        [("notifications", "/api/push/messages", "/notifications")];
+
+    public override (string Name, string Path)[] PageAliases => [("notifications", "/notifications.html")];
+
+    public override string[] PublicPages => ["/notifications"];
+
+    public override (string Role, string Entries)[] RoleMenus => [("notifications", "Notifications, System status")];
+
+    public override string[] MenuEntries => ["Notifications"];
+
+    public override string[] SecretSettings => ["Push:PrivateKey"];
+
+    public override string[] AddressSettings => ["Push:Subject"];
+
+    public override (string Name, Type Type, Type Writer)[] JsonColumns =>
+        [
+            ("notification", typeof(NotificationContent), typeof(NotificationContentCodec)),
+            ("notified-device", typeof(NotifiedDevice), typeof(ColumnTypes)),
+        ];
+}

@@ -1,0 +1,80 @@
+using System.Reflection;
+
+namespace Actors.Platform.Tests;
+
+internal sealed class PermitsFacts : ModuleFacts
+{
+    public override string AccessRules =>
+        """
+            permits.admin             DELETE /api/20190501/alerts
+            permits.read              GET    /api/20190501/alerts/download
+            permits.admin             POST   /api/20190501/alerts/sync-all
+            permits.admin             POST   /api/20190501/monthly-reports/sync-all
+            permits.read              GET    /api/20190501/monthly-reports/{year}/{month}/{group}/download
+            permits.read              GET    /api/alerts
+            permits.read              GET    /api/alerts/search
+            permits.write             PATCH  /api/alerts/{key}/{code:int}
+            permits.read              GET    /api/dossiers/
+            permits.write             POST   /api/dossiers/import
+            permits.read              GET    /api/dossiers/problems
+            permits.write             DELETE /api/dossiers/{key}
+            permits.read              GET    /api/dossiers/{key}
+            permits.write             PUT    /api/dossiers/{key}
+            permits.write+tally.write POST   /api/dossiers/{key}/certificate
+            permits.read              GET    /api/mails/{template}/preview
+            permits.admin             GET    /api/permits/checks
+            permits.read              GET    /api/permits/overview
+            permits.read              GET    /api/permits/reports
+            permits.read              GET    /api/schedules
+            permits.admin             POST   /api/schedules/{name}/run
+            anyone                    GET    /api/v1/apt_validity_check/{ds_id}/{date}
+            permits.read              GET    /console/permits
+            permits.read              GET    /console/permits/departments
+            permits.read              GET    /console/permits/problems
+            permits.read              GET    /console/permits/reports
+            permits.read              GET    /console/permits/schedules
+            admin                     GET    /console/permits/source
+            anyone                    GET    /permit
+            anyone                    GET    /permits
+            """;
+
+    public override string[] CacheableRoutes => ["GET /permit"];
+
+    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys => [("/api/dossiers/1-{2}", true)];
+
+    public override (string Name, string Route, string Page)[] Switches => [("permits", "/api/alerts", "/permit")];
+
+    public override (string Name, string Path)[] PageAliases => [("permits", "/permit.html")];
+
+    public override string[] PublicPages => ["/permit"];
+
+    public override (string Role, string Entries)[] RoleMenus => [("permits", "Permits")];
+
+    public override string[] MenuEntries => ["Permits"];
+
+    public override string[] SecretSettings => ["DS_API_LOGIN", "DS_API_PASSWORD"];
+
+    public override string[] AddressSettings => ["DS_API"];
+
+    public override string[] SelfExplanatorySettings =>
+        [
+            "Permits:MaxReceivedDays",
+            "Permits:MONTHLY_REPORT_EMAIL_RECIPIENT",
+            "Permits:VALIDITY_CHECK_CRON",
+            "Permits:ALERT_CRON",
+            "Permits:ALERT_EMAIL_CRON",
+            "Permits:MONTHLY_REPORT_CRON",
+        ];
+
+    public override (string Name, Type Type, Type Writer)[] JsonColumns =>
+        [
+            (
+                "dossier",
+                typeof(DossierStore).GetNestedType("Document", BindingFlags.Public | BindingFlags.NonPublic)!,
+                typeof(DossierCodec)
+            ),
+            ("permit", typeof(Permit), typeof(DossierCodec)),
+            ("alert", typeof(PermitAlert), typeof(DossierCodec)),
+            ("report", typeof(MonthlyReport), typeof(DossierCodec)),
+        ];
+}

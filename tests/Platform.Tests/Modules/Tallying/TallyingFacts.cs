@@ -1,0 +1,162 @@
+namespace Actors.Platform.Tests;
+
+internal sealed class TallyingFacts : ModuleFacts
+{
+    public override string AccessRules =>
+        """
+            tally.read@any            GET    /api/campaigns
+            tally.admin               POST   /api/campaigns
+            tally.read                GET    /api/campaigns/{slug}/
+            tally.admin               PUT    /api/campaigns/{slug}/
+            tally.read                GET    /api/campaigns/{slug}/attendance
+            tally.read                GET    /api/campaigns/{slug}/attendance.csv
+            tally.read                GET    /api/campaigns/{slug}/attendance.xlsx
+            tally.read                GET    /api/campaigns/{slug}/certificates
+            tally.write               POST   /api/campaigns/{slug}/certificates
+            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
+            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/admission
+            tally.write               PATCH  /api/campaigns/{slug}/certificates/{uuid}
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
+            tally.admin               GET    /api/campaigns/{slug}/certificates/{uuid}/erasure
+            tally.admin               POST   /api/campaigns/{slug}/certificates/{uuid}/erasure
+            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
+            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/transfer
+            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
+            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
+            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
+            tally.write               GET    /api/campaigns/{slug}/check-out
+            tally.write               POST   /api/campaigns/{slug}/check-out
+            tally.write               GET    /api/campaigns/{slug}/codes.pdf
+            tally.read                GET    /api/campaigns/{slug}/conflicts
+            tally.read                GET    /api/campaigns/{slug}/conflicts/open
+            tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
+            tally.desk                POST   /api/campaigns/{slug}/desk/search
+            tally.read                GET    /api/campaigns/{slug}/events
+            tally.write               GET    /api/campaigns/{slug}/import
+            tally.write               POST   /api/campaigns/{slug}/import
+            tally.admin               POST   /api/campaigns/{slug}/anonymise
+            tally.admin               PUT    /api/campaigns/{slug}/archive
+            tally.admin@all           POST   /api/campaigns/{slug}/copy
+            tally.admin               POST   /api/campaigns/{slug}/delete
+            tally.read                GET    /api/campaigns/{slug}/lifecycle
+            tally.admin               PUT    /api/campaigns/{slug}/postponement
+            anyone                    GET    /api/campaigns/{slug}/keys
+            tally.admin               POST   /api/campaigns/{slug}/keys
+            tally.write               DELETE /api/campaigns/{slug}/mailing
+            tally.write               GET    /api/campaigns/{slug}/mailing
+            tally.write               POST   /api/campaigns/{slug}/mailing
+            tally.write               PUT    /api/campaigns/{slug}/mailing/message
+            tally.write               POST   /api/campaigns/{slug}/mailing/preview
+            tally.write               POST   /api/campaigns/{slug}/mailing/test
+            tally.write               GET    /api/campaigns/{slug}/mails
+            tally.write               POST   /api/campaigns/{slug}/mails/{uuid}
+            tally.read                GET    /api/campaigns/{slug}/metadata-names
+            tally.read                GET    /api/campaigns/{slug}/presets
+            tally.admin               POST   /api/campaigns/{slug}/presets/{preset}
+            tally.read                GET    /api/campaigns/{slug}/readers
+            tally.write               POST   /api/campaigns/{slug}/readers
+            tally.write               PUT    /api/campaigns/{slug}/readers/{readerId}/
+            tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/end
+            tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/link
+            tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/reopen
+            tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/replace
+            tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/speed-warning
+            tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/void
+            tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/void
+            tally.read                GET    /api/campaigns/{slug}/statistics
+            tally.read                GET    /api/campaigns/{slug}/statistics.csv
+            tally.read                GET    /api/campaigns/{slug}/ticket-types
+            tally.admin               DELETE /api/campaigns/{slug}/ticket-types/{type}
+            tally.read                GET    /api/campaigns/{slug}/ticket-types/{type}
+            tally.admin               PUT    /api/campaigns/{slug}/ticket-types/{type}
+            tally.read                GET    /api/campaigns/{slug}/zones
+            tally.read                GET    /api/campaigns/{slug}/zones/{zone}
+            tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
+            anyone                    GET    /campaign/{slug}
+            tally.read@any            GET    /console/campaigns
+            tally.read                GET    /console/campaigns/{slug}
+            tally.write               GET    /console/campaigns/{slug}/badges
+            tally.write               GET    /console/campaigns/{slug}/tickets
+            tally.write               GET    /console/campaigns/{slug}/import
+            tally.read                GET    /console/campaigns/{slug}/people
+            tally.read                GET    /console/campaigns/{slug}/people/{uuid}
+            tally.read                GET    /console/campaigns/{slug}/readers
+            tally.read                GET    /console/campaigns/{slug}/reports
+            tally.read                GET    /console/campaigns/{slug}/rules
+            tally.admin               GET    /console/campaigns/{slug}/settings
+            tally.desk@any            GET    /console/desk
+            tally.desk                GET    /console/desk/{slug}
+            reader                    POST   /pointage/
+            reader                    POST   /pointage/barcode
+            reader                    GET    /pointage/certificates
+            own reader                GET    /pointage/code/{code}
+            reader                    GET    /pointage/configuration
+            reader                    POST   /pointage/peers
+            reader                    GET    /pointage/readers
+            reader                    POST   /pointage/relay
+            reader                    POST   /pointage/search
+            reader                    GET    /pointage/snapshot
+            reader                    POST   /pointage/walk-ins
+            tally.write               GET    /qrcode/{campaign}/get-certificate/{uuid}
+            tally.write               GET    /qrcode/{campaign}/get-qrcode/{uuid}
+            tally.write               GET    /qrcode/{campaign}/get-reader/{uuid}
+            own reader                GET    /qrcode/{campaign}/open-reader/{uuid}
+            own reader                GET    /qrcode/{campaign}/read-metadata/{reader}
+            own reader                GET    /qrcode/{campaign}/reader/{uuid}/manifest.webmanifest
+            tally.write               POST   /qrcode/{campaign}/save-certificate
+            tally.write               POST   /qrcode/{campaign}/save-certificate/{uuid}
+            tally.write               POST   /qrcode/{campaign}/save-reader
+            tally.write               POST   /qrcode/{campaign}/save-reader/{uuid}
+            reader                    POST   /qrcode/{campaign}/tally/{reader}
+            anyone                    GET    /scanner-check
+            anyone                    GET    /ticket/{campaign}/{uuid}
+            anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
+            anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf
+            anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pkpass
+            reader                    HUB    ReadersHub.Scan
+            reader                    HUB    ReadersHub.Sync
+            """;
+
+    public override string[] CacheableRoutes => ["GET /api/campaigns/{slug}/keys", "GET /scanner-check"];
+
+    public override string[] SignedRoutes =>
+        [
+            "GET /qrcode/{campaign}/get-certificate/{uuid}",
+            "GET /qrcode/{campaign}/get-qrcode/{uuid}",
+            "GET /qrcode/{campaign}/get-reader/{uuid}",
+            "POST /qrcode/{campaign}/save-certificate",
+            "POST /qrcode/{campaign}/save-certificate/{uuid}",
+            "POST /qrcode/{campaign}/save-reader",
+            "POST /qrcode/{campaign}/save-reader/{uuid}",
+        ];
+
+    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys =>
+        [
+            ("/pointage/configuration?uuid={0}", false),
+            ("/hubs/readers?reader={0}", false),
+            ("/api/campaigns/c{0}/keys", false),
+            ("/qrcode/c{0}/get-qrcode/{0}?key=x", false),
+            ("/qrcode/fair/get-certificate/{0}", true),
+        ];
+
+    public override (string Name, string Route, string Page)[] Switches =>
+        [("events", "/api/campaigns", "/console/campaigns")];
+
+    public override (string Name, string Path)[] PageAliases =>
+        [("events", "/reader.html"), ("events", "/scanner-check"), ("events", "/scanner-check.html")];
+
+    public override (string Role, string Entries)[] RoleMenus => [("tallying", "Events"), ("desk", "Check-in desk")];
+
+    public override string[] MenuEntries => ["Events", "Check-in desk"];
+
+    public override (string Name, Type Type, Type Writer)[] JsonColumns =>
+        [
+            ("admission-state", typeof(AdmissionState), typeof(ColumnTypes)),
+            ("entry-terms", typeof(EntryTerms), typeof(ColumnTypes)),
+            ("counts", typeof(CountChange), typeof(ColumnTypes)),
+            ("conflicts", typeof(ConflictChange), typeof(ColumnTypes)),
+            ("past-terms", typeof(PastTicketTerms), typeof(ColumnTypes)),
+            ("text", typeof(TextPair), typeof(ColumnTypes)),
+        ];
+}
