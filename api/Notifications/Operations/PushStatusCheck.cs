@@ -19,7 +19,7 @@ internal sealed class PushStatusCheck(DeliveryStore store)
         if (GetQueue(stored) is { Retrying: > 0 } or { Overdue: > 0 })
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("Some notifications are late."),
                 Translatable(

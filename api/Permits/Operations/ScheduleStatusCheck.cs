@@ -37,7 +37,7 @@ internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(o
         if (GetFailed(stored).Count > 0)
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("A schedule has failed."),
                 Translatable("See Permits › Schedules for the cause."),

@@ -2,7 +2,9 @@ using System.CommandLine;
 
 namespace Actors.Api.Cli;
 
-/// <summary>A module's command that uses the settings and services. No host is started, so it cannot call grains.</summary>
+/// <summary>
+/// A module's command that uses the settings and services. No host is started, so it cannot call grains.
+/// </summary>
 internal abstract class ServiceCommand(string name, string description) : Command(name, description)
 {
     /// <summary>Runs the command and returns the exit code.</summary>

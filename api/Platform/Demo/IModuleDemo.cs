@@ -3,10 +3,14 @@ namespace Actors.Api.Demo;
 /// <summary>A module's part of the <c>demo</c> command, and its simulators of external services.</summary>
 public interface IModuleDemo
 {
-    /// <summary>Creates sample data through the HTTP API, and returns the links to print. It may run repeatedly.</summary>
+    /// <summary>
+    /// Creates sample data through the HTTP API, and returns the links to print. It may run repeatedly.
+    /// </summary>
     Task<IReadOnlyList<DemoSection>> SeedAsync(DemoContext demo);
 
-    /// <summary>Registers the simulators. It is called only in a process that serves HTTP in single-node mode.</summary>
+    /// <summary>
+    /// Registers the simulators. It is called only in a process that serves HTTP in single-node mode.
+    /// </summary>
     void AddSimulators(IServiceCollection services) { }
 
     /// <summary>Adds middleware that runs before routing, to hide the routes of a disabled simulator.</summary>

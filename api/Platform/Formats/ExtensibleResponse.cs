@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Formats;
 
-/// <summary>A response of the platform to which modules add records of their own. See <see cref="ResponseParts"/>.</summary>
+/// <summary>
+/// A response of the platform to which modules add records of their own. See <see cref="ResponseParts"/>.
+/// </summary>
 internal abstract record ExtensibleResponse
 {
     /// <summary>The added records, at most one of each type.</summary>

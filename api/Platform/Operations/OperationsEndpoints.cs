@@ -7,7 +7,7 @@ internal static class OperationsEndpoints
 {
     public static void AddOperationsServices(this IServiceCollection services)
     {
-        services.AddSingleton<StatusService>().AddSingleton<StatusActions>();
+        services.AddSingleton<StatusService>().AddSingleton<StatusActions>().AddSingleton<FindingLinks>();
         services.AddSingleton<StatusCheck, StorageStatusCheck>();
         services.AddSingleton<StatusCheck, EpochStatusCheck>();
         services.AddSingleton<StatusCheck, RedisStatusCheck>();

@@ -1,6 +1,8 @@
 namespace Actors.Api.Operations;
 
-/// <summary>A check of a queue, whose counts appear on the status page and in the <c>actors.queue.*</c> metrics.</summary>
+/// <summary>
+/// A check of a queue, whose counts appear on the status page and in the <c>actors.queue.*</c> metrics.
+/// </summary>
 internal abstract class QueueStatusCheck(string name, LocalizableText label, int order, ProductModule? product = null)
     : StatusCheck(order, product)
 {

@@ -35,7 +35,9 @@ internal abstract class StatusCheck(int order, ProductModule? product = null)
     /// <summary>Returns an additional card for the status page, or null.</summary>
     public virtual StatusCard? DescribeCard(StatusReport status) => null;
 
-    /// <summary>Like <see cref="Evaluate"/>, for a check that has nothing to report while the database is down.</summary>
+    /// <summary>
+    /// Like <see cref="Evaluate"/>, for a check that has nothing to report while the database is down.
+    /// </summary>
     protected virtual IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored) => [];
 
     protected static string FormatUtc(DateTimeOffset time) =>

@@ -15,5 +15,7 @@ internal static class TallyingOperations
         services.AddResponsePart<StoredStatus, TicketMailQueueStatus>();
         services.AddResponsePart<StoredStatus, CampaignWarnings>();
         services.AddResponsePart<StatusReport, WalletStatus>();
+        services.AddSingleton(new FindingLink(TallyingSubjects.Readers, Translatable("View event")));
+        services.AddSingleton(new FindingLink(TallyingSubjects.Campaigns, Translatable("View event")));
     }
 }

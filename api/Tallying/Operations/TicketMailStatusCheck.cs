@@ -19,7 +19,7 @@ internal sealed class TicketMailStatusCheck(CodeMailStore store)
         if (GetQueue(stored).Overdue > 0)
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("Ticket emails have made no progress for 15 minutes."),
                 Translatable("Check the mail server in Settings › Email, then read the server’s log.")

@@ -45,11 +45,11 @@ public sealed class ConverterStatusTests
             .Find($"{AllPrograms} lacks:formulas lacks:cjk lacks:emoji".Split(' '))
             .Select(gap => Findings.Create(PrintingSubjects.Converter, FindingLevel.Warning, gap.Effect, gap.Remedy))
             .ToList();
-        var other = findings[0] with { Subject = StatusRules.Backup };
+        var other = findings[0] with { Subject = StatusSubjects.Backup };
 
         var combined = PrintingHome.CombineConverterFindings([other, .. findings]);
 
-        Assert.Equal([StatusRules.Backup, PrintingSubjects.Converter], combined.Select(finding => finding.Subject));
+        Assert.Equal([StatusSubjects.Backup, PrintingSubjects.Converter], combined.Select(finding => finding.Subject));
     }
 
     [Fact]

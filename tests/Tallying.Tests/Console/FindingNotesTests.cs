@@ -16,7 +16,7 @@ public sealed class FindingNotesTests(ConsoleHost host)
         Finding[] findings =
         [
             Findings.Create(TallyingSubjects.Readers, FindingLevel.Warning, message, detail: EventPage),
-            Findings.Create(StatusRules.Storage, FindingLevel.Warning, message, detail: "/var/data"),
+            Findings.Create(StatusSubjects.Storage, FindingLevel.Warning, message, detail: "/var/data"),
         ];
 
         await using var page = await host.RenderAsync<FindingNotes>(notes => notes.Add(x => x.Findings, findings));

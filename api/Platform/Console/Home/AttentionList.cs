@@ -5,7 +5,7 @@ namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>Derives what needs attention from today's content.</summary>
 /// <param name="formatTime">Formats a point in time for the user.</param>
-internal sealed class AttentionList(ConsoleState state, Func<DateTimeOffset?, string> formatTime)
+internal sealed class AttentionList(ConsoleState state, FindingLinks links, Func<DateTimeOffset?, string> formatTime)
 {
     private Language Language => state.PageLanguage;
 
@@ -19,16 +19,16 @@ internal sealed class AttentionList(ConsoleState state, Func<DateTimeOffset?, st
 
     private AttentionItem DescribeFinding(Finding finding)
     {
-        var eventPage = StatusRules.FindEventPage(finding);
+        var linkLabel = links.FindLabel(finding);
         return new AttentionItem(
-            finding.Subject is StatusRules.Backup or StatusRules.Storage
+            finding.Subject is StatusSubjects.Backup or StatusSubjects.Storage
                 ? Icons.Named("database")
                 : Icons.Named("activity"),
             IsUrgent: finding.Level is FindingLevel.Error,
             finding.Message.GetText(Language),
             finding.Remedy?.GetText(Language) ?? "",
-            eventPage is null ? Language.L("View status") : Language.L("View event"),
-            eventPage ?? "/console/status"
+            linkLabel is null ? Language.L("View status") : Language.Translate(linkLabel),
+            linkLabel is null ? "/console/status" : finding.Detail!
         );
     }
 }

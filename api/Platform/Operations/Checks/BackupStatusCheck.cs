@@ -22,7 +22,7 @@ internal sealed class BackupStatusCheck(StatusStore store, SecretCipher cipher) 
         if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_maxBackupAge)
         {
             yield return Findings.Create(
-                StatusRules.Backup,
+                StatusSubjects.Backup,
                 Warning,
                 Translatable("No backup was recorded in the last two days."),
                 Translatable("Make a backup now and schedule one every night. See “How to back up”.")
@@ -32,7 +32,7 @@ internal sealed class BackupStatusCheck(StatusStore store, SecretCipher cipher) 
         if (stored.SecretsAreUnencrypted)
         {
             yield return Findings.Create(
-                StatusRules.Backup,
+                StatusSubjects.Backup,
                 Warning,
                 Translatable("Keys and other secrets are not encrypted in the database and its backups."),
                 Translatable(

@@ -24,7 +24,7 @@ internal sealed class EpochStatusCheck(EpochStore epochs, TimeProvider time) : S
         if (stored.Epoch is { Recent: not null } epoch)
         {
             yield return Findings.Create(
-                StatusRules.Storage,
+                StatusSubjects.Storage,
                 Warning,
                 DescribeEpoch(epoch),
                 epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations.")

@@ -16,7 +16,7 @@ internal sealed class ErasureStatusCheck(ErasureStore erasures) : StatusCheck(or
         if (status.Stored is { FailingErasures: > 0 and var count })
         {
             yield return Findings.Create(
-                StatusRules.PersonalData,
+                StatusSubjects.PersonalData,
                 Warning,
                 TranslatablePlural("{count} erasure keeps failing.", "{count} erasures keep failing.", count),
                 Translatable("Search the log for ErasureJob (in a cluster, the silos’ logs). Retries are automatic.")

@@ -13,7 +13,7 @@ internal sealed class JobStatusCheck(IEnumerable<JobSignInAdvice> signInAdvice) 
         var advice = signInAdvice.FirstOrDefault(item => item.Job == problem.Job);
         if (advice is not null && problem.SignInError is { } signInError)
         {
-            return Findings.Create(StatusRules.Queues, Error, advice.Message, advice.Remedy, signInError);
+            return Findings.Create(StatusSubjects.Queues, Error, advice.Message, advice.Remedy, signInError);
         }
 
         var job = problem.Job;
@@ -28,6 +28,6 @@ internal sealed class JobStatusCheck(IEnumerable<JobSignInAdvice> signInAdvice) 
         };
         var remedy = Translatable("Search the log of the process {process} for {job}.", process.Name, job);
         var detail = problem.Error is null ? null : $"{problem.Count} × {problem.Error}";
-        return Findings.Create(StatusRules.Queues, Warning, message, remedy, detail);
+        return Findings.Create(StatusSubjects.Queues, Warning, message, remedy, detail);
     }
 }

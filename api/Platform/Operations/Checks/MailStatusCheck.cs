@@ -17,7 +17,7 @@ internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mai
         if (stored.Mail.Waiting > 0 && !status.RunningProcesses.Any(process => process.SendsMail))
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Error,
                 Translatable("Emails are queued, but no process sends them."),
                 Translatable("Set up the mail server in Settings › Email.")
@@ -26,7 +26,7 @@ internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mai
         else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("Some emails are late or were rejected."),
                 Translatable(

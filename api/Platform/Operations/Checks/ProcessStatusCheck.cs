@@ -12,7 +12,7 @@ internal sealed class ProcessStatusCheck() : StatusCheck(order: 400)
         if (!status.GrainsAnswer)
         {
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Error,
                 Translatable("The silo is not responding. Scans, print jobs and messages are on hold."),
                 status.IsStandalone
@@ -30,7 +30,7 @@ internal sealed class ProcessStatusCheck() : StatusCheck(order: 400)
         {
             var seconds = $"{Math.Abs(process.ClockAheadSeconds):0}";
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Warning,
                 process.ClockAheadSeconds > 0
                     ? Translatable(
@@ -50,7 +50,7 @@ internal sealed class ProcessStatusCheck() : StatusCheck(order: 400)
         foreach (var process in status.Processes.Except(status.RunningProcesses))
         {
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Warning,
                 Translatable("The process {process} has stopped responding.", process.Name),
                 Translatable("Check its log and restart it. If it is no longer needed, remove it from the list.")
@@ -60,7 +60,7 @@ internal sealed class ProcessStatusCheck() : StatusCheck(order: 400)
         if (status.RunningProcesses.DistinctBy(process => process.Version).Skip(1).Any())
         {
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Warning,
                 Translatable("The processes run different versions."),
                 Translatable("Finish the upgrade.")

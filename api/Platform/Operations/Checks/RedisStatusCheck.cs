@@ -33,7 +33,7 @@ internal sealed class RedisStatusCheck(
         if (status.Redis is { Responds: false })
         {
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Error,
                 Translatable("Redis is not responding, so no silo can join and a failed silo cannot be replaced."),
                 Translatable("Start Redis and check ConnectionStrings:Redis. Do not stop any silo until it is back.")
@@ -43,7 +43,7 @@ internal sealed class RedisStatusCheck(
         if (status.Redis?.RestoredAt is { } restoredAt && status.At - restoredAt < s_redisLossReportPeriod)
         {
             yield return Findings.Create(
-                StatusRules.Processes,
+                StatusSubjects.Processes,
                 Warning,
                 Translatable(
                     "Redis had lost the list of silos. It was restored from the database at {time}.",

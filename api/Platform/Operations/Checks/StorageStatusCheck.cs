@@ -17,7 +17,7 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data) : 
         if (status.Stored is null || status.WriteProblem is not null)
         {
             yield return Findings.Create(
-                StatusRules.Storage,
+                StatusSubjects.Storage,
                 Error,
                 status.Stored is null
                     ? Translatable("The database is not responding.")
@@ -40,7 +40,7 @@ internal sealed class StorageStatusCheck(StatusStore store, DataOptions data) : 
         {
             var gigabytes = Math.Ceiling(requiredBytes / 1e9);
             yield return Findings.Create(
-                StatusRules.Storage,
+                StatusSubjects.Storage,
                 Warning,
                 Translatable("The disk of {process} is nearly full.", process.Name),
                 Translatable("Free up space or enlarge the disk to keep {size} GB free.", gigabytes),

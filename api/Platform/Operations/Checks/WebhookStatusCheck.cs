@@ -18,7 +18,7 @@ internal sealed class WebhookStatusCheck(StatusStore store)
         if (stored.Webhooks.Retrying > 0)
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("A webhook cannot deliver its events."),
                 Translatable("See the Webhooks page for the cause.")
@@ -27,7 +27,7 @@ internal sealed class WebhookStatusCheck(StatusStore store)
         else if (stored.Webhooks.Overdue > 0)
         {
             yield return Findings.Create(
-                StatusRules.Queues,
+                StatusSubjects.Queues,
                 Warning,
                 Translatable("A webhook’s events are late."),
                 Translatable(

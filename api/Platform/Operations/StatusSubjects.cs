@@ -1,0 +1,11 @@
+namespace Actors.Api.Operations;
+
+/// <summary>The subjects of the platform's findings. A module may use them or add its own.</summary>
+internal static class StatusSubjects
+{
+    public const string Processes = "processes";
+    public const string Storage = "storage";
+    public const string Queues = "queues";
+    public const string Backup = "backup";
+    public const string PersonalData = "privacy";
+}
