@@ -1,5 +1,4 @@
 using System.Net.Sockets;
-using Actors.Api.Demo;
 using Actors.Silo.Hosting;
 using Microsoft.AspNetCore.Connections;
 

@@ -5,7 +5,7 @@ namespace Actors.Api.Meetings;
 /// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
 /// <param name="FromSettings">Whether the server is defined in the settings, which makes it read-only.</param>
 /// <param name="HasPreviousSecret">Whether the previous secret is tried too, during a rotation.</param>
-internal sealed record ListedServer(
+public sealed record ListedServer(
     string Name,
     string? Url,
     IReadOnlyList<string> Slugs,

@@ -5,7 +5,7 @@ namespace Actors.Api.Notifications;
 /// The replaced keys, newest first. They are kept after their grace period, to tell an outdated token from a guess.
 /// </param>
 /// <param name="RotatedAt">When the current key replaced another one, or null if it is the first.</param>
-internal sealed record UserTokenKeyRing(
+public sealed record UserTokenKeyRing(
     UserTokenKey Current,
     IReadOnlyList<UserTokenKey> Retired,
     DateTimeOffset? RotatedAt

@@ -1,7 +1,7 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>Stores, caches and rotates the keys that sign user and device tokens.</summary>
-internal sealed class UserTokenKeys(SecretStore secrets, TimeProvider time)
+public sealed class UserTokenKeys(SecretStore secrets, TimeProvider time)
 {
     /// <summary>How long a process may go on accepting a key that another process has revoked.</summary>
     public static readonly TimeSpan CacheLifetime = TimeSpan.FromSeconds(5);

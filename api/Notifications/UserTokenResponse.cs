@@ -1,4 +1,4 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>A short-lived token that lets a user's browser manage their devices and notifications.</summary>
-internal sealed record UserTokenResponse(string Token, DateTimeOffset Expires);
+public sealed record UserTokenResponse(string Token, DateTimeOffset Expires);

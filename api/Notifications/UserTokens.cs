@@ -10,7 +10,7 @@ namespace Actors.Api.Notifications;
 /// service worker, and is valid until the device is removed. Neither is stored: a token contains its own claims, signed
 /// with HMAC-SHA-256 (RFC 2104).
 /// </remarks>
-internal sealed class UserTokens(UserTokenKeys keys, TimeProvider time)
+public sealed class UserTokens(UserTokenKeys keys, TimeProvider time)
 {
     public const string Prefix = "usr_";
 

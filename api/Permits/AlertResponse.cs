@@ -13,7 +13,7 @@ namespace Actors.Api.Permits;
 /// <param name="Mail">The status of the email to the applicant.</param>
 /// <param name="MailAt">When that email was queued or blocked, or null.</param>
 /// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
-internal sealed record AlertResponse(
+public sealed record AlertResponse(
     string Dossier,
     int Code,
     string Message,

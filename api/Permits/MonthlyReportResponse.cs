@@ -8,7 +8,7 @@ namespace Actors.Api.Permits;
 /// <param name="AcceptedShort">The number of accepted permits that last 90 days or less, or have no dates.</param>
 /// <param name="Filed">The number of dossiers dismissed without a decision.</param>
 /// <param name="Url">The download URL of the Excel workbook.</param>
-internal sealed record MonthlyReportResponse(
+public sealed record MonthlyReportResponse(
     DossierGroup Group,
     string Month,
     int Revision,

@@ -5,7 +5,7 @@ namespace Actors.Api;
 /// <summary>
 /// Writes JSON responses for the foreign protocols: snake_case names, minimal escaping and a Content-Length header.
 /// </summary>
-internal static class SnakeJson
+public static class SnakeJson
 {
     public static readonly JsonSerializerOptions Options = new()
     {

@@ -1,7 +1,7 @@
 namespace Actors.Api.Printing;
 
 /// <summary>The result of a print request: either the queued job, or a problem with an optional detail.</summary>
-internal sealed record PrintResult(Problem? Problem, LocalizableText? Detail = null, QueuedJob? Job = null)
+public sealed record PrintResult(Problem? Problem, LocalizableText? Detail = null, QueuedJob? Job = null)
 {
     public bool IsWrongPin => Problem == PrintProblems.FilesNotFound;
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Reads entry rules for callers that have already checked their scope.</summary>
-internal sealed class EntryRulesLookup(IGrainFactory grains, PublicOptions organisation)
+public sealed class EntryRulesLookup(IGrainFactory grains, PublicOptions organisation)
 {
     /// <summary>Returns the rules that are in force. The campaign must exist.</summary>
     public async Task<EntryRules> GetCurrentAsync(string campaign) =>

@@ -1,7 +1,7 @@
 namespace Actors.Api.Limits;
 
 /// <summary>The secrets of the Tallying module that callers could guess.</summary>
-internal static class TallyGuesses
+public static class TallyGuesses
 {
     public static readonly GuessKind Readers = new("readers", TallyScopes.Read, TallyScopes.Write);
     public static readonly GuessKind Campaigns = new("campaigns", TallyScopes.Read, TallyScopes.Write);

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>The errors that the tallying API returns.</summary>
-internal static class TallyProblems
+public static class TallyProblems
 {
     public static readonly Problem CampaignUnknown = new(
         "campaign_unknown",

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>The scopes and roles of the Tallying module.</summary>
-internal static class TallyScopes
+public static class TallyScopes
 {
     public const string Admin = "tally.admin";
     public const string Read = "tally.read";

@@ -8,7 +8,7 @@ namespace Actors;
 /// Orleans sheds activations only after a full garbage collection, and only when the heap is close to its limit. A bulk
 /// operation activates thousands of grains per second, and can exhaust a small heap in between.
 /// </remarks>
-internal sealed class ActivationLimiter(MemoryBudget budget)
+public sealed class ActivationLimiter(MemoryBudget budget)
 {
     private static readonly DeactivationReason s_reason = new(
         DeactivationReasonCode.ApplicationRequested,

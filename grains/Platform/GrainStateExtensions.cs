@@ -4,7 +4,7 @@ namespace Actors;
 /// Helpers that grains use for all writes. A failed write deactivates the grain, so that it does not serve state that
 /// was never stored.
 /// </summary>
-internal static class GrainStateExtensions
+public static class GrainStateExtensions
 {
     /// <summary>Sets the state to <paramref name="next"/> and writes it. Deactivates the grain on failure.</summary>
     public static Task StoreAsync<TState>(this IGrainBase grain, IPersistentState<TState> state, TState next)

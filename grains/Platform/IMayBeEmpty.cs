@@ -4,7 +4,7 @@ namespace Actors;
 /// A grain whose key comes from a request. A caller could activate any number of such grains by inventing keys, so
 /// <see cref="EmptyActivationLimiter"/> limits how many empty ones stay in memory.
 /// </summary>
-internal interface IMayBeEmpty : IGrainBase
+public interface IMayBeEmpty : IGrainBase
 {
     /// <summary>Whether the activation holds nothing, typically because nothing is stored under its key.</summary>
     /// <remarks>

@@ -1,7 +1,7 @@
 namespace Actors;
 
 /// <summary>Helpers for keyset pagination.</summary>
-internal static class KeysetPaging
+public static class KeysetPaging
 {
     /// <summary>Reads pages until one is empty.</summary>
     /// <param name="next">

@@ -15,8 +15,8 @@ public sealed record MemoryBudget(int MaxActivations, int MaxCachedEvents, int M
     private const int EstimatedActivationBytes = 4_096;
     private const int EstimatedEventBytes = 512;
 
-    /// <summary>The number of scan log rows that <see cref="Tallying.LogTailCache"/> keeps for all campaigns.</summary>
-    internal int MaxLogTailRows => Math.Clamp(MaxCachedEvents / 2, 16_384, 131_072);
+    /// <summary>The number of recent log rows that a silo keeps for all campaigns.</summary>
+    public int MaxLogTailRows => Math.Clamp(MaxCachedEvents / 2, 16_384, 131_072);
 
     /// <summary>Returns the budget for the container's limit or <c>GCHeapHardLimit</c>, or else for the machine.</summary>
     public static MemoryBudget ForCurrentProcess() => ForHeap(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
@@ -32,6 +32,6 @@ public sealed record MemoryBudget(int MaxActivations, int MaxCachedEvents, int M
     }
 
     /// <summary>Returns how many scan events each campaign may cache while a number of campaigns are active.</summary>
-    internal int GetCachedEventsPerCampaign(int campaignCount) =>
+    public int GetCachedEventsPerCampaign(int campaignCount) =>
         Math.Max(MinCachedEventsPerCampaign, MaxCachedEvents / Math.Max(1, campaignCount));
 }

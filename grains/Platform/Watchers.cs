@@ -3,7 +3,7 @@ using Orleans.Utilities;
 namespace Actors;
 
 /// <summary>The observers that are subscribed to a grain. A subscription expires unless it is renewed.</summary>
-internal sealed class Watchers(TimeProvider time, ILogger logger)
+public sealed class Watchers(TimeProvider time, ILogger logger)
 {
     /// <summary>How long a subscription lasts without renewal.</summary>
     public static readonly TimeSpan SubscriptionLifetime = TimeSpan.FromMinutes(1);

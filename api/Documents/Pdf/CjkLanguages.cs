@@ -1,7 +1,7 @@
 namespace Actors.Api.Pdf;
 
 /// <summary>Chooses between Chinese, Japanese and Korean fonts, which draw the same characters differently.</summary>
-internal static class CjkLanguages
+public static class CjkLanguages
 {
     private const string Japanese = "ja";
     private const string Korean = "ko";

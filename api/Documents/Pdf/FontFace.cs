@@ -4,7 +4,7 @@ using System.IO.MemoryMappedFiles;
 namespace Actors.Api.Pdf;
 
 /// <summary>One font in one weight. It is thread-safe, and stays open until the process ends.</summary>
-internal sealed class FontFace
+public sealed class FontFace
 {
     /// <summary>The number of font units in the font size. All fonts are scaled to it.</summary>
     public const int UnitsPerEm = 1000;

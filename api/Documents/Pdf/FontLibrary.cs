@@ -6,7 +6,7 @@ namespace Actors.Api.Pdf;
 /// Finds a font for each character: a bundled font if possible, else an installed one. It is thread-safe. The installed
 /// fonts are listed once, when the first character needs them.
 /// </summary>
-internal sealed class FontLibrary
+public sealed class FontLibrary
 {
     private const int MaxInstalledFiles = 5_000;
     private const int MaxFolderDepth = 6;

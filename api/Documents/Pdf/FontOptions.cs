@@ -1,7 +1,7 @@
 namespace Actors.Api.Pdf;
 
 /// <summary>Where badges and tickets find fonts for the scripts that the bundled fonts do not cover.</summary>
-internal sealed class FontOptions : ISettings
+public sealed class FontOptions : ISettings
 {
     public static string Section => "Fonts";
 

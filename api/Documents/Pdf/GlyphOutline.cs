@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Actors.Api.Pdf;
 
 /// <summary>The contours of a glyph in font units, with the y axis pointing up.</summary>
-internal sealed unsafe class GlyphOutline
+public sealed unsafe class GlyphOutline
 {
     private static readonly nint s_drawFunctions = CreateDrawFunctions();
 

@@ -6,7 +6,7 @@ namespace Actors.Api.Pdf;
 /// Draws on a PDF page whose size is already set. Distances are in points from the top left corner, and colours have
 /// the form <c>#rrggbb</c>. Disposing the canvas writes the drawing into the page.
 /// </summary>
-internal sealed class PdfCanvas(PdfPage page) : IDisposable
+public sealed class PdfCanvas(PdfPage page) : IDisposable
 {
     /// <summary>The distance of the control points with which a Bézier curve approximates a quarter circle.</summary>
     private const double CircleControl = 0.5523;

@@ -5,7 +5,7 @@ using SixLabors.ImageSharp.PixelFormats;
 namespace Actors.Api.Pdf;
 
 /// <summary>An image with transparency that is embedded in a PDF once, however often it is drawn.</summary>
-internal sealed class PdfPicture
+public sealed class PdfPicture
 {
     public PdfPicture(PdfDocument document, byte[] png)
     {

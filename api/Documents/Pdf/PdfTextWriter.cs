@@ -6,7 +6,7 @@ namespace Actors.Api.Pdf;
 /// Draws text in any script into one PDF, and embeds only the glyphs that it uses. It is not thread-safe. Call
 /// <see cref="Finish"/> before saving the document.
 /// </summary>
-internal sealed class PdfTextWriter(FontLibrary fonts, PdfDocument document, string languageCode) : IDisposable
+public sealed class PdfTextWriter(FontLibrary fonts, PdfDocument document, string languageCode) : IDisposable
 {
     private readonly Dictionary<(FontFace Font, uint Id), (Type3Font Font, int Code)> _codes = [];
     private readonly List<Type3Font> _embeddedFonts = [];

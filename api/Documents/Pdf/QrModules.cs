@@ -4,7 +4,7 @@ namespace Actors.Api.Pdf;
 
 /// <summary>The dark modules of a QR code as horizontal bars, for drawing it as a vector graphic.</summary>
 /// <param name="Size">The number of modules on each side, including the quiet zone.</param>
-internal sealed record QrModules(int Size, IReadOnlyList<(int X, int Y, int Length)> Bars)
+public sealed record QrModules(int Size, IReadOnlyList<(int X, int Y, int Length)> Bars)
 {
     public static QrModules Encode(string text)
     {

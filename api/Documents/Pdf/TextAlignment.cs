@@ -1,7 +1,7 @@
 namespace Actors.Api.Pdf;
 
 /// <summary>The point of a line of text that is placed at the given position.</summary>
-internal enum TextAlignment
+public enum TextAlignment
 {
     Left,
     Centre,

@@ -4,7 +4,7 @@ namespace Actors.Api.Pdf;
 
 /// <summary>Turns text in any script into glyphs, and breaks it into lines. It is not thread-safe.</summary>
 /// <param name="language">The BCP 47 tag of the document.</param>
-internal sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
+public sealed class TextShaper(FontLibrary fonts, string language) : IDisposable
 {
     /// <summary>Longer text is cut. No page has room for it, and wrapping takes quadratic time.</summary>
     private const int MaxLength = 2_000;

@@ -5,7 +5,7 @@ using QRCoder;
 namespace Actors.Api.Formats;
 
 /// <summary>Renders a QR code as an image, with an optional text label below it.</summary>
-internal static class QrImage
+public static class QrImage
 {
     /// <summary>Level M gives larger modules than level Q, so cameras read more codes at the first try.</summary>
     public const QRCodeGenerator.ECCLevel ErrorCorrection = QRCodeGenerator.ECCLevel.M;

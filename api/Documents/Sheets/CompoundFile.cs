@@ -6,7 +6,7 @@ namespace Actors.Api.Importing;
 /// Extracts a stream from a compound file ([MS-CFB]), the container of XLS, DOC and PPT files. No chain of sectors can
 /// be longer than the file, so a file whose chains form a loop is rejected.
 /// </summary>
-internal sealed class CompoundFile
+public sealed class CompoundFile
 {
     private const int MiniSectorBytes = 64;
     private const int MiniStreamCutoff = 4_096;

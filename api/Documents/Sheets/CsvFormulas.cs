@@ -10,7 +10,7 @@ namespace Actors.Api;
 /// <c>a;=1</c> becomes <c>a;'=1</c>, because a spreadsheet that splits at semicolons would start a new cell there.
 /// Excel workbooks need no escaping, because their cells are marked as text.
 /// </remarks>
-internal static class CsvFormulas
+public static class CsvFormulas
 {
     /// <summary>
     /// The characters that a spreadsheet may treat as a cell separator, in addition to control characters such as tab,

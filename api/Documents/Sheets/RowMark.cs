@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>A sign that the author of a file did not mean a row to be imported.</summary>
-internal enum RowMark
+public enum RowMark
 {
     None,
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>Why a spreadsheet or CSV file was rejected.</summary>
-internal enum SheetError
+public enum SheetError
 {
     Unreadable,
     TooLarge,

@@ -10,7 +10,7 @@ namespace Actors.Api.Importing;
 /// Reads a CSV, XLSX or XLS file into rows of text cells. Line breaks in a cell become spaces. The file format is
 /// detected from the content.
 /// </summary>
-internal sealed partial class SheetReader(CancellationToken cancellationToken)
+public sealed partial class SheetReader(CancellationToken cancellationToken)
 {
     public const int MaxBytes = 32 << 20;
     public const int MaxRows = 100_000;

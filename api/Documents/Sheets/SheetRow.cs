@@ -7,18 +7,18 @@ public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
     /// <summary>The cells before white space was collapsed, or null if equal.</summary>
     internal string[]? ExactCells { get; init; }
 
-    internal RowMark Mark { get; init; }
+    public RowMark Mark { get; init; }
 
     /// <summary>Whether a cell was cut off at <see cref="SheetReader.MaxCellLength"/>.</summary>
-    internal bool HasOversizedCell { get; init; }
+    public bool HasOversizedCell { get; init; }
 
-    internal int FilledCount => Cells.Count(cell => cell.Length > 0);
+    public int FilledCount => Cells.Count(cell => cell.Length > 0);
 
-    internal bool HasEmail => Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal));
+    public bool HasEmail => Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal));
 
     /// <summary>The cell in a column, numbered from 1, or an empty string if the row has no such cell.</summary>
     public string this[int column] => column >= 1 && column <= Cells.Length ? Cells[column - 1] : "";
 
     /// <summary>Returns a cell with its inner white space and control characters.</summary>
-    internal string GetExactText(int column) => ExactCells?.ElementAtOrDefault(column - 1) ?? this[column];
+    public string GetExactText(int column) => ExactCells?.ElementAtOrDefault(column - 1) ?? this[column];
 }

@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 
 namespace Actors.Api.Notifications;
 

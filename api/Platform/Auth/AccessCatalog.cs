@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>The scopes and roles of the platform and its modules. No other scope or role can be granted.</summary>
-internal sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
+public sealed class AccessCatalog(params IReadOnlyList<ModuleAccess> modules)
 {
     public IReadOnlyList<string> AllScopes { get; } =
     [

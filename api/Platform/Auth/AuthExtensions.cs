@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Authentication;
 namespace Actors.Api.Auth;
 
 /// <summary>Registers token authentication and scope-based authorization.</summary>
-internal static class AuthExtensions
+public static class AuthExtensions
 {
     public static void AddAuthenticationAndScopes(this IServiceCollection services, AccessCatalog access)
     {

@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// <param name="Address">The client's IP address, or empty.</param>
 /// <param name="MethodAndPath">The HTTP method and path for the audit log, with secret keys masked, or empty.</param>
 /// <param name="BaseUrl">The base URL of the API as this caller reaches it, without a trailing slash.</param>
-internal sealed record Caller(
+public sealed record Caller(
     string Id,
     string Name,
     ImmutableArray<string> Scopes,

@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// Closes hub and terminal connections whose credential has expired or been revoked. It checks each credential once a
 /// second, because ASP.NET Core authenticates a connection only when it opens.
 /// </summary>
-internal sealed partial class ConnectionRevalidator(
+public sealed partial class ConnectionRevalidator(
     TokenService tokens,
     SessionService sessions,
     IEnumerable<ICredentialValidator> validators,

@@ -1,4 +1,4 @@
 namespace Actors.Api.Auth;
 
 /// <summary>The credential with which a long-lived connection, such as a WebSocket, was authenticated.</summary>
-internal abstract record Credential;
+public abstract record Credential;

@@ -4,7 +4,7 @@ namespace Actors.Api.Auth;
 /// An admin token that is valid until this process exits. It lets the <c>demo</c> command call the running API process.
 /// It is not stored in the database, but in a file in the data folder that only the owner can read.
 /// </summary>
-internal sealed class LocalAdminToken
+public sealed class LocalAdminToken
 {
     private readonly ImmutableArray<byte> _hash;
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>The platform's own scopes. <see cref="AccessCatalog"/> adds those of the modules.</summary>
-internal static class Scopes
+public static class Scopes
 {
     /// <summary>Grants every scope, and allows managing tokens.</summary>
     public const string Admin = "admin";

@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// <param name="GrantedScopes">
 /// The session's scopes when the connection opened. If they change, the credential no longer matches the session.
 /// </param>
-internal sealed record SessionCredential(string Id, string GrantedScopes) : Credential
+public sealed record SessionCredential(string Id, string GrantedScopes) : Credential
 {
     public static SessionCredential Create(string id, IEnumerable<string> scopes) =>
         new(id, string.Join(' ', scopes.Order(StringComparer.Ordinal)));

@@ -1,4 +1,4 @@
 namespace Actors.Api.Auth;
 
 /// <summary>The credential of a connection that was authenticated with an API token.</summary>
-internal sealed record TokenCredential(string Id) : Credential;
+public sealed record TokenCredential(string Id) : Credential;

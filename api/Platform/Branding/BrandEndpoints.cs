@@ -4,7 +4,7 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Branding;
 
 /// <summary>Serves the organisation's colours, logo, icons and public details to every page.</summary>
-internal static class BrandEndpoints
+public static class BrandEndpoints
 {
     private const string PngType = "image/png";
 

@@ -6,7 +6,7 @@ using SixLabors.ImageSharp.Processing;
 namespace Actors.Api.Branding;
 
 /// <summary>Renders the organisation's logo, or else the default icon, as PNG in the sizes that are needed.</summary>
-internal sealed class BrandImages(OrganisationProvider organisation)
+public sealed class BrandImages(OrganisationProvider organisation)
 {
     // A launcher may crop a maskable icon to a circle of 80 % of its width.
     private const double MaskableDiameter = 0.78;

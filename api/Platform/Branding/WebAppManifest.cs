@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Actors.Api.Branding;
 
 /// <summary>Gives an installable page the organisation's name, colour and icons.</summary>
-internal static class WebAppManifest
+public static class WebAppManifest
 {
     public const string ContentType = "application/manifest+json";
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Cli;
 
 /// <summary>Checks the data folder before a command uses it.</summary>
-internal static class DataFolder
+public static class DataFolder
 {
     public const string WrongFolderAdvice =
         "Run this command as the same user as Actors, and with the same Data:Path or ConnectionStrings:Actors.";

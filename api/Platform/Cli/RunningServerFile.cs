@@ -8,7 +8,7 @@ namespace Actors.Api.Cli;
 /// Writes and reads server.json in the data folder, through which CLI commands connect to the running API process. The
 /// file holds that process's addresses and its <see cref="LocalAdminToken"/>.
 /// </summary>
-internal sealed class RunningServerFile(DataOptions data, LocalAdminToken key)
+public sealed class RunningServerFile(DataOptions data, LocalAdminToken key)
 {
     private const string FileName = "server.json";
     private static readonly TimeSpan s_requestTimeout = TimeSpan.FromSeconds(10);

@@ -9,17 +9,17 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     private bool _isDisposed;
 
     [Inject]
-    private protected ConsoleState State { get; set; } = null!;
+    protected ConsoleState State { get; set; } = null!;
 
     [Inject]
-    private protected PublicOptions PublicOptions { get; set; } = null!;
+    protected PublicOptions PublicOptions { get; set; } = null!;
 
     [Inject]
-    private protected OrganisationProvider Organisations { get; set; } = null!;
+    protected OrganisationProvider Organisations { get; set; } = null!;
 
-    private protected OrganisationProfile Organisation => Organisations.Current;
+    protected OrganisationProfile Organisation => Organisations.Current;
 
-    private protected Caller Caller => State.Caller;
+    protected Caller Caller => State.Caller;
 
     /// <summary>The language of the component's texts, numbers and dates.</summary>
     protected virtual Language Language => State.PageLanguage;

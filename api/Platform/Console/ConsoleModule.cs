@@ -3,7 +3,7 @@ namespace Actors.Api.StaffConsole;
 /// <summary>What the console knows about a module. Every module registers one.</summary>
 /// <param name="Marker">Any type in the assembly and the namespace that contain the module's pages.</param>
 /// <param name="Warning">The question that an administrator confirms before switching the module off.</param>
-internal sealed record ConsoleModule(
+public sealed record ConsoleModule(
     ProductModule Product,
     Type Marker,
     string Icon,

@@ -2,7 +2,7 @@ namespace Actors.Api.StaffConsole;
 
 /// <summary>The places in the platform's pages for which a module can register a <see cref="SlotContent"/>.</summary>
 /// <remarks>In the home page's columns, <see cref="Home.Today"/> is available as a cascading parameter.</remarks>
-internal static class ConsoleSlots
+public static class ConsoleSlots
 {
     /// <summary>Buttons beside the home page's title.</summary>
     public const string HomeActions = nameof(HomeActions);

@@ -11,7 +11,7 @@ namespace Actors.Api.StaffConsole;
 /// The state of one browser tab of the console (a Blazor circuit): its user, its language, the result message that it
 /// shows, and the components that refresh periodically.
 /// </summary>
-internal sealed partial class ConsoleState(
+public sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
     NavigationManager navigation,
     SessionService sessions,

@@ -9,7 +9,7 @@ public abstract class LiveComponent : ConsoleComponent
     private Task _loading = Task.CompletedTask;
 
     /// <summary>Why the last load failed, or null.</summary>
-    internal string? LoadProblem { get; private set; }
+    public string? LoadProblem { get; private set; }
 
     public override void Dispose()
     {
@@ -20,7 +20,7 @@ public abstract class LiveComponent : ConsoleComponent
     }
 
     /// <summary>Reloads the data. Loads run sequentially, so an older result never replaces a newer one.</summary>
-    internal virtual Task RefreshAsync() => _loading = LoadAfterAsync(_loading);
+    public virtual Task RefreshAsync() => _loading = LoadAfterAsync(_loading);
 
     protected sealed override Task OnInitializedAsync()
     {

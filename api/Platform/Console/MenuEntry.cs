@@ -2,7 +2,7 @@ namespace Actors.Api.StaffConsole;
 
 /// <summary>An entry in the console's menu. If it has several pages, they show each other as tabs.</summary>
 /// <param name="Module">The module that the entry belongs to, or null for an entry of the administration.</param>
-internal sealed record MenuEntry(LocalizableText Title, string Icon, ProductModule? Module, MenuPage[] Pages)
+public sealed record MenuEntry(LocalizableText Title, string Icon, ProductModule? Module, MenuPage[] Pages)
 {
     public MenuEntry(LocalizableText title, string icon, ProductModule? module, string path, string scope)
         : this(title, icon, module, [new MenuPage(path, scope, title)]) { }

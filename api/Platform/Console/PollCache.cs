@@ -6,7 +6,7 @@ namespace Actors.Api;
 /// Caches query results for two seconds, so that console sessions that poll the same list share one query.
 /// API callers bypass the cache.
 /// </summary>
-internal sealed class PollCache : IDisposable
+public sealed class PollCache : IDisposable
 {
     public static readonly TimeSpan DefaultLifetime = TimeSpan.FromSeconds(2);
 

@@ -5,4 +5,4 @@ namespace Actors.Api.StaffConsole;
 /// <param name="Slot">The name of the place, such as one of <see cref="ConsoleSlots"/>.</param>
 /// <param name="Component">The component. It must accept all parameters that the slot documents.</param>
 /// <param name="Order">Lower values come first. Equal values keep the order of the modules.</param>
-internal sealed record SlotContent(string Slot, Type Component, int Order = 0);
+public sealed record SlotContent(string Slot, Type Component, int Order = 0);

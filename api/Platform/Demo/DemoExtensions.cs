@@ -1,7 +1,7 @@
 namespace Actors.Api.Demo;
 
 /// <summary>Adds the modules' simulators of external services. They are available only in single-node mode.</summary>
-internal static class DemoExtensions
+public static class DemoExtensions
 {
     /// <summary>Adds the demo services.</summary>
     /// <param name="servesHttp">True if this process serves HTTP, false if it only runs a CLI command.</param>

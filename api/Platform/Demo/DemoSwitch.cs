@@ -1,7 +1,7 @@
 namespace Actors.Api.Demo;
 
 /// <summary>Decides whether a simulator is enabled. By default, running the <c>demo</c> command enables it.</summary>
-internal sealed class DemoSwitch(DataOptions data)
+public sealed class DemoSwitch(DataOptions data)
 {
     private bool _demoHasRun;
 

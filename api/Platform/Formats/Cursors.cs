@@ -5,7 +5,7 @@ namespace Actors.Api.Formats;
 /// microseconds since the Unix epoch. Most clients get it as an opaque base-36 string. Clients of the /pointage/
 /// API get it in Unix seconds.
 /// </summary>
-internal static class Cursors
+public static class Cursors
 {
     private const string Base36Digits = "0123456789abcdefghijklmnopqrstuvwxyz";
     private const decimal MicrosecondsPerSecond = 1_000_000m;

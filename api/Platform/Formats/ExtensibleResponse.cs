@@ -5,7 +5,7 @@ namespace Actors.Api.Formats;
 /// <summary>
 /// A response of the platform to which modules add records of their own. See <see cref="ResponseParts"/>.
 /// </summary>
-internal abstract record ExtensibleResponse
+public abstract record ExtensibleResponse
 {
     /// <summary>The added records, at most one of each type.</summary>
     [JsonIgnore]

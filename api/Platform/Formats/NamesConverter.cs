@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Formats;
 
 /// <summary>Reads a list of names from a JSON array or from a comma-separated string.</summary>
-internal sealed class NamesConverter : JsonConverter<ImmutableArray<string>>
+public sealed class NamesConverter : JsonConverter<ImmutableArray<string>>
 {
     public override bool HandleNull => true;
 

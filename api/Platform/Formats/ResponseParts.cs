@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Json;
 namespace Actors.Api.Formats;
 
 /// <summary>Adds a module's record to an <see cref="ExtensibleResponse"/>.</summary>
-internal static class ResponseParts
+public static class ResponseParts
 {
     /// <summary>Returns a copy of the response in which the part replaces any other of its type.</summary>
     public static TResponse With<TResponse, TPart>(this TResponse response, TPart part)

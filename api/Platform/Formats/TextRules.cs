@@ -3,7 +3,7 @@ using AnyAscii;
 namespace Actors.Api.Formats;
 
 /// <summary>Validates and normalises user-supplied text.</summary>
-internal static class TextRules
+public static class TextRules
 {
     public const int MaxNameLength = 200;
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Formats;
 
 /// <summary>Parses UUIDs from clients, with or without hyphens. The all-zero UUID is rejected.</summary>
-internal static class Uuids
+public static class Uuids
 {
     public static bool TryParse(string? text, out Guid uuid)
     {

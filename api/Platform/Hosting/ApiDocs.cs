@@ -6,7 +6,7 @@ using Microsoft.OpenApi;
 namespace Actors.Api.Hosting;
 
 /// <summary>The OpenAPI document at /openapi/v1.json and Swagger UI at /docs.</summary>
-internal static class ApiDocs
+public static class ApiDocs
 {
     public static void AddApiDocs(this IServiceCollection services)
     {

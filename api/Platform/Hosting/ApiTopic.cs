@@ -1,4 +1,4 @@
 namespace Actors.Api.Hosting;
 
 /// <summary>The words with which the description of the OpenAPI document mentions a module.</summary>
-internal sealed record ApiTopic(string Text);
+public sealed record ApiTopic(string Text);

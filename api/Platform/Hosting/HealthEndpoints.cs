@@ -81,10 +81,10 @@ internal sealed record LivenessResponse(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
-internal sealed record ReadinessResponse(string Status, IReadOnlyList<ReadinessCheckResult> Checks)
+public sealed record ReadinessResponse(string Status, IReadOnlyList<ReadinessCheckResult> Checks)
     : ExtensibleResponse;
 
 /// <summary>The result of one readiness check.</summary>
 /// <param name="Name"><c>storage</c> or <c>grains</c>.</param>
 /// <param name="Reason">Why the check failed, or null if it passed.</param>
-internal sealed record ReadinessCheckResult(string Name, bool Ok, string? Reason);
+public sealed record ReadinessCheckResult(string Name, bool Ok, string? Reason);

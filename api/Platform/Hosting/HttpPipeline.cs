@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.ResponseCompression;
 namespace Actors.Api.Hosting;
 
 /// <summary>Configures what all routes share: JSON, compression, CORS, proxies and request logging.</summary>
-internal static partial class HttpPipeline
+public static partial class HttpPipeline
 {
     /// <summary>The length of <c>%2E%2E</c>, which is the longest encoding of the path segment <c>..</c>.</summary>
     private const int MaxDotSegmentLength = 6;

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 namespace Actors.Api.Hosting;
 
 /// <summary>Configures Kestrel's listen addresses and connection limits.</summary>
-internal static class KestrelSetup
+public static class KestrelSetup
 {
     public const int DefaultPort = 5080;
 

@@ -4,7 +4,7 @@ namespace Actors.Api.Hosting;
 /// Hides the endpoints of modules that are switched off. Their services, grains and jobs stay registered, so
 /// retention, erasure and calls from other modules continue.
 /// </summary>
-internal static class ModuleRouting
+public static class ModuleRouting
 {
     /// <summary>Returns a group whose endpoints belong to a module.</summary>
     public static RouteGroupBuilder MapModule(this IEndpointRouteBuilder app, ProductModule productModule) =>

@@ -1,7 +1,7 @@
 namespace Actors.Api.Hosting;
 
 /// <summary>Provides the public base URL of the API, without a trailing slash.</summary>
-internal sealed class PublicUrlProvider(PublicOptions options)
+public sealed class PublicUrlProvider(PublicOptions options)
 {
     /// <summary>Returns Public:Url if it is set, otherwise the origin of the request.</summary>
     /// <remarks>

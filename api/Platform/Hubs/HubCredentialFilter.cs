@@ -6,7 +6,7 @@ namespace Actors.Api.Hubs;
 /// Registers each hub connection with <see cref="ConnectionRevalidator"/>, which closes the connection when its credential
 /// expires or is revoked, or when its module is switched off.
 /// </summary>
-internal sealed class HubCredentialFilter(ConnectionRevalidator connections) : IHubFilter
+public sealed class HubCredentialFilter(ConnectionRevalidator connections) : IHubFilter
 {
     /// <summary>
     /// Records the credential with which a module authenticated a request, in case the request opens a hub connection.

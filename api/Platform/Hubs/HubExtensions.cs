@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace Actors.Api.Hubs;
 
 /// <summary>Configures the SignalR services and limits that all hubs share.</summary>
-internal static class HubExtensions
+public static class HubExtensions
 {
     public static void AddHubs(this IServiceCollection services)
     {

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.SignalR.Protocol;
 namespace Actors.Api.Hubs;
 
 /// <summary>Serializes JSON hub messages once, so that they can be sent to any number of connections.</summary>
-internal static class HubMessages
+public static class HubMessages
 {
     public const string Protocol = "json";
     public const byte Separator = 0x1E;

@@ -7,7 +7,7 @@ namespace Actors.Api.Hubs;
 /// Renews this process's subscriptions to grains, because a grain forgets its subscribers when it is deactivated.
 /// Renewal runs every five seconds, and immediately when a silo joins or leaves.
 /// </summary>
-internal sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider time)
+public sealed class SubscriptionRenewer(SiloLossMonitor losses, TimeProvider time)
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(5);
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>The kind of value in a field, by which its column is found in a file without a header.</summary>
-internal enum FieldContent
+public enum FieldContent
 {
     Other,
     Name,

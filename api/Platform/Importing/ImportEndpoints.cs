@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Importing;
 
 /// <summary>Reads the requests and writes the responses of the endpoints that import CSV and Excel files.</summary>
-internal static class ImportEndpoints
+public static class ImportEndpoints
 {
     private const int MaxReportedRows = 1_000;
 

@@ -9,22 +9,22 @@ namespace Actors.Api.Importing;
 public sealed record ImportField(string Name, LocalizableText Label, string Headers, bool IsDate = false)
 {
     /// <summary>The field's header in the attendance export, if it differs from <see cref="Label"/>.</summary>
-    internal LocalizableText? ExportHeader { get; init; }
+    public LocalizableText? ExportHeader { get; init; }
 
     /// <summary>Whether the field can be read from a column that is also used for something else.</summary>
-    internal bool SharesColumn { get; init; }
+    public bool SharesColumn { get; init; }
 
     /// <summary>
     /// Whether the field is a credential that identifies a row on its own. It is read exactly and is shown masked.
     /// </summary>
-    internal bool IsSecret { get; init; }
+    public bool IsSecret { get; init; }
 
     /// <summary>Whether the field's values are not stored, but say which rows are valid.</summary>
-    internal bool IsStatus { get; init; }
+    public bool IsStatus { get; init; }
 
-    internal FieldContent Content { get; init; }
+    public FieldContent Content { get; init; }
 
-    internal bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;
+    public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;
 
     /// <summary>Hashes only the name, because a field is looked up for every cell and its headers are long.</summary>
     public override int GetHashCode() => Name.GetHashCode(StringComparison.Ordinal);

@@ -13,12 +13,12 @@ public sealed record ImportRow(
     /// <summary>The warnings for a row that is not rejected but should be reviewed.</summary>
     public ImmutableArray<ImportProblem> Warnings { get; init; } = [];
 
-    internal static string JoinDetails(params string?[] values) =>
+    public static string JoinDetails(params string?[] values) =>
         string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
 
-    internal ImportRow WarnIfProblem(ImportProblem? problem) =>
+    public ImportRow WarnIfProblem(ImportProblem? problem) =>
         problem is null ? this : this with { Warnings = Warnings.Add(problem) };
 
-    internal ImportRow RejectIfProblem(ImportProblem? problem) =>
+    public ImportRow RejectIfProblem(ImportProblem? problem) =>
         problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
 }

@@ -20,7 +20,7 @@ public sealed partial record ImportTable(
 
     private static readonly ConcurrentDictionary<ImportField, string[]> s_normalizedHeaders = new();
 
-    internal static ImportProblem NumberRounded { get; } =
+    public static ImportProblem NumberRounded { get; } =
         new("number_rounded", Translatable("A spreadsheet has rounded the number. Import the original file."));
 
     /// <summary>
@@ -112,10 +112,10 @@ public sealed partial record ImportTable(
     }
 
     /// <summary>Returns a column's spreadsheet name: A, B, …, Z, AA and so on.</summary>
-    internal static string GetColumnName(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
+    public static string GetColumnName(int column) => SpreadCheetah.SpreadsheetUtility.GetColumnName(column);
 
     /// <summary>Hides a secret, except for the last characters of a long one.</summary>
-    internal static string Mask(string secret) =>
+    public static string Mask(string secret) =>
         secret.Length switch
         {
             0 => "",
@@ -124,9 +124,9 @@ public sealed partial record ImportTable(
         };
 
     /// <summary>Returns whether a cell holds a number such as 1.2E+15, which a spreadsheet has rounded.</summary>
-    internal static bool IsRounded(string cell) => ScientificNotationRegex().IsMatch(cell);
+    public static bool IsRounded(string cell) => ScientificNotationRegex().IsMatch(cell);
 
-    internal string GetCell(SheetRow row, ImportField field) =>
+    public string GetCell(SheetRow row, ImportField field) =>
         field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
 
     /// <summary>Returns a column's header or, if the file has no headers, its first value.</summary>
@@ -151,7 +151,7 @@ public sealed partial record ImportTable(
     /// <param name="idFields">
     /// The fields that hold IDs. A value such as 1.2E+15 is rejected, because a spreadsheet has rounded it.
     /// </param>
-    internal ImportProblem? Validate(SheetRow row, params ImportField[] idFields)
+    public ImportProblem? Validate(SheetRow row, params ImportField[] idFields)
     {
         if (row.HasOversizedCell)
         {
@@ -181,7 +181,7 @@ public sealed partial record ImportTable(
     /// empty cell, returns true and sets <paramref name="time"/> to null.
     /// </summary>
     /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
-    internal bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
+    public bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
     {
         if (Dates is not DateOrder.Unknown && YearLastDateRegex().Match(text) is { Success: true, Groups: var parts })
         {

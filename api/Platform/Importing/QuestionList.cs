@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>Collects the questions of one import, and looks up their answers.</summary>
-internal sealed class QuestionList(ImportTable table)
+public sealed class QuestionList(ImportTable table)
 {
     public static readonly Problem Open = new(
         "questions_open",

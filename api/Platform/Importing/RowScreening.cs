@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>Asks the questions that every import shares, and decides from the answers which rows are valid.</summary>
-internal sealed class RowScreening
+public sealed class RowScreening
 {
     private const string Import = "import";
     private const string Skip = "skip";

@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>Whether a row is to be admitted. If its columns disagree, the highest value applies.</summary>
-internal enum RowStatus
+public enum RowStatus
 {
     Valid,
 

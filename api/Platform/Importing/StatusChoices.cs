@@ -1,7 +1,7 @@
 namespace Actors.Api.Importing;
 
 /// <summary>The answers to the question of what a status value means.</summary>
-internal sealed record StatusChoices(IReadOnlyList<ImportChoice> All)
+public sealed record StatusChoices(IReadOnlyList<ImportChoice> All)
 {
     public const string Valid = "valid";
     public const string OnHold = "onHold";

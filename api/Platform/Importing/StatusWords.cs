@@ -6,7 +6,7 @@ namespace Actors.Api.Importing;
 /// Suggests what the headers and values of status columns mean. The lists need not be complete: a suggestion is always
 /// shown to the user, and a word that is not listed leads to a question without a suggestion.
 /// </summary>
-internal static partial class StatusWords
+public static partial class StatusWords
 {
     private static readonly string[] s_yes = ToKeys("yes, y, oui, ja, sí, sim, tak, да, true, vrai, wahr, 1, x");
     private static readonly string[] s_no = ToKeys("no, n, non, nein, nee, nej, nie, não, нет, false, faux, falsch");

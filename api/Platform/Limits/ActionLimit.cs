@@ -2,7 +2,7 @@ namespace Actors.Api.Limits;
 
 /// <summary>How often one token or user can perform a kind of action in ten minutes.</summary>
 /// <param name="Name">The name of the counter. Actions with the same name share the limit.</param>
-internal sealed record ActionLimit(string Name, int Max, Problem Problem)
+public sealed record ActionLimit(string Name, int Max, Problem Problem)
 {
     private static readonly Problem s_tooManySearches = new(
         "too_many_searches",

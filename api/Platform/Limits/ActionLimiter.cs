@@ -4,7 +4,7 @@ namespace Actors.Api.Limits;
 /// Rate-limits actions that a caller is allowed to perform but could abuse, such as exports. The limits apply to each
 /// token or user, in all API processes together. Each method throws a <see cref="ProblemException"/> over the limit.
 /// </summary>
-internal sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, AuditTrail audit)
+public sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, AuditTrail audit)
 {
     /// <summary>Counts an export. Call it inside an audited operation, which records a rejection.</summary>
     public Task CountExportAsync(Caller caller, CancellationToken cancellationToken) =>

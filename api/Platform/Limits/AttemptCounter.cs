@@ -8,7 +8,7 @@ namespace Actors.Api.Limits;
 /// If the grains do not respond, the count in this process still applies, so an outage does not disable the rate limit.
 /// </remarks>
 /// <param name="cluster">The grain factory, or null in single-node mode.</param>
-internal sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)
+public sealed class AttemptCounter(TimeProvider time, IGrainFactory? cluster = null)
 {
     private const int MaxRequesters = 100_000;
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromSeconds(2);

@@ -5,7 +5,7 @@ namespace Actors.Api.Limits;
 /// at most a quarter of the budget. All anonymous callers count as one caller, and one network can use a quarter
 /// of their share.
 /// </summary>
-internal sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetShareBytes(limits), GetShareBytes(limits))
+public sealed class BodyBudget(LimitsOptions limits) : SharedBudget(4 * GetShareBytes(limits), GetShareBytes(limits))
 {
     /// <summary>
     /// A body up to this size does not count against the budget. Small requests such as scans are therefore served even

@@ -1,7 +1,7 @@
 namespace Actors.Api.Limits;
 
 /// <summary>Counts request bodies against the <see cref="BodyBudget"/>.</summary>
-internal static class BodyBudgetExtensions
+public static class BodyBudgetExtensions
 {
     /// <summary>
     /// Gives each request with a large body a <see cref="BodyLease"/>. The lease lasts until the request completes,

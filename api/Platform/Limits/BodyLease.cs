@@ -1,7 +1,7 @@
 namespace Actors.Api.Limits;
 
 /// <summary>The part of the <see cref="BodyBudget"/> held by one request or hub connection. Not thread-safe.</summary>
-internal sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
+public sealed class BodyLease(BodyBudget budget, HttpContext http) : IDisposable
 {
     public const string AnonymousCallerKey = "anonymous";
 

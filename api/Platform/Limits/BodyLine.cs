@@ -3,4 +3,4 @@ namespace Actors.Api.Limits;
 /// <summary>One line of a request body.</summary>
 /// <param name="Number">The line number, starting at 1.</param>
 /// <param name="Text">The bytes of the line; empty if it is too long.</param>
-internal readonly record struct BodyLine(int Number, ReadOnlyMemory<byte> Text, bool IsTooLong);
+public readonly record struct BodyLine(int Number, ReadOnlyMemory<byte> Text, bool IsTooLong);

@@ -6,7 +6,7 @@ namespace Actors.Api.Limits;
 /// Enforces a total timeout for request bodies. Kestrel enforces only a minimum data rate, which a slow client can
 /// satisfy for hours.
 /// </summary>
-internal static class BodyTimeouts
+public static class BodyTimeouts
 {
     /// <summary>The timeout for a small body or a body of unknown length.</summary>
     public static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(30);

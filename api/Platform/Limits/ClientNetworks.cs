@@ -6,7 +6,7 @@ namespace Actors.Api.Limits;
 /// <summary>
 /// Groups IP addresses for limits. One IPv6 client can control a /64, a /56 or a whole /48 (RFC 6177).
 /// </summary>
-internal static class ClientNetworks
+public static class ClientNetworks
 {
     private const int SitePrefixLength = 48;
     private const int SubscriberPrefixLength = 56;

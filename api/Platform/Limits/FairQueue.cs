@@ -14,7 +14,7 @@ namespace Actors.Api.Limits;
 /// Returns the number of permits in use at which a caller's next request waits, even if permits are free. The default
 /// is one.
 /// </param>
-internal sealed class FairQueue(int capacity, int maxQueued, Func<QueueCaller, int>? getShare = null)
+public sealed class FairQueue(int capacity, int maxQueued, Func<QueueCaller, int>? getShare = null)
 {
     private readonly Lock _lock = new();
     private readonly Group _root = new(key: "", parent: null);

@@ -4,7 +4,7 @@ namespace Actors.Api.Limits;
 /// A category of secrets that callers could guess, such as PINs. A caller's failed guesses are counted per category.
 /// </summary>
 /// <param name="ExemptScopes">Tokens with one of these scopes are exempt from the limit.</param>
-internal sealed record GuessKind(string Name, params string[] ExemptScopes)
+public sealed record GuessKind(string Name, params string[] ExemptScopes)
 {
     public static readonly GuessKind Tokens = new("tokens");
     public static readonly GuessKind Passwords = new("passwords");

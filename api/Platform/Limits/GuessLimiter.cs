@@ -8,7 +8,7 @@ namespace Actors.Api.Limits;
 /// delay all further guesses about it by up to two seconds. They are delayed rather than blocked, so that an attacker
 /// cannot lock out the record's owner.
 /// </remarks>
-internal sealed class GuessLimiter(
+public sealed class GuessLimiter(
     AttemptCounter counter,
     LimitsOptions limits,
     TimeProvider time,

@@ -10,4 +10,4 @@ namespace Actors.Api.Limits;
 /// The error to report for a blocked attempt, or null for the usual "too many attempts" error.
 /// </param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct GuessResult<T>(TimeSpan? RetryAfter, T? Value, Problem? Problem = null);
+public readonly record struct GuessResult<T>(TimeSpan? RetryAfter, T? Value, Problem? Problem = null);

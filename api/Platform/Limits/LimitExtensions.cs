@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Actors.Api.Limits;
 
 /// <summary>Registers the rate limiters and applies them to endpoints.</summary>
-internal static class LimitExtensions
+public static class LimitExtensions
 {
     public static void AddAttemptLimits(this IServiceCollection services)
     {

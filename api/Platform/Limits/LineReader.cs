@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Actors.Api.Limits;
 
 /// <summary>Reads a body line by line. A line that is too long is flagged and its content is discarded.</summary>
-internal static class LineReader
+public static class LineReader
 {
     private const int ChunkBytes = 64 << 10;
 

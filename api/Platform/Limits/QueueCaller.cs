@@ -4,7 +4,7 @@ namespace Actors.Api.Limits;
 
 /// <summary>Identifies a caller in a <see cref="FairQueue"/>.</summary>
 /// <param name="Path">The groups to which the caller belongs, widest first. The last element is the caller.</param>
-internal sealed record QueueCaller(params ImmutableArray<string> Path)
+public sealed record QueueCaller(params ImmutableArray<string> Path)
 {
     /// <summary>
     /// Identifies a caller without a credential. All of them form one group, so that no number of IP addresses can

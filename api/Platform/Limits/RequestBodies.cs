@@ -6,7 +6,7 @@ using System.Text.Json.Serialization.Metadata;
 namespace Actors.Api.Limits;
 
 /// <summary>Buffers and parses request bodies, with a size limit and a timeout.</summary>
-internal static class RequestBodies
+public static class RequestBodies
 {
     /// <summary>The maximum size of a reader's sync request. It fits 10,000 scan events in verbose JSON.</summary>
     public const int MaxSyncBytes = 8 << 20;

@@ -7,7 +7,7 @@ namespace Actors.Api.Limits;
 /// <param name="MaxFailedAttempts">The number of failed attempts in ten minutes after which requests are rejected.</param>
 /// <param name="Address">The IP address for the audit log, or empty.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Requester(string Key, int MaxFailedAttempts, string Address = "")
+public readonly record struct Requester(string Key, int MaxFailedAttempts, string Address = "")
 {
     /// <summary>
     /// Stands for every client that is exempt from the rate limit, because its token has one of the

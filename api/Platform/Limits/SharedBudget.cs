@@ -1,7 +1,7 @@
 namespace Actors.Api.Limits;
 
 /// <summary>A memory budget in bytes, with a total limit and a limit per caller. Thread-safe.</summary>
-internal class SharedBudget(long totalBytes, long shareBytes)
+public class SharedBudget(long totalBytes, long shareBytes)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _heldBytesByCaller = new(StringComparer.Ordinal);

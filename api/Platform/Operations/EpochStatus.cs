@@ -4,7 +4,7 @@ namespace Actors.Api.Operations;
 
 /// <summary>The database's last failover or restore.</summary>
 /// <param name="Reason"><c>failover</c>, <c>restore</c> or <c>missingWrite</c>.</param>
-internal sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason) : ExtensibleResponse
+public sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason) : ExtensibleResponse
 {
     /// <summary>The epoch if it began in the last 24 hours, or null.</summary>
     [JsonIgnore]

@@ -9,4 +9,4 @@ internal sealed class FindingLinks(IEnumerable<FindingLink> links)
 }
 
 /// <summary>Declares that the details of findings with this subject are paths of console pages.</summary>
-internal sealed record FindingLink(string Subject, LocalizableText Label);
+public sealed record FindingLink(string Subject, LocalizableText Label);

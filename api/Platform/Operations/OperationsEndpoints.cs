@@ -3,7 +3,7 @@ using Actors.Silo.Hosting;
 namespace Actors.Api.Operations;
 
 /// <summary>The endpoints for the system status, the effective settings and the connection tests.</summary>
-internal static class OperationsEndpoints
+public static class OperationsEndpoints
 {
     public static void AddOperationsServices(this IServiceCollection services)
     {

@@ -3,7 +3,7 @@ namespace Actors.Api.Operations;
 /// <summary>
 /// A check of a queue, whose counts appear on the status page and in the <c>actors.queue.*</c> metrics.
 /// </summary>
-internal abstract class QueueStatusCheck(string name, LocalizableText label, int order, ProductModule? product = null)
+public abstract class QueueStatusCheck(string name, LocalizableText label, int order, ProductModule? product = null)
     : StatusCheck(order, product)
 {
     /// <summary>The value of the metrics' <c>queue</c> label.</summary>

@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Runs connection tests in the silos, because the silos also send the real traffic.</summary>
-internal sealed class SiloTester(IGrainFactory grains)
+public sealed class SiloTester(IGrainFactory grains)
 {
     private const int MaxConcurrentSilos = 16;
 

@@ -6,7 +6,7 @@ namespace Actors.Api.Operations;
 /// </summary>
 /// <param name="order">The position among the checks, for reading and for display. Lower comes first.</param>
 /// <param name="product">The module whose switch hides the findings, or null for a check of the platform.</param>
-internal abstract class StatusCheck(int order, ProductModule? product = null)
+public abstract class StatusCheck(int order, ProductModule? product = null)
 {
     public int Order => order;
 
@@ -45,14 +45,14 @@ internal abstract class StatusCheck(int order, ProductModule? product = null)
 }
 
 /// <summary>A metric that is derived from the stored status.</summary>
-internal sealed record StatusGauge(string Name, string Description, Func<StoredStatus, long> Read);
+public sealed record StatusGauge(string Name, string Description, Func<StoredStatus, long> Read);
 
 /// <summary>A row on the status page.</summary>
 /// <param name="Counts">Texts such as "3 waiting". Empty if the database is down.</param>
-internal sealed record StatusRow(LocalizableText Label, IReadOnlyList<LocalizableText> Counts);
+public sealed record StatusRow(LocalizableText Label, IReadOnlyList<LocalizableText> Counts);
 
 /// <summary>A card on the status page, with advice about things that are not faults.</summary>
-internal sealed record StatusCard(
+public sealed record StatusCard(
     LocalizableText Title,
     IReadOnlyList<(LocalizableText Message, LocalizableText Remedy)> Notes
 );

@@ -9,7 +9,7 @@ namespace Actors.Api.Operations;
 /// <param name="Stored">
 /// The database size, queue lengths and last backup, or null if the database cannot be read.
 /// </param>
-internal sealed record StatusReport(
+public sealed record StatusReport(
     DateTimeOffset At,
     IReadOnlyList<ProcessInfo> Processes,
     bool GrainsAnswer,

@@ -1,7 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>The subjects of the platform's findings. A module may use them or add its own.</summary>
-internal static class StatusSubjects
+public static class StatusSubjects
 {
     public const string Processes = "processes";
     public const string Storage = "storage";

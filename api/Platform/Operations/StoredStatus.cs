@@ -1,7 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>The part of the status that is read from the database.</summary>
-internal sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo Webhooks, BackupInfo? LastBackup)
+public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo Webhooks, BackupInfo? LastBackup)
     : ExtensibleResponse
 {
     /// <summary>The status before any check has added to it.</summary>

@@ -4,7 +4,7 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Pages;
 
 /// <summary>Serves the pages that are built from web/, with the organisation's name, links and modules.</summary>
-internal sealed class BrandedPages(
+public sealed class BrandedPages(
     IWebHostEnvironment environment,
     OrganisationProvider organisation,
     IEnumerable<ProductModule> modules,
@@ -76,7 +76,7 @@ internal sealed class BrandedPages(
 }
 
 /// <summary>A page in UTF-8, with the profile and the build that it was rendered from.</summary>
-internal sealed record RenderedFile(
+public sealed record RenderedFile(
     byte[] Content,
     EntityTagHeaderValue Tag,
     OrganisationProfile Profile,

@@ -7,7 +7,7 @@ namespace Actors.Api.Pages;
 /// The preferences are, in order: the <c>language</c> query parameter, the cookie with the user's last selection, and
 /// the <c>Accept-Language</c> header. The first available language is used. If none is available, English is used.
 /// </remarks>
-internal static class RequestLanguage
+public static class RequestLanguage
 {
     /// <summary>The cookie in which the pages and the console remember the selected language.</summary>
     public const string CookieName = "actors-language";

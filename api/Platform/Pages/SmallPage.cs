@@ -4,7 +4,7 @@ using Microsoft.Net.Http.Headers;
 namespace Actors.Api.Pages;
 
 /// <summary>Renders a minimal HTML page with a title and a short text, such as an error page.</summary>
-internal static class SmallPage
+public static class SmallPage
 {
     /// <summary>
     /// The rules of the style sheet. They follow web/src/ui/page.css, but are inline so that an error page needs no

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.StaticFiles;
 namespace Actors.Api.Pages;
 
 /// <summary>Serves the static files that are built from web/.</summary>
-internal static partial class StaticPages
+public static partial class StaticPages
 {
     private const string BinaryContentType = "application/octet-stream";
 

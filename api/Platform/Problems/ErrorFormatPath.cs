@@ -5,4 +5,4 @@ namespace Actors.Api.Problems;
 /// requests that match no endpoint, such as those with the wrong HTTP method.
 /// </summary>
 /// <param name="Path">The path prefix, matched by whole segments.</param>
-internal sealed record ErrorFormatPath(PathString Path, IErrorFormat Format);
+public sealed record ErrorFormatPath(PathString Path, IErrorFormat Format);

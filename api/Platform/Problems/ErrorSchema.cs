@@ -3,7 +3,7 @@ using Microsoft.OpenApi;
 namespace Actors.Api.Problems;
 
 /// <summary>Describes an error body in the OpenAPI document. A module registers the schemas that it defines.</summary>
-internal sealed record ErrorSchema(
+public sealed record ErrorSchema(
     string Name,
     string Description,
     params IReadOnlyList<(string Name, JsonSchemaType Type)> Members

@@ -1,7 +1,7 @@
 namespace Actors.Api.Problems;
 
 /// <summary>Writes problem details from middleware and other code outside an endpoint.</summary>
-internal static class HttpContextExtensions
+public static class HttpContextExtensions
 {
     public static async Task WriteProblemAsync(
         this HttpContext context,

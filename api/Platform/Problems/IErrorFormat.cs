@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Actors.Api.Problems;
 
 /// <summary>Endpoint metadata: the route uses the error format of a foreign protocol.</summary>
-internal interface IErrorFormat
+public interface IErrorFormat
 {
     ErrorSchema Schema { get; }
 

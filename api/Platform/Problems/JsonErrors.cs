@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Actors.Api.Problems;
 
 /// <summary>Describes JSON deserialization errors without exposing .NET type names.</summary>
-internal static partial class JsonErrors
+public static partial class JsonErrors
 {
     private const int MaxPathLength = 199;
 

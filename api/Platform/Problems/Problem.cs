@@ -5,7 +5,7 @@ namespace Actors.Api.Problems;
 /// <summary>An RFC 9457 problem type. The static members are the types that all routes share.</summary>
 /// <param name="Code">The stable, machine-readable error code.</param>
 /// <param name="Title">The human-readable summary.</param>
-internal sealed record Problem(string Code, int Status, LocalizableText Title)
+public sealed record Problem(string Code, int Status, LocalizableText Title)
 {
     public static readonly Problem Malformed = new("malformed", 400, Translatable("The request could not be read."));
     public static readonly Problem Invalid = new(

@@ -6,7 +6,7 @@ namespace Actors.Api.Problems;
 /// </summary>
 /// <param name="detail">What is wrong and how to fix it; null if the problem's title is enough.</param>
 /// <param name="members">Extension members to add to the problem details.</param>
-internal sealed class ProblemException(
+public sealed class ProblemException(
     Problem problem,
     LocalizableText? detail = null,
     params (string Name, object? Value)[] members

@@ -4,4 +4,4 @@ namespace Actors.Api.Problems;
 /// Endpoint metadata: a JSON property that is missing or has the wrong type gets the error code <c>invalid</c> instead
 /// of <c>malformed</c>.
 /// </summary>
-internal sealed record ReportBindingErrorsAsInvalid;
+public sealed record ReportBindingErrorsAsInvalid;

@@ -6,7 +6,7 @@ namespace Actors.Api.Problems;
 /// Makes the messages of data annotations translatable. ASP.NET Core's validation returns only formatted English
 /// strings. This class matches each string against known templates to recover the template and its values.
 /// </summary>
-internal static partial class ValidationMessages
+public static partial class ValidationMessages
 {
     private const int MaxPlaceholders = 3;
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Problems;
 
 /// <summary>Patterns and error messages for <see cref="RegularExpressionAttribute"/> on request bodies.</summary>
-internal static class ValidationPatterns
+public static class ValidationPatterns
 {
     public const string SingleLine = @"\P{Cc}*";
     public const string Multiline = @"[\P{Cc}\n\r\t]*";

@@ -1,7 +1,7 @@
 namespace Actors.Api.Pushes;
 
 /// <summary>Converts a grain's live updates (<see cref="Push"/>) to SignalR messages for one hub.</summary>
-internal interface IPushWriter
+public interface IPushWriter
 {
     /// <summary>The version of the messages. Pages share a writer only if they expect the same version.</summary>
     int ProtocolVersion => 1;

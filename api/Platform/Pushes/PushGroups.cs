@@ -6,7 +6,7 @@ namespace Actors.Api.Pushes;
 /// Subscribes web pages to the live updates of grains. All pages in this process that watch one grain share one
 /// observer. Subscriptions are renewed regularly, because a grain forgets its observers when it is deactivated.
 /// </summary>
-internal sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
+public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
     : BackgroundService
 {
     private readonly Lock _lock = new();

@@ -1,7 +1,7 @@
 namespace Actors.Api.Settings;
 
 /// <summary>The initial administrator credential.</summary>
-internal sealed class AdminOptions : ISettings
+public sealed class AdminOptions : ISettings
 {
     private const int MinTokenLength = 16;
 

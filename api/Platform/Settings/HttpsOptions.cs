@@ -1,7 +1,7 @@
 namespace Actors.Api.Settings;
 
 /// <summary>HTTPS with certificates from a local certificate authority, for phones on the local network.</summary>
-internal sealed class HttpsOptions : ISettings
+public sealed class HttpsOptions : ISettings
 {
     public const int DefaultPort = 5443;
 

@@ -6,7 +6,7 @@ namespace Actors.Api.Settings;
 /// <summary>
 /// Lists every settings section that an API process accepts. This includes the sections that a silo accepts.
 /// </summary>
-internal static class KnownSettings
+public static class KnownSettings
 {
     public static SettingsCatalog Create(IReadOnlyList<IApiModule> modules)
     {

@@ -1,7 +1,7 @@
 namespace Actors.Api.Settings;
 
 /// <summary>The request size and rate limits that apply to each client.</summary>
-internal sealed class LimitsOptions : ISettings
+public sealed class LimitsOptions : ISettings
 {
     public static string Section => "Limits";
 

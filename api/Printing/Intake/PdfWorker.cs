@@ -9,7 +9,7 @@ namespace Actors.Api.Printing;
 /// process. It reads one file path per line, and responds with one line: the page count, "truncated", "password" or
 /// "refused".
 /// </summary>
-internal static partial class PdfWorker
+public static partial class PdfWorker
 {
     /// <summary>The command-line argument that runs the program as a PDF worker.</summary>
     public const string CommandName = "check-pdf";

@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Category">The text in the coloured band: the ticket type, or the attendee's own category.</param>
 /// <param name="Colour">The colour of the band, in the form <c>#rrggbb</c>.</param>
 /// <param name="Code">The short code.</param>
-internal sealed record BadgeContent(
+public sealed record BadgeContent(
     string Headline,
     string Surname,
     string LatinName,
@@ -20,4 +20,4 @@ internal sealed record BadgeContent(
 
 /// <summary>What all badges of an event show at the top.</summary>
 /// <param name="Organisation">The organisation's name, or an empty string if it has not been set.</param>
-internal sealed record BadgeHeader(string Event, string Organisation, OrganisationLogo? Logo);
+public sealed record BadgeHeader(string Event, string Organisation, OrganisationLogo? Logo);

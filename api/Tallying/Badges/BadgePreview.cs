@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Count">The number of badges in the print run.</param>
 /// <param name="WithoutFont">The badges on which a text is transliterated, because no font has its characters.</param>
 /// <param name="Cut">The badges on which a text is too long and ends with an ellipsis.</param>
-internal sealed record BadgePreview(
+public sealed record BadgePreview(
     int Count,
     IReadOnlyList<BadgePicture> Pictures,
     BadgeWarning WithoutFont,
@@ -12,7 +12,7 @@ internal sealed record BadgePreview(
 );
 
 /// <summary>A badge as SVG markup, and the name of its attendee.</summary>
-internal sealed record BadgePicture(string Name, string Svg);
+public sealed record BadgePicture(string Name, string Svg);
 
 /// <summary>The number of badges that have a problem, and the first few of their attendees.</summary>
-internal sealed record BadgeWarning(int Count, IReadOnlyList<(Guid Id, string Name)> Examples);
+public sealed record BadgeWarning(int Count, IReadOnlyList<(Guid Id, string Name)> Examples);

@@ -3,7 +3,7 @@ using Actors.Api.Pdf;
 namespace Actors.Api.Tallying;
 
 /// <summary>Renders badges as a PDF or as a preview. It checks no scope.</summary>
-internal sealed class BadgeRenderer(
+public sealed class BadgeRenderer(
     IGrainFactory grains,
     HolderStore holders,
     EntryRulesLookup entryRules,

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Decides what the badges of one event show, and in which order they are printed.</summary>
-internal sealed class EventBadges(
+public sealed class EventBadges(
     string eventName,
     EntryRules rules,
     OrganisationProvider organisation,

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <summary>A grid of labels centred on a sheet. Sizes are in millimetres.</summary>
 /// <param name="ColumnGap">The space between two columns.</param>
 /// <param name="HasCutLines">Whether to draw cutting lines, for printing on plain paper.</param>
-internal sealed record LabelFormat(
+public sealed record LabelFormat(
     string Name,
     LocalizableText Description,
     XSize PaperSize,

@@ -4,4 +4,4 @@ namespace Actors.Api.Tallying;
 /// <param name="QrCodeUrl">The URL of the QR code image. It requires no token.</param>
 /// <param name="ShortCode">The code to type instead of scanning, formatted as XXXX-XXXX.</param>
 /// <param name="TicketUrl">The URL of the ticket page. It requires no token.</param>
-internal sealed record CertificateLink(string QrCodeUrl, string ShortCode, string TicketUrl);
+public sealed record CertificateLink(string QrCodeUrl, string ShortCode, string TicketUrl);

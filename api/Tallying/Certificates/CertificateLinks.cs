@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Creates and verifies the links with which attendees access their QR codes.</summary>
-internal sealed class CertificateLinks(CertificateSecrets secrets)
+public sealed class CertificateLinks(CertificateSecrets secrets)
 {
     /// <summary>Returns a certificate's links and short code. The campaign must exist.</summary>
     public async ValueTask<CertificateLink> CreateAsync(Caller caller, string campaign, Guid certificate)

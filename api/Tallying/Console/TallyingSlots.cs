@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Tallying;
 
 /// <summary>The places in the event pages for which another module can register a <see cref="SlotContent"/>.</summary>
-internal static class TallyingSlots
+public static class TallyingSlots
 {
     /// <summary>Buttons for one ticket. Parameters: Slug (string) and Uuid (Guid).</summary>
     public const string TicketActions = nameof(TicketActions);

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// The grains refuse writes to a closed campaign themselves. These checks give staff the reason. Archiving is enforced
 /// only here, because readers must still be able to upload their scans and walk-ins.
 /// </remarks>
-internal static class CampaignChecks
+public static class CampaignChecks
 {
     /// <exception cref="ProblemException">The campaign does not exist or is being deleted.</exception>
     public static async Task<CampaignInfo> GetCampaignOrThrowAsync(this IGrainFactory grains, string slug)

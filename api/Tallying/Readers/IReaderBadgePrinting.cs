@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>
 /// What readers need to know about badge printing. Printing implements it, because tallying must not depend on it.
 /// </summary>
-internal interface IReaderBadgePrinting
+public interface IReaderBadgePrinting
 {
     /// <summary>Returns whether the reader's check-ins print badges.</summary>
     Task<bool> IsPairedAsync(Guid reader, CancellationToken cancellationToken);

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Identifies the reader behind a request from a reader page.</summary>
-internal static class ReaderRequests
+public static class ReaderRequests
 {
     /// <summary>
     /// Looks up a reader by UUID. Returns an error instead if the reader is unknown, expired or not valid yet.

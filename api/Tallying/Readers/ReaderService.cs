@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 /// Staff operations on a campaign's readers. Readers are identified by public ID, because a reader's UUID is its
 /// credential.
 /// </summary>
-internal sealed class ReaderService(
+public sealed class ReaderService(
     IGrainFactory grains,
     CampaignStore store,
     SpeedWarningStore speedWarnings,

@@ -8,4 +8,4 @@ namespace Actors.Notifications;
 /// The ID of the last recipient processed, after which a message to a group resumes. Null for other messages and for
 /// finished ones.
 /// </param>
-internal sealed record MessageProgress(int Notified, string? Last, bool IsDone);
+public sealed record MessageProgress(int Notified, string? Last, bool IsDone);

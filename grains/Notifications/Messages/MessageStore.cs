@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace Actors.Notifications;
 
 /// <summary>Stores messages, their recipients and how many of the recipients have been notified.</summary>
-internal sealed class MessageStore(Tables tables)
+public sealed class MessageStore(Tables tables)
 {
     /// <summary>
     /// The number of recipients in each row of <c>push_message_users</c>, where they are stored as a JSON array. One

@@ -11,7 +11,7 @@ namespace Actors.Notifications;
 /// The normalized title and sender, for <see cref="PushHistory"/> searches. It is not read back, so it is empty in a
 /// message that was loaded from the database.
 /// </param>
-internal sealed record StoredMessage(
+public sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
     ReadOnlyMemory<byte> Content,

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Actors.Notifications;
 
 /// <summary>Finds, reads and deletes the rows that mention a user, in all tables of notifications.</summary>
-internal sealed class UserDataStore(Tables tables, MessageStore messages)
+public sealed class UserDataStore(Tables tables, MessageStore messages)
 {
     /// <summary>
     /// Replaces an erased user in a list of recipients. The others must keep their positions, because an unfinished
@@ -313,7 +313,7 @@ internal sealed class UserDataStore(Tables tables, MessageStore messages)
 
 /// <summary>A message to a single user.</summary>
 /// <param name="Users">The list of recipients as a JSON array, if the message was sent to a list.</param>
-internal sealed record DirectMessage(string Id, string? UserId, DateTimeOffset Created, byte[] Content, string? Users)
+public sealed record DirectMessage(string Id, string? UserId, DateTimeOffset Created, byte[] Content, string? Users)
 {
     /// <summary>Returns the user's ID, or null if the message no longer has a recipient.</summary>
     public string? FindRecipient()
@@ -325,10 +325,10 @@ internal sealed record DirectMessage(string Id, string? UserId, DateTimeOffset C
 }
 
 /// <summary>A group that a user belongs to.</summary>
-internal sealed record UserGroupRow(string GroupId, DateTimeOffset Added);
+public sealed record UserGroupRow(string GroupId, DateTimeOffset Added);
 
 /// <summary>A notification in a user's export.</summary>
-internal sealed record UserNotificationRow(
+public sealed record UserNotificationRow(
     DateTimeOffset Created,
     NotificationMark Mark,
     DateTimeOffset? MarkedAt,
@@ -336,10 +336,10 @@ internal sealed record UserNotificationRow(
 );
 
 /// <summary>An unsent message in a user's export.</summary>
-internal sealed record ScheduledMessageRow(DateTimeOffset Due, byte[] Content);
+public sealed record ScheduledMessageRow(DateTimeOffset Due, byte[] Content);
 
 /// <summary>A delivery in a user's export.</summary>
-internal sealed record UserDeliveryRow(
+public sealed record UserDeliveryRow(
     string Device,
     string Origin,
     DateTimeOffset Queued,

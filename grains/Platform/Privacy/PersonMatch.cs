@@ -4,7 +4,7 @@ namespace Actors.Privacy;
 /// <remarks>
 /// A word with a digit or an <c>@</c> is an identifier, which must occur as a whole. Any other word is part of a name.
 /// </remarks>
-internal sealed class PersonMatch
+public sealed class PersonMatch
 {
     private static readonly char[] s_separators = [' ', '\u00A0', '\t', '\r', '\n', ',', ';', '<', '>', '(', ')'];
 

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
-internal record CertificateRow : ReaderCertificateRow
+public record CertificateRow : ReaderCertificateRow
 {
     public const string Columns = $"{ReaderColumns}, campaign, metadata, qr_text, past_terms";
 
@@ -75,7 +75,7 @@ internal record CertificateRow : ReaderCertificateRow
 }
 
 /// <summary>The part of a <see cref="CertificateRow"/> that readers download.</summary>
-internal abstract record ReaderCertificateRow : CertificateRowBase
+public abstract record ReaderCertificateRow : CertificateRowBase
 {
     public const string ReaderColumns =
         "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "

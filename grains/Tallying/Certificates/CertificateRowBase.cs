@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>The columns that <see cref="CertificateRow"/> and <see cref="HolderRow"/> share.</summary>
-internal abstract record CertificateRowBase
+public abstract record CertificateRowBase
 {
     public required Guid Certificate { get; init; }
 

@@ -8,7 +8,7 @@ namespace Actors.Tallying;
 /// It reads the certificates and not the attendee list, which lags behind and lacks replaced certificates and long
 /// values.
 /// </remarks>
-internal sealed class AttendeeRecordStore(Tables tables)
+public sealed class AttendeeRecordStore(Tables tables)
 {
     private const int RowsPerRead = 1_000;
 

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>One of an attendee's certificates, with the latest email that was requested for it.</summary>
-internal sealed record AttendeeTicket : CertificateRow
+public sealed record AttendeeTicket : CertificateRow
 {
     public required long Change { get; init; }
 

@@ -6,7 +6,7 @@ namespace Actors.Tallying;
 /// stay right. A batch of <see cref="AttendanceIndex"/> that is already running can write the name to the attendee list
 /// again. It is gone for good once <see cref="AttendanceIndex.TryCatchUpAsync"/> has returned true.
 /// </remarks>
-internal sealed class CertificateEraser(IGrainFactory grains, AttendeeRecordStore records, CodeMailStore mails)
+public sealed class CertificateEraser(IGrainFactory grains, AttendeeRecordStore records, CodeMailStore mails)
 {
     /// <summary>
     /// Erases a certificate, but not its replacements. It is idempotent, and does nothing to a certificate of another

@@ -1,4 +1,4 @@
 namespace Actors.Tallying;
 
 /// <summary>A position in one campaign's scan log.</summary>
-internal sealed record LogCursor(string Campaign, long Position);
+public sealed record LogCursor(string Campaign, long Position);

@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// The column <c>passage</c> holds the event type of a passage, and is null for all other rows. It is cleared after an
 /// undo, but not in the same transaction. Queries must therefore also apply <see cref="IsNotUndone"/>.
 /// </remarks>
-internal static class PassageSql
+public static class PassageSql
 {
     public const int Entry = (int)TallyEventType.Seen;
     public const int Exit = (int)TallyEventType.Exit;

@@ -10,7 +10,7 @@ using ClusterOptions = Orleans.Configuration.ClusterOptions;
 namespace Actors.Silo.Hosting;
 
 /// <summary>Configures Orleans membership, endpoints and TLS for silos and clients.</summary>
-internal static partial class ClusterHosting
+public static partial class ClusterHosting
 {
     private const int MissedProbesLimit = 2;
 

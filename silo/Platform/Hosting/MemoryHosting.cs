@@ -3,7 +3,7 @@ using Orleans.Configuration;
 namespace Actors.Silo.Hosting;
 
 /// <summary>Configures how a process limits and releases its memory (ADR 70).</summary>
-internal static class MemoryHosting
+public static class MemoryHosting
 {
     /// <summary>A silo also caches the addresses of the grains that it calls on other silos.</summary>
     private const int DirectoryEntriesPerActivation = 2;

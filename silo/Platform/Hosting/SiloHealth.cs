@@ -7,7 +7,7 @@ namespace Actors.Silo.Hosting;
 /// Serves /healthz and /readyz for a silo. It runs outside the host, so that /healthz also succeeds during startup and
 /// shutdown, both of which can take a long time.
 /// </summary>
-internal sealed class SiloHealth(IServiceProvider services)
+public sealed class SiloHealth(IServiceProvider services)
 {
     private readonly IHostApplicationLifetime _lifetime = services.GetRequiredService<IHostApplicationLifetime>();
 

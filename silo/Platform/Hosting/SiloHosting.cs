@@ -89,7 +89,7 @@ public static class SiloHosting
     }
 
     /// <summary>Adds a silo that joins the cluster. Membership is in Redis if configured, else in PostgreSQL.</summary>
-    internal static IHostApplicationBuilder AddClusterSilo(
+    public static IHostApplicationBuilder AddClusterSilo(
         this IHostApplicationBuilder builder,
         IReadOnlyList<IGrainModule> modules,
         Settings.ClusterOptions cluster,

@@ -4,7 +4,7 @@ namespace Actors.Silo.Telemetry;
 /// Logs when silos join or leave the cluster. Orleans warns about failed connections but not about the resulting
 /// membership changes.
 /// </summary>
-internal sealed partial class MembershipLog(
+public sealed partial class MembershipLog(
     IClusterMembershipService membership,
     IHostApplicationLifetime lifetime,
     ILogger<MembershipLog> logger

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Settings for staff accounts.</summary>
-internal sealed class AccountOptions : ISettings
+public sealed class AccountOptions : ISettings
 {
     public static string Section => "Accounts";
 

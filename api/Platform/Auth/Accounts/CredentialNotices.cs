@@ -2,7 +2,7 @@ namespace Actors.Api.Auth;
 
 /// <summary>Emails the owner of a staff account about changes of its credentials, so that a theft is noticed.</summary>
 /// <remarks>A notice contains no link, and no text that an intruder could choose, such as a passkey's name.</remarks>
-internal sealed class CredentialNotices(
+public sealed class CredentialNotices(
     MailQueue mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,

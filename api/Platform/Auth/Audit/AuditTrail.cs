@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// Decides what goes into the audit log, and writes it. Each administrative action gets its own row. Repeated
 /// rejections and repeated reads of personal data are combined into summary rows.
 /// </summary>
-internal sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvider time, ILogger<AuditTrail> logger)
+public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvider time, ILogger<AuditTrail> logger)
     : PeriodicService(TimeSpan.FromSeconds(2), time, logger)
 {
     /// <summary>

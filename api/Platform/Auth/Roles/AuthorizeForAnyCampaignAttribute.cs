@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// campaigns.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
-internal sealed class AuthorizeForAnyCampaignAttribute(string scope)
+public sealed class AuthorizeForAnyCampaignAttribute(string scope)
     : AuthorizeAttribute(new RequiredScope(scope, ScopeTarget.AnyCampaign).PolicyName)
 {
     public string Scope { get; } = scope;

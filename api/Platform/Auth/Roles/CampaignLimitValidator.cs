@@ -2,7 +2,7 @@ namespace Actors.Api.Auth;
 
 /// <summary>Validates the campaigns to which a role, a token or a webhook is limited.</summary>
 /// <param name="source">Null if no module has campaigns. Every limit is then rejected.</param>
-internal sealed class CampaignLimitValidator(ICampaignSource? source = null)
+public sealed class CampaignLimitValidator(ICampaignSource? source = null)
 {
     public const int MaxCampaigns = 50;
 

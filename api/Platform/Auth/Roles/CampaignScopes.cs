@@ -4,7 +4,7 @@ namespace Actors.Api.Auth;
 /// Formats and parses scopes that are limited to a campaign, such as <c>tally.read@gala</c>. Code that ignores the
 /// limit does not recognise such a scope and therefore denies access.
 /// </summary>
-internal static class CampaignScopes
+public static class CampaignScopes
 {
     public const char Separator = '@';
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Settings for console sessions.</summary>
-internal sealed class ConsoleSessionOptions : ISettings
+public sealed class ConsoleSessionOptions : ISettings
 {
     public static string Section => "Sessions";
 

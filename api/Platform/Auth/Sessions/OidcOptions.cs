@@ -3,7 +3,7 @@ using System.Security.Claims;
 namespace Actors.Api.Auth;
 
 /// <summary>Settings for the OpenID Connect provider that staff use to sign in to the console.</summary>
-internal sealed class OidcOptions : ISettings
+public sealed class OidcOptions : ISettings
 {
     public static string Section => "Oidc";
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Auth;
 
 /// <summary>Decides what a session may do now, given the current settings and roles.</summary>
-internal sealed class SessionAccess(
+public sealed class SessionAccess(
     AccessCatalog access,
     AccountOptions accountOptions,
     OidcOptions provider,

@@ -6,7 +6,7 @@ namespace Actors.Api.Auth;
 /// Manages console sessions. The session cookie holds a random secret. Its hash is stored in the database, so any API
 /// process can validate or end the session.
 /// </summary>
-internal sealed partial class SessionService(
+public sealed partial class SessionService(
     SessionStore store,
     StaffAccountStore accounts,
     TokenService tokens,

@@ -5,7 +5,7 @@ namespace Actors.Api.Auth;
 /// The signature covers neither the path nor the body. A URL therefore works only once, and only on the endpoints
 /// that are marked with <see cref="AcceptsSignedUrl"/>.
 /// </remarks>
-internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
+public sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
 {
     private static readonly TimeSpan s_maxClockDifference = TimeSpan.FromSeconds(30);
 
@@ -67,4 +67,4 @@ internal sealed class SignedUrlVerifier(TokenStore tokens, TimeProvider time)
 }
 
 /// <summary>The caller that a signed URL identifies, or else the reason for refusing the URL.</summary>
-internal sealed record SignedUrlResult(Caller? Caller, LocalizableText? Refusal);
+public sealed record SignedUrlResult(Caller? Caller, LocalizableText? Refusal);

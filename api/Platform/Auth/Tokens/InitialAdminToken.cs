@@ -4,7 +4,7 @@ namespace Actors.Api.Auth;
 /// Creates the installation's first admin token. It comes from the Admin:Token setting. Without that setting, it is
 /// generated at the first start and saved in the data folder.
 /// </summary>
-internal sealed class InitialAdminToken(TokenService tokens, DataOptions data, AdminOptions admin)
+public sealed class InitialAdminToken(TokenService tokens, DataOptions data, AdminOptions admin)
 {
     public const string Name = "admin";
     private const string FileName = "admin-token";

@@ -10,7 +10,7 @@ namespace Actors.Api.Auth;
 /// The <c>Authorization</c> header may hold <c>Bearer …</c>, <c>token …</c>, the bare token, or the token as a
 /// <c>Basic</c> password. Hubs also accept <c>?access_token=…</c>, because their browser clients cannot set headers.
 /// </remarks>
-internal sealed class TokenAuthenticationHandler(
+public sealed class TokenAuthenticationHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options,
     ILoggerFactory loggers,
     UrlEncoder encoder,

@@ -3,7 +3,7 @@ namespace Actors.Api.Auth;
 /// <summary>The creator of a new token or session, and the latest expiry that the creator may give it.</summary>
 /// <param name="CreatedBy">A description of the creator, such as its token's name and id. Null if unknown.</param>
 /// <param name="NotAfter">The latest allowed expiry; null for no limit.</param>
-internal sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
+public sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
 {
     /// <summary>Returns the ID in a <see cref="CreatedBy"/> of the form <c>name (id)</c>, or null.</summary>
     /// <remarks>The last parentheses count, because the name can contain others.</remarks>

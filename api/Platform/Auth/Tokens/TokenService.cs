@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Auth;
 
 /// <summary>Creates, validates and revokes API tokens.</summary>
-internal sealed class TokenService(
+public sealed class TokenService(
     TokenStore store,
     StaffAccountStore accounts,
     TokenUses uses,

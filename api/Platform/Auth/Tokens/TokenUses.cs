@@ -7,7 +7,7 @@ namespace Actors.Api.Auth;
 /// Tracks when each API token was last used. The times are kept in memory and saved every ten seconds, so that requests
 /// do not wait for a database write.
 /// </summary>
-internal sealed class TokenUses(TokenStore store, SecretMasker masker, TimeProvider time, ILogger<TokenUses> logger)
+public sealed class TokenUses(TokenStore store, SecretMasker masker, TimeProvider time, ILogger<TokenUses> logger)
     : PeriodicService(TimeSpan.FromSeconds(10), time, logger)
 {
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, string What)> _unsavedUses = new(

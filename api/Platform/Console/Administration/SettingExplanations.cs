@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Administration;
 
 /// <summary>Explanations that settings of several modules share.</summary>
-internal static class SettingExplanations
+public static class SettingExplanations
 {
     public static readonly LocalizableText Tuning = Translatable(
         "Affects only speed and load. The default suits most installations."

@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Components;
 
 /// <summary>Marks the names of icons in C# code.</summary>
-internal static class Icons
+public static class Icons
 {
     /// <summary>
     /// Returns its argument, which must be a literal. web/build/console-icons.mjs finds these calls, so that only the

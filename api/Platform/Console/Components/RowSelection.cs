@@ -26,7 +26,7 @@ public sealed class RowSelection
         IsAll = false;
     }
 
-    internal bool Contains(object key) => IsAll || _keys.Contains(key);
+    public bool Contains(object key) => IsAll || _keys.Contains(key);
 
     internal void SelectAll()
     {

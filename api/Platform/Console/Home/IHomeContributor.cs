@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>Supplies a module's part of the home page.</summary>
-internal interface IHomeContributor
+public interface IHomeContributor
 {
     ProductModule Product { get; }
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>What a module has read for one user's home page. Its components find it in <see cref="Today"/>.</summary>
-internal interface IHomeSummary
+public interface IHomeSummary
 {
     /// <summary>Whether the module shows current work. The set-up checklist then moves below the problems.</summary>
     bool HasActivity => false;

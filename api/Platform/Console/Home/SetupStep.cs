@@ -1,7 +1,7 @@
 namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>A step of the set-up checklist.</summary>
-internal sealed record SetupStep(
+public sealed record SetupStep(
     LocalizableText Title,
     LocalizableText Detail,
     LocalizableText Action,

@@ -4,7 +4,7 @@ namespace Actors.Api.StaffConsole.Home;
 
 /// <summary>What the home page shows to one user.</summary>
 /// <param name="SetupSteps">The set-up checklist, unless it is complete or hidden.</param>
-internal sealed record Today(
+public sealed record Today(
     IReadOnlyList<IHomeSummary> Summaries,
     StatusReport? Status,
     IReadOnlyList<SetupStep> SetupSteps

@@ -5,7 +5,7 @@ using System.Text.Unicode;
 namespace Actors.Api.Formats;
 
 /// <summary>Reads the request bodies of the routes that Publik calls. See <see cref="TemplateJson"/>.</summary>
-internal static class TemplateBodies
+public static class TemplateBodies
 {
     /// <summary>Normalises, deserialises and validates a snake_case JSON object.</summary>
     /// <param name="timeZone">The time zone for times without an offset. The default is the organisation's.</param>

@@ -13,7 +13,7 @@ namespace Actors.Api.Formats;
 /// A value that is meant for a known property is either used or refused. Only unknown properties are ignored.
 /// </remarks>
 /// <param name="invalid">The problem to report for a value that cannot be used.</param>
-internal sealed class TemplateJson(JsonSerializerOptions options, Problem invalid)
+public sealed class TemplateJson(JsonSerializerOptions options, Problem invalid)
 {
     private const string PostDataKey = "extra";
     private const string FormAnswersKey = "fields";

@@ -1,7 +1,7 @@
-namespace Actors.Tallying;
+namespace Actors;
 
 /// <summary>The Base45 encoding (RFC 9285), which uses the alphabet of a QR code's alphanumeric mode.</summary>
-internal static class Base45
+public static class Base45
 {
     private const string Alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
 

@@ -1,14 +1,14 @@
 using System.Net.Mime;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Api.Problems;
 
 /// <summary>
-/// The response envelope of the endpoints under <c>/qrcode</c> and <c>/pointage</c>, which follows the format of the
+/// The response envelope of the endpoints that follow the format of the
 /// Passerelle integration platform: <c>{"err":0,"data":…}</c> on success and
 /// <c>{"err":1,"err_class","err_desc","data":null}</c> on failure. The description is always in English.
 /// </summary>
-internal sealed class Envelope : IErrorFormat
+public sealed class Envelope : IErrorFormat
 {
     public static readonly Envelope Instance = new();
 

@@ -1,9 +1,9 @@
 using System.Buffers;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Api.Formats;
 
 /// <summary>A buffer and JSON writer for one response, pooled per thread.</summary>
-internal sealed class JsonBuffer : IDisposable
+public sealed class JsonBuffer : IDisposable
 {
     private const int MaxPooledBytes = 64 << 10;
 

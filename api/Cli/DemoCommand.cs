@@ -1,6 +1,6 @@
-using Actors.Api.Cli;
+using Actors.Api.Demo;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Cli;
 
 /// <summary>The <c>demo</c> command. It creates sample data through the HTTP API and prints links to it.</summary>
 internal static class DemoCommand
