@@ -70,6 +70,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeBatch>();
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
+        services.TryAddSingleton<IReaderBadgePrinting, NoBadgePrinting>();
         services.AddSingleton(new OfflinePage(Product, "/reader.html"));
         services.AddSingleton(new OfflinePage(Product, "/scanner-check.html"));
         services.AddSingleton<ReaderCredentialService>();

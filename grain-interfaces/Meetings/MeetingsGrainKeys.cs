@@ -1,6 +1,4 @@
-using Actors.Meetings;
-
-namespace Actors;
+namespace Actors.Meetings;
 
 /// <summary>Returns references to the meeting grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class MeetingsGrainKeys

@@ -1,7 +1,6 @@
 using System.Buffers.Text;
-using Actors.Notifications;
 
-namespace Actors;
+namespace Actors.Notifications;
 
 /// <summary>Returns references to the notification grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class NotificationsGrainKeys

@@ -1,6 +1,4 @@
-using Actors.Permits;
-
-namespace Actors;
+namespace Actors.Permits;
 
 /// <summary>Returns references to the permit grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class PermitsGrainKeys

@@ -1,6 +1,4 @@
-using Actors.Printing;
-
-namespace Actors;
+namespace Actors.Printing;
 
 /// <summary>Returns references to the printing grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class PrintingGrainKeys

@@ -1,6 +1,4 @@
-using Actors.Tallying;
-
-namespace Actors;
+namespace Actors.Tallying;
 
 /// <summary>Returns references to the check-in grains. See <see cref="GrainKeys"/> for the key format.</summary>
 public static class TallyingGrainKeys

@@ -21,6 +21,7 @@ public sealed partial class PersonalDataCatalogTests
     {
         var statements = Directory
             .EnumerateFiles(Repository.PathOf("infrastructure/Storage/Schema"), "*.sql", SearchOption.AllDirectories)
+            .Concat(Directory.EnumerateFiles(Repository.PathOf("grains"), "*.sql", SearchOption.AllDirectories))
             .SelectMany(script => TableStatementPattern.Matches(File.ReadAllText(script)))
             .ToLookup(
                 match => match.Groups["verb"].Value,
