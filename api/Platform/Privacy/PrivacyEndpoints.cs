@@ -10,7 +10,7 @@ internal static class PrivacyEndpoints
     private const string RecordsExample = """{"records":[{"kind":"notification-user","id":"ada"}]}""";
 
     public static void AddPrivacyServices(this IServiceCollection services) =>
-        services.AddSingleton<PrivacyService>().AddSingleton<RetentionService>();
+        services.AddSingleton<PrivacyService>().AddSingleton<ExportFileWriter>().AddSingleton<RetentionService>();
 
     public static void MapPrivacyEndpoints(this IEndpointRouteBuilder app)
     {

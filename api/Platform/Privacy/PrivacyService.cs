@@ -13,8 +13,7 @@ internal sealed partial class PrivacyService(
     TeamService team,
     AuditTrail audit,
     ActionLimiter limiter,
-    PublicOptions organisation,
-    OrganisationProvider organisations,
+    ExportFileWriter files,
     TimeProvider time,
     ILogger<PrivacyService> logger
 )
@@ -69,14 +68,7 @@ internal sealed partial class PrivacyService(
         {
             await limiter.CountExportAsync(caller, cancellationToken);
             var exported = await ReadRecordsAsync(Validate(records), cancellationToken);
-            var now = time.GetUtcNow();
-            if (format is ExportFormat.Json)
-            {
-                return new ExportFile("personal-data.json", "application/json", JsonExport.Write(exported, now));
-            }
-
-            var document = new HtmlExport(language, organisation.Zone, organisations.Current).Write(exported, now);
-            return new ExportFile("personal-data.html", "text/html; charset=utf-8", document);
+            return files.Write(exported, format, language);
         });
 
     /// <summary>Requests the erasure of the records that exist, and waits a few seconds for it to complete.</summary>

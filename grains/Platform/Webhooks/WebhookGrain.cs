@@ -1,5 +1,3 @@
-using Actors.Privacy;
-
 namespace Actors.Webhooks;
 
 /// <inheritdoc cref="IWebhookGrain"/>
@@ -11,15 +9,12 @@ internal sealed partial class WebhookGrain(
     WebhookStore hooks,
     WebhookQueue queue,
     WebhookSender sender,
-    MailQueue mails,
+    WebhookFeedReader feed,
+    WebhookDisabledMailer mailer,
     IHostApplicationLifetime lifetime,
-    RetentionPeriods periods,
-    OrganisationProvider organisation,
     WebhookInstruments instruments,
-    SkippedItemTracker skipped,
     TimeProvider time,
-    ILogger<WebhookGrain> logger,
-    IWebhookFeed? feed = null
+    ILogger<WebhookGrain> logger
 ) : Grain, IWebhookGrain
 {
     private const int BatchSize = 200;
@@ -43,9 +38,6 @@ internal sealed partial class WebhookGrain(
 
     private readonly CancellationToken _stopping = lifetime.ApplicationStopping;
     private IGrainTimer? _timer;
-
-    /// <summary>The version of the feed's log when all its rows were last queued.</summary>
-    private string? _queuedLogVersion;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -72,12 +64,7 @@ internal sealed partial class WebhookGrain(
                 return;
             }
 
-            if (feed is not null && hook.Events.Contains(feed.TypePrefix, StringComparison.Ordinal))
-            {
-                await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the {feed.ItemName} for webhook {hook.Id}", () =>
-                    QueueFeedEventsAsync(feed, hook)
-                );
-            }
+            await feed.QueueNewEventsAsync(hook, _stopping);
 
             var isDue = hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow());
             if (!isDue)
@@ -100,30 +87,6 @@ internal sealed partial class WebhookGrain(
         {
             // The silo is stopping. The next activation resumes delivery.
         }
-    }
-
-    private async Task QueueFeedEventsAsync(IWebhookFeed source, Webhook hook)
-    {
-        var logVersion = await source.GetLogVersionAsync(_stopping);
-        if (logVersion == _queuedLogVersion)
-        {
-            return;
-        }
-
-        var unread = await source.ListUnreadAsync(hook.Id, _stopping);
-        while (!unread.IsEmpty)
-        {
-            var batch = await source.ReadAsync(unread, BatchSize, hook.GetCampaigns(), _stopping);
-            if (!await queue.AddFromFeedAsync(hook.Id, hook.Version, batch, _stopping))
-            {
-                // Staff changed the webhook, or a person was erased. The next poll reads these rows again.
-                return;
-            }
-
-            unread = batch.Remaining;
-        }
-
-        _queuedLogVersion = logVersion;
     }
 
     /// <summary>
@@ -193,13 +156,9 @@ internal sealed partial class WebhookGrain(
         }
         else if ((await hooks.FindAsync(hook.Id, _stopping))?.Version == hook.Version)
         {
-            var retentionDays = await WebhookRetentionRules.GetDaysAsync(periods, _stopping);
-
             // Queue the email before disabling the webhook, so that a crash cannot lose it. Repeating this step sends
             // no second email, because the email's ID stays the same.
-            await skipped.RunOrSkipAsync(nameof(WebhookGrain), $"the email about webhook {hook.Id}", async () =>
-                await mails.EnqueueAsync(CreateDisabledMail(hook, result, retentionDays), _stopping)
-            );
+            await mailer.EnqueueAsync(hook, result, _stopping);
             LogDisabled(hook.Id, result);
         }
 
@@ -211,31 +170,6 @@ internal sealed partial class WebhookGrain(
                 Enabled = retryAt is not null,
             },
             CancellationToken.None
-        );
-    }
-
-    private OutgoingMail CreateDisabledMail(Webhook hook, string result, int retentionDays)
-    {
-        var host = new Uri(hook.Url).Host;
-        var language = organisation.Current.DefaultLanguage;
-        var cause = language.L(
-            "The webhook “{name}” has been disabled because {host} has not "
-                + "accepted any events for a day (last result: {result}).",
-            hook.Name,
-            host,
-            result
-        );
-        var retention = language.N(
-            "Events are kept for {count} day.",
-            "Events are kept for {count} days.",
-            retentionDays
-        );
-        var remedy = language.L("Fix the receiver, then enable the webhook again to deliver the pending events.");
-        return new(
-            $"webhook-{hook.Id}-{hook.Version}",
-            [MailAddresses.Parse(hook.Email)],
-            language.L("Webhook disabled: {name}", hook.Name),
-            $"{cause}\n\n{retention}\n{remedy}\n\n{hook.Site}/console/webhooks/{hook.Id}"
         );
     }
 

@@ -12,6 +12,8 @@ internal static class WebhookServiceCollectionExtensions
         services.AddInstruments<WebhookInstruments>();
         return services
             .AddSingleton<WebhookSender>()
+            .AddSingleton<WebhookDisabledMailer>()
+            .AddScoped<WebhookFeedReader>()
             .AddSingleton<ICopyEraser, WebhookCopyEraser>()
             .AddHostedService<WebhookActivator>()
             .AddHostedService<WebhookRetention>();

@@ -94,8 +94,11 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
             api.Services.GetRequiredService<TeamService>(),
             api.Services.GetRequiredService<AuditTrail>(),
             api.Services.GetRequiredService<ActionLimiter>(),
-            api.Services.GetRequiredService<PublicOptions>(),
-            api.Services.GetRequiredService<OrganisationProvider>(),
+            new ExportFileWriter(
+                api.Services.GetRequiredService<PublicOptions>(),
+                api.Services.GetRequiredService<OrganisationProvider>(),
+                TimeProvider.System
+            ),
             TimeProvider.System,
             NullLogger<PrivacyService>.Instance
         );
