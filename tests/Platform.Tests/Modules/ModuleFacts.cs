@@ -54,6 +54,9 @@ internal abstract class ModuleFacts
     /// <summary>The settings that hold a URL, which may contain a password.</summary>
     public virtual string[] AddressSettings => [];
 
+    /// <summary>An example of each setting whose name contains a part that the operator chooses.</summary>
+    public virtual string[] NamedSettingArguments => [];
+
     /// <summary>The settings whose label needs no explanation.</summary>
     public virtual string[] SelfExplanatorySettings => [];
 

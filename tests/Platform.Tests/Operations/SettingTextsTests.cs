@@ -12,8 +12,7 @@ public sealed class SettingTextsTests
         var services = new ServiceCollection();
         var configuration = new ConfigurationBuilder()
             .AddCommandLine([
-                "--Bbb:Servers:one:Url=https://bbb.example.org",
-                "--Bbb:Pools:all=one",
+                .. ModuleFacts.All.SelectMany(module => module.NamedSettingArguments),
                 "--Urls=http://localhost:5080",
                 "--Logging:LogLevel:Default=Warning",
                 "--Kestrel:Limits:MaxConcurrentConnections=10",

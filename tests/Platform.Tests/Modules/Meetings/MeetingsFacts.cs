@@ -83,6 +83,9 @@ internal sealed class MeetingsFacts : ModuleFacts
 
     public override string[] AddressSettings => ["Bbb:Servers:one:Url"];
 
+    public override string[] NamedSettingArguments =>
+        ["--Bbb:Servers:one:Url=https://bbb.example.org", "--Bbb:Pools:all=one"];
+
     public override string[] SelfExplanatorySettings => ["Bbb:Servers:*:Url"];
 
     public override (string Name, Type Type, Type Writer)[] JsonColumns =>
