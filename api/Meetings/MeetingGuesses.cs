@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Meetings;
 
 /// <summary>The secrets of the Meetings module that callers could guess.</summary>
 internal static class MeetingGuesses

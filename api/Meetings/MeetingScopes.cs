@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Meetings;
 
 /// <summary>The scopes and roles of the Meetings module.</summary>
 internal static class MeetingScopes

@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Notifications;
 
 /// <summary>The secrets of the Notifications module that callers could guess.</summary>
 internal static class PushGuesses

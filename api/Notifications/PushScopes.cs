@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Notifications;
 
 /// <summary>The scopes and roles of the Notifications module.</summary>
 internal static class PushScopes

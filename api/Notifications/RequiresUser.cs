@@ -1,6 +1,4 @@
-using Actors.Api.Notifications;
-
-namespace Actors.Api.Auth;
+namespace Actors.Api.Notifications;
 
 /// <summary>Endpoint metadata: the caller needs a user token, which identifies a notification recipient.</summary>
 /// <param name="AllowsDeviceToken">

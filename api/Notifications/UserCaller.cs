@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Notifications;
 
 /// <summary>The notification recipient who made a request, authenticated by a user token or a device token.</summary>
 /// <param name="Device">The device id for a device token, or null for a user token.</param>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Permits;

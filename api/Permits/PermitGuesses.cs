@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Permits;
 
 /// <summary>The secrets of the Permits module that callers could guess.</summary>
 internal static class PermitGuesses

@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Permits;
 
 /// <summary>The scopes and roles of the Permits module.</summary>
 internal static class PermitScopes

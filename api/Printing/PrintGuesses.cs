@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Printing;
 
 /// <summary>The secrets of the Printing module that callers could guess.</summary>
 internal static class PrintGuesses

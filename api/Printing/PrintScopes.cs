@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Printing;
 
 /// <summary>The scopes and roles of the Printing module.</summary>
 internal static class PrintScopes

@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Tallying;
 
 /// <summary>The secrets of the Tallying module that callers could guess.</summary>
 public static class TallyGuesses

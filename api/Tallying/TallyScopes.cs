@@ -1,4 +1,4 @@
-namespace Actors.Api.Auth;
+namespace Actors.Api.Tallying;
 
 /// <summary>The scopes and roles of the Tallying module.</summary>
 public static class TallyScopes

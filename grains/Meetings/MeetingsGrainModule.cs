@@ -6,9 +6,11 @@ namespace Actors.Meetings;
 /// <summary>Registers the settings, stores and jobs for meetings.</summary>
 public sealed class MeetingsGrainModule : IGrainModule
 {
+    public static ProductModule Product { get; } = new("meetings");
+
     public ModuleSchema Schema { get; } = new("meetings", typeof(MeetingsGrainModule).Assembly);
 
-    public ProductModule Product => MeetingsModule.Product;
+    ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings

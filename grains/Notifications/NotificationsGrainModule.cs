@@ -7,9 +7,11 @@ namespace Actors.Notifications;
 /// <summary>Registers the settings, stores and jobs for notifications.</summary>
 public sealed class NotificationsGrainModule : IGrainModule
 {
+    public static ProductModule Product { get; } = new("notifications");
+
     public ModuleSchema Schema { get; } = new("notifications", typeof(NotificationsGrainModule).Assembly);
 
-    public ProductModule Product => NotificationsModule.Product;
+    ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings

@@ -6,9 +6,11 @@ namespace Actors.Permits;
 /// <summary>Registers the settings, stores and jobs for permits.</summary>
 public sealed class PermitsGrainModule : IGrainModule
 {
+    public static ProductModule Product { get; } = new("permits");
+
     public ModuleSchema Schema { get; } = new("permits", typeof(PermitsGrainModule).Assembly);
 
-    public ProductModule Product => PermitsModule.Product;
+    ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings

@@ -7,9 +7,11 @@ namespace Actors.Printing;
 /// <summary>Registers the settings, stores and jobs for printing.</summary>
 public sealed class PrintingGrainModule : IGrainModule
 {
+    public static ProductModule Product { get; } = new("printing");
+
     public ModuleSchema Schema => PrintingSchema.Definition;
 
-    public ProductModule Product => PrintingModule.Product;
+    ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings.Add<PrintingOptions>().AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime");

@@ -6,9 +6,11 @@ namespace Actors.Tallying;
 /// <summary>Registers the settings, stores and jobs for check-in.</summary>
 public sealed class TallyingGrainModule : IGrainModule
 {
+    public static ProductModule Product { get; } = new("events");
+
     public ModuleSchema Schema { get; } = new("tallying", typeof(TallyingGrainModule).Assembly);
 
-    public ProductModule Product => TallyingModule.Product;
+    ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings
@@ -29,6 +31,7 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddSiloServices(IServiceCollection services)
     {
+        services.AddSingleton(ScanCacheBudget.From(MemoryBudget.ForCurrentProcess()));
         services.AddMetrics();
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<CertificateSecrets>();

@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Importing;
 
 /// <summary>
 /// A stream that throws when one record, such as a CSV row, a JSON element or an XML node, exceeds a size limit. It

@@ -1,4 +1,4 @@
-namespace Actors.Api.Limits;
+namespace Actors.Api.Importing;
 
 /// <summary>
 /// Thrown when a record in an import, such as a CSV row, exceeds the limit of a <see cref="RecordLimitStream"/>.

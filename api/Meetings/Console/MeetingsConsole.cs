@@ -1,3 +1,4 @@
+using Actors.Api.Meetings;
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 
@@ -7,7 +8,7 @@ namespace Actors.Api.StaffConsole.Meetings;
 internal static class MeetingsConsole
 {
     private static readonly ConsoleModule s_module = new(
-        MeetingsModule.Product,
+        MeetingsGrainModule.Product,
         typeof(MeetingsConsole),
         Icons.Named("video"),
         Translatable("Meetings"),
@@ -24,7 +25,7 @@ internal static class MeetingsConsole
             new MenuEntry(
                 Translatable("Meetings"),
                 Icons.Named("video"),
-                MeetingsModule.Product,
+                MeetingsGrainModule.Product,
                 "meetings",
                 MeetingScopes.Manage
             )

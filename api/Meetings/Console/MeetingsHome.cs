@@ -13,7 +13,7 @@ internal sealed class MeetingsHome(
 {
     private const int MaxMeetings = 50;
 
-    public ProductModule Product => MeetingsModule.Product;
+    public ProductModule Product => MeetingsGrainModule.Product;
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

@@ -1,4 +1,4 @@
-namespace Actors.Api.Demo;
+namespace Actors.Api.Meetings;
 
 /// <summary>
 /// An in-process BigBlueButton simulator, used when no real BigBlueButton server is configured. Join links are signed

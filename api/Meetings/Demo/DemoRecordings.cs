@@ -1,4 +1,4 @@
-namespace Actors.Api.Demo;
+namespace Actors.Api.Meetings;
 
 /// <summary>The latest recordings of the simulated BigBlueButton server. It is not thread-safe.</summary>
 internal sealed class DemoRecordings

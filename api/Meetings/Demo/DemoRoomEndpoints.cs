@@ -1,7 +1,6 @@
 using System.Net;
-using Actors.Api.Meetings;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Meetings;
 
 /// <summary>Serves the conference rooms of the simulated BigBlueButton server as HTML pages.</summary>
 internal static class DemoRoomEndpoints

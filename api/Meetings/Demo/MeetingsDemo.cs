@@ -1,6 +1,7 @@
 using System.Net;
+using Actors.Api.Demo;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Meetings;
 
 /// <summary>Simulates a BigBlueButton server, and creates a meeting on it.</summary>
 internal sealed class MeetingsDemo : IModuleDemo

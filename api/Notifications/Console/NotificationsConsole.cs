@@ -1,3 +1,4 @@
+using Actors.Api.Notifications;
 using Actors.Api.StaffConsole.Components;
 
 namespace Actors.Api.StaffConsole.Notifications;
@@ -6,7 +7,7 @@ namespace Actors.Api.StaffConsole.Notifications;
 internal static class NotificationsConsole
 {
     private static readonly ConsoleModule s_module = new(
-        NotificationsModule.Product,
+        NotificationsGrainModule.Product,
         typeof(NotificationsConsole),
         Icons.Named("bell"),
         Translatable("Notifications"),
@@ -23,7 +24,7 @@ internal static class NotificationsConsole
             new MenuEntry(
                 Translatable("Notifications"),
                 Icons.Named("bell"),
-                NotificationsModule.Product,
+                NotificationsGrainModule.Product,
                 "notifications",
                 PushScopes.Manage
             )

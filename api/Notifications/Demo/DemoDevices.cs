@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Notifications;
 
 /// <summary>In-memory simulated devices that receive push notifications and display them on a web page.</summary>
 internal sealed class DemoDevices(TimeProvider time)

@@ -1,4 +1,6 @@
-namespace Actors.Api.Demo;
+using Actors.Api.Demo;
+
+namespace Actors.Api.Notifications;
 
 /// <summary>Delivers Web Push messages to simulated devices. Messages for real devices go to the real sender.</summary>
 internal sealed class DemoPushSender(PushSender sender, DemoDevices devices, DemoSwitch demo, PushOptions options)

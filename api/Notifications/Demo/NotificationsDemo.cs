@@ -1,8 +1,9 @@
 using System.Buffers.Text;
 using System.Net;
+using Actors.Api.Demo;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Notifications;
 
 /// <summary>Subscribes a simulated device to the demo user's notifications, and sends a notification.</summary>
 internal sealed class NotificationsDemo : IModuleDemo

@@ -5,7 +5,7 @@ namespace Actors.Api.Notifications;
 
 /// <summary>Checks that notifications are delivered on time.</summary>
 internal sealed class PushStatusCheck(DeliveryStore store)
-    : QueueStatusCheck("push", Translatable("Notifications"), order: 520, NotificationsModule.Product)
+    : QueueStatusCheck("push", Translatable("Notifications"), order: 520, NotificationsGrainModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,

@@ -1,4 +1,3 @@
-using Actors.Api.Operations;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Notifications;

@@ -1,4 +1,4 @@
-namespace Actors.Api.Operations;
+namespace Actors.Api.Notifications;
 
 /// <summary>A request to replace the key that signs user and device tokens.</summary>
 /// <param name="GraceDays">

@@ -1,4 +1,4 @@
-namespace Actors.Api.Operations;
+namespace Actors.Api.Notifications;
 
 /// <summary>How the stored secrets are protected.</summary>
 /// <param name="Encrypted">Whether they are encrypted with the setting Secrets:Key.</param>

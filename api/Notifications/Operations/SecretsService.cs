@@ -1,6 +1,4 @@
-using Actors.Api.Notifications;
-
-namespace Actors.Api.Operations;
+namespace Actors.Api.Notifications;
 
 /// <summary>Shows how the stored secrets are protected, and rotates the key of user and device tokens.</summary>
 internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, AuditTrail audit, TimeProvider time)

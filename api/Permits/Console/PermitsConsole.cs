@@ -1,3 +1,4 @@
+using Actors.Api.Permits;
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 
@@ -7,7 +8,7 @@ namespace Actors.Api.StaffConsole.Permits;
 internal static class PermitsConsole
 {
     private static readonly ConsoleModule s_module = new(
-        PermitsModule.Product,
+        PermitsGrainModule.Product,
         typeof(PermitsConsole),
         Icons.Named("id-card"),
         Translatable("Permits"),
@@ -24,7 +25,7 @@ internal static class PermitsConsole
             new MenuEntry(
                 Translatable("Permits"),
                 Icons.Named("id-card"),
-                PermitsModule.Product,
+                PermitsGrainModule.Product,
                 "permits",
                 PermitScopes.Read
             )

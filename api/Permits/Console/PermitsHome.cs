@@ -1,3 +1,4 @@
+using Actors.Api.Permits;
 using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Permits;
@@ -5,7 +6,7 @@ namespace Actors.Api.StaffConsole.Permits;
 /// <summary>Reads the number of open alerts for the home page.</summary>
 internal sealed class PermitsHome(AlertStore alerts, TimeProvider time) : IHomeContributor
 {
-    public ProductModule Product => PermitsModule.Product;
+    public ProductModule Product => PermitsGrainModule.Product;
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

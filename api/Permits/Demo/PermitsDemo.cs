@@ -1,4 +1,6 @@
-namespace Actors.Api.Demo;
+using Actors.Api.Demo;
+
+namespace Actors.Api.Permits;
 
 /// <summary>Imports sample dossiers that produce a valid permit, alerts and data for a monthly report.</summary>
 internal sealed class PermitsDemo : IModuleDemo

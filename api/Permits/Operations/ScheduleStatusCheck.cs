@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Permits;
 
 /// <summary>Reports the scheduled jobs whose last run failed.</summary>
-internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(order: 610, PermitsModule.Product)
+internal sealed class ScheduleStatusCheck(ScheduleRunStore runs) : StatusCheck(order: 610, PermitsGrainModule.Product)
 {
     public override IEnumerable<StatusGauge> Gauges =>
         [new("actors.permits.failed_schedules", "Schedules whose last run failed.", stored => GetFailed(stored).Count)];

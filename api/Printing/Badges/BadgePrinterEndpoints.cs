@@ -11,7 +11,7 @@ internal static class BadgePrinterEndpoints
     public static void MapBadgePrinters(this IEndpointRouteBuilder app)
     {
         // These are routes of an event. While Printing is switched off, they remain and say so.
-        var events = app.MapModule(TallyingModule.Product);
+        var events = app.MapModule(TallyingGrainModule.Product);
         var campaign = events
             .MapGroup("/api/campaigns/{slug}")
             .WithTags("Readers")

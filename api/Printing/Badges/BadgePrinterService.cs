@@ -28,7 +28,7 @@ internal sealed class BadgePrinterService(
     {
         caller.EnsureScope(GetScope(caller, slug, TallyScopes.Read), slug);
         await grains.GetCampaignOrThrowAsync(slug);
-        if (!organisation.Current.IsEnabled(PrintingModule.Product))
+        if (!organisation.Current.IsEnabled(PrintingGrainModule.Product))
         {
             return new BadgePrinterList([]);
         }
@@ -163,7 +163,7 @@ internal sealed class BadgePrinterService(
 
     private void EnsurePrintingIsOn()
     {
-        if (!organisation.Current.IsEnabled(PrintingModule.Product))
+        if (!organisation.Current.IsEnabled(PrintingGrainModule.Product))
         {
             throw new ProblemException(BadgeProblems.PrintingOff);
         }

@@ -7,7 +7,7 @@ internal sealed class ReaderBadgePrinting(BadgePairingStore pairings, Organisati
     : IReaderBadgePrinting
 {
     public async Task<bool> IsPairedAsync(Guid reader, CancellationToken cancellationToken) =>
-        organisation.Current.IsEnabled(PrintingModule.Product)
+        organisation.Current.IsEnabled(PrintingGrainModule.Product)
         && await pairings.FindAsync(reader, cancellationToken) is not null;
 
     public Task MovePairingAsync(Guid reader, Guid replacement, CancellationToken cancellationToken) =>

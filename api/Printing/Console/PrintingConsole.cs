@@ -1,3 +1,4 @@
+using Actors.Api.Printing;
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 using Actors.Api.StaffConsole.Tallying;
@@ -8,7 +9,7 @@ namespace Actors.Api.StaffConsole.Printing;
 internal static class PrintingConsole
 {
     private static readonly ConsoleModule s_module = new(
-        PrintingModule.Product,
+        PrintingGrainModule.Product,
         typeof(PrintingConsole),
         Icons.Named("printer"),
         Translatable("Printing"),
@@ -25,7 +26,7 @@ internal static class PrintingConsole
             new MenuEntry(
                 TranslatableIn("menu section", "Printing"),
                 Icons.Named("printer"),
-                PrintingModule.Product,
+                PrintingGrainModule.Product,
                 [
                     new("print/files", PrintScopes.FileService, Translatable("Files")),
                     new("print/members", PrintScopes.UserUpdate, Translatable("Members")),

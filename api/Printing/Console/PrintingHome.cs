@@ -6,7 +6,7 @@ namespace Actors.Api.StaffConsole.Printing;
 /// <summary>Reads the print terminals for the home page.</summary>
 internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
 {
-    public ProductModule Product => PrintingModule.Product;
+    public ProductModule Product => PrintingGrainModule.Product;
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken)
     {

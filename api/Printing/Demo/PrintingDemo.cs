@@ -1,6 +1,7 @@
 using System.Net;
+using Actors.Api.Demo;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Printing;
 
 /// <summary>Creates a print member and a simulated terminal.</summary>
 internal sealed class PrintingDemo : IModuleDemo

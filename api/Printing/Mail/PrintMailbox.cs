@@ -63,7 +63,7 @@ internal sealed partial class PrintMailbox(
         // attempts come first.
         // While printing is switched off, emails stay unread and only the deletion of old ones continues.
         var queue = unread
-            .Where(_ => organisation.Current.IsEnabled(PrintingModule.Product))
+            .Where(_ => organisation.Current.IsEnabled(PrintingGrainModule.Product))
             .OrderBy(id => _failedMails.GetValueOrDefault(id)?.Attempts ?? 0)
             .ThenBy(_deferredMails.Contains)
             .ToList();

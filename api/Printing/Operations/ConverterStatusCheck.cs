@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>Reports what the document converter of this process lacks.</summary>
 internal sealed class ConverterStatusCheck(DocumentConverter converter)
-    : StatusCheck(order: 910, PrintingModule.Product)
+    : StatusCheck(order: 910, PrintingGrainModule.Product)
 {
     public override async Task<StatusReport> PrepareForAsync(Caller caller, StatusReport status) =>
         status.Shows(this) ? status.With(new FoundGaps(await converter.FindGapsAsync())) : status;

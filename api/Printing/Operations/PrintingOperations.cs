@@ -20,7 +20,7 @@ internal static class PrintingOperations
         services.AddSingleton<IReadinessDetail, PrintingReadinessDetail>();
         services.AddResponsePart<ReadinessResponse, PrintingReadiness>();
         services.AddSingleton(provider => new UploadLimit(
-            PrintingModule.Product,
+            PrintingGrainModule.Product,
             provider.GetRequiredService<IOptions<PrintingOptions>>().Value.MaxSize
         ));
     }

@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Printing;
 
 /// <summary>Reports the print terminals whose printers have a fault.</summary>
-internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(order: 920, PrintingModule.Product)
+internal sealed class TerminalStatusCheck(PrinterFaults faults) : StatusCheck(order: 920, PrintingGrainModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,

@@ -18,7 +18,11 @@ internal sealed partial class TerminalSocketHandler(
         var receiving = socket.RunReceiveLoopAsync(message => HandleAsync(socket, message));
         var id = socket.Id.ToString();
         open.Track(id, new TokenCredential(socket.TerminalId), socket.AbortConnection);
-        open.Track(ModuleCredential.GetKey(id), new ModuleCredential(PrintingModule.Product), socket.AbortConnection);
+        open.Track(
+            ModuleCredential.GetKey(id),
+            new ModuleCredential(PrintingGrainModule.Product),
+            socket.AbortConnection
+        );
         try
         {
             if (await connections.TryRegisterAsync(socket))

@@ -30,7 +30,7 @@ internal sealed class TerminalSocketMiddleware(
         if (
             HttpMethods.IsGet(http.Request.Method)
             && _routes.Contains(http.Request.Path.Value?.TrimEnd('/'), StringComparer.OrdinalIgnoreCase)
-            && organisation.Current.IsEnabled(PrintingModule.Product)
+            && organisation.Current.IsEnabled(PrintingGrainModule.Product)
             && ComputeAcceptKey(http.Request.Headers) is { } accept
             && http.Features.Get<IHttpUpgradeFeature>() is { IsUpgradableRequest: true } upgrade
         )

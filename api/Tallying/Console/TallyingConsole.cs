@@ -1,5 +1,6 @@
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
+using Actors.Api.Tallying;
 
 namespace Actors.Api.StaffConsole.Tallying;
 
@@ -7,7 +8,7 @@ namespace Actors.Api.StaffConsole.Tallying;
 internal static class TallyingConsole
 {
     private static readonly ConsoleModule s_module = new(
-        TallyingModule.Product,
+        TallyingGrainModule.Product,
         typeof(TallyingConsole),
         Icons.Named("ticket"),
         Translatable("Events"),
@@ -24,7 +25,7 @@ internal static class TallyingConsole
             new MenuEntry(
                 Translatable("Events"),
                 Icons.Named("ticket"),
-                TallyingModule.Product,
+                TallyingGrainModule.Product,
                 "campaigns",
                 TallyScopes.Read
             )
@@ -33,7 +34,7 @@ internal static class TallyingConsole
             new MenuEntry(
                 Translatable("Check-in desk"),
                 Icons.Named("user-check"),
-                TallyingModule.Product,
+                TallyingGrainModule.Product,
                 "desk",
                 TallyScopes.Desk
             )

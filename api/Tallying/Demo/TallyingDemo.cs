@@ -1,6 +1,7 @@
 using System.Net;
+using Actors.Api.Demo;
 
-namespace Actors.Api.Demo;
+namespace Actors.Api.Tallying;
 
 /// <summary>Creates the demo campaign with its readers and certificates.</summary>
 internal sealed class TallyingDemo : IModuleDemo

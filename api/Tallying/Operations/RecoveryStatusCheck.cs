@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying;
 
 /// <summary>Reports how far the scanners have brought back the scans that a failover or restore lost.</summary>
-internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(order: 210, TallyingModule.Product)
+internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(order: 210, TallyingGrainModule.Product)
 {
     private const int MaxNamedReaders = 10;
 

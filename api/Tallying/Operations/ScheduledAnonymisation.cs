@@ -1,4 +1,4 @@
-namespace Actors.Api.Operations;
+namespace Actors.Api.Tallying;
 
 /// <summary>The warning that retention is about to anonymise a campaign.</summary>
 /// <param name="Campaign">The campaign's slug.</param>

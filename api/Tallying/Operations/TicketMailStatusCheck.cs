@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Checks that mailings of tickets make progress.</summary>
 internal sealed class TicketMailStatusCheck(CodeMailStore store)
-    : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, TallyingModule.Product)
+    : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, TallyingGrainModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,

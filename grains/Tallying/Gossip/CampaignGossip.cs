@@ -15,7 +15,7 @@ internal sealed partial class CampaignGossip
 {
     /// <summary>
     /// Enough to list a day of a large event while the database is unavailable. A silo with little memory caches fewer
-    /// (see <see cref="MemoryBudget"/>).
+    /// (see <see cref="ScanCacheBudget"/>).
     /// </summary>
     private const int MaxCachedEvents = 50_000;
 

@@ -7,7 +7,7 @@ internal sealed class GossipService(
     IGrainFactory grains,
     ITallyLog tallyLog,
     TimeProvider time,
-    MemoryBudget budget,
+    ScanCacheBudget budget,
     TallyingInstruments instruments,
     ILogger<GossipService> logger
 ) : PeriodicService(TimeSpan.FromSeconds(3), time, logger)

@@ -17,7 +17,7 @@ internal sealed class LogTailCache : IDisposable
     /// The capacity of all tails together. When it is exceeded, each tail evicts its older half. The remaining half must
     /// hold at least 3 seconds of scans, which is the interval at which <see cref="GossipService"/> polls the log.
     /// </summary>
-    private static readonly int s_maxRows = MemoryBudget.ForCurrentProcess().MaxLogTailRows;
+    private static readonly int s_maxRows = ScanCacheBudget.From(MemoryBudget.ForCurrentProcess()).MaxLogTailRows;
 
     /// <summary>For how long a check that found no rows of other processes is reused.</summary>
     private static readonly TimeSpan s_quietPeriod = TimeSpan.FromMilliseconds(10);

@@ -1,4 +1,3 @@
-using Actors.Api.Auth;
 using Actors.Api.Permits;
 
 namespace Actors.Permits.Tests.StaffConsole;

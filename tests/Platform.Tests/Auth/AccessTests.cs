@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Api.Printing;
 using Microsoft.AspNetCore.Http.Connections;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.SignalR;
@@ -406,7 +407,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
     private async Task<IReadOnlyList<Caller>> CombineUnrelatedScopesAsync(IReadOnlyList<Caller> callers, string rule)
     {
         // The terminals' scope stays separate, because some routes treat a token that has it as a terminal.
-        string[] separate = [Api.Auth.Scopes.Admin, Api.Auth.PrintScopes.QrTaskGet, .. rule.Split(' ', '+', '@')];
+        string[] separate = [Api.Auth.Scopes.Admin, PrintScopes.QrTaskGet, .. rule.Split(' ', '+', '@')];
         var unrelated = ApiModules.Access.AllScopes.Except(separate, StringComparer.Ordinal).ToArray();
         using var client = await api.CreateClientWithScopesAsync(unrelated);
         var token = client.DefaultRequestHeaders.Authorization!.Parameter;

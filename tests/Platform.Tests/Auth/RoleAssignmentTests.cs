@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Actors.Api.Auth;
+using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Auth;
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Actors.Api.Auth;
+using Actors.Api.Notifications;
 using Microsoft.AspNetCore.Components;
 
 namespace Actors.Platform.Tests.StaffConsole;

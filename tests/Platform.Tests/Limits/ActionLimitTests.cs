@@ -1,5 +1,6 @@
 using Actors.Api.Auth;
 using Actors.Api.Limits;
+using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Limits;
 

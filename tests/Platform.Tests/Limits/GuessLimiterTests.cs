@@ -1,7 +1,8 @@
 using System.Security.Claims;
-using Actors.Api.Auth;
 using Actors.Api.Limits;
+using Actors.Api.Printing;
 using Actors.Api.Settings;
+using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Platform.Tests.Limits;

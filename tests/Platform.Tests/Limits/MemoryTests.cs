@@ -10,11 +10,7 @@ public sealed class MemoryTests
     private const int MaxActivations = 10;
     private const int GrainCount = 60;
 
-    private static readonly MemoryBudget s_smallBudget = new(
-        MaxActivations,
-        MaxCachedEvents: 3,
-        MinCachedEventsPerCampaign: 1
-    );
+    private static readonly ScanCacheBudget s_smallBudget = new(MaxCachedEvents: 3, MinCachedEventsPerCampaign: 1);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -24,7 +20,10 @@ public sealed class MemoryTests
         var tracker = new ActivationTracker();
         await using var world = await TallyWorld.StartAsync(options =>
             options.ConfigureServices = services =>
-                services.AddSingleton(s_smallBudget).AddSingleton<IIncomingGrainCallFilter>(tracker)
+                services
+                    .AddSingleton(s_smallBudget)
+                    .AddSingleton(MemoryBudget.ForCurrentProcess() with { MaxActivations = MaxActivations })
+                    .AddSingleton<IIncomingGrainCallFilter>(tracker)
         );
         var reader = await world.CreateReaderAsync();
         var certificates = new List<Guid>();

@@ -14,12 +14,12 @@ public sealed class MemoryBudgetTests
     [InlineData(384, 39_321)]
     [InlineData(256 * 1_024, 131_072)]
     public void ForHeap_OfAnySize_AllowsLogTailRowsWithinFixedLimits(long heapMegabytes, int expected) =>
-        Assert.Equal(expected, MemoryBudget.ForHeap(heapMegabytes << 20).MaxLogTailRows);
+        Assert.Equal(expected, ScanCacheBudget.From(MemoryBudget.ForHeap(heapMegabytes << 20)).MaxLogTailRows);
 
     [Theory]
     [InlineData(0, 80_000)]
     [InlineData(4, 20_000)]
     [InlineData(100, 5_000)]
     public void GetCachedEventsPerCampaign_SharesTheBudgetDownToAMinimum(int campaignCount, int expected) =>
-        Assert.Equal(expected, new MemoryBudget(1, MaxCachedEvents: 80_000).GetCachedEventsPerCampaign(campaignCount));
+        Assert.Equal(expected, new ScanCacheBudget(MaxCachedEvents: 80_000).GetCachedEventsPerCampaign(campaignCount));
 }

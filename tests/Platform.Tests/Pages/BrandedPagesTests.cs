@@ -54,7 +54,11 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     [Fact]
     public async Task StartPage_WithAModuleSwitchedOff_LacksItsCard()
     {
-        var organisation = new OrganisationProfile { Name = "Montclair", DisabledModules = [PrintingModule.Product] };
+        var organisation = new OrganisationProfile
+        {
+            Name = "Montclair",
+            DisabledModules = [PrintingGrainModule.Product],
+        };
 
         var html = await RenderAsync("index.html", organisation);
 
@@ -86,7 +90,7 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     public async Task ServiceWorker_OnlyWithEventsSwitchedOff_SkipsTheScannerPages()
     {
         const string HiddenPages = "/reader.html /scanner-check.html";
-        var withoutEvents = new OrganisationProfile { DisabledModules = [TallyingModule.Product] };
+        var withoutEvents = new OrganisationProfile { DisabledModules = [TallyingGrainModule.Product] };
 
         var whileOff = await RenderAsync(BrandedPages.ServiceWorker, withoutEvents);
         var whileOn = await RenderAsync(BrandedPages.ServiceWorker, new OrganisationProfile());
