@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Api.Privacy;
 
 /// <summary>
-/// Answers data-subject requests: it finds, exports and erases a person's records in all capabilities. The audit log
+/// Answers data-subject requests: it finds, exports and erases a person's records in all modules. The audit log
 /// gets the kinds and numbers of records, but never a search term or an ID.
 /// </summary>
 internal sealed partial class PrivacyService(

@@ -1,6 +1,6 @@
 namespace Actors.Privacy;
 
-/// <summary>Registers erasure and retention. Capabilities register their own handlers and rules.</summary>
+/// <summary>Registers erasure and retention. Modules register their own handlers and rules.</summary>
 internal static class PrivacyServiceCollectionExtensions
 {
     /// <summary>Adds the stores, which every process needs. Call it after registering the database.</summary>

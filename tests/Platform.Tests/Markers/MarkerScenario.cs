@@ -1,8 +1,8 @@
 namespace Actors.ApiKit;
 
 /// <summary>
-/// Uses every capability through its public routes, with a marker in every personal field. It owns the servers that the
-/// installation calls. Each capability's steps are in a file of their own.
+/// Uses every module through its public routes, with a marker in every personal field. It owns the servers that the
+/// installation calls. Each module's steps are in a file of their own.
 /// </summary>
 internal sealed partial class MarkerScenario : IAsyncDisposable
 {
@@ -25,7 +25,7 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         _admin.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", ApiFactory.AdminToken);
     }
 
-    /// <summary>A person who uses every capability.</summary>
+    /// <summary>A person who uses every module.</summary>
     public MarkedPerson Ada { get; } = new("zqvadalovelace");
 
     /// <summary>A second such person, who shares events, a meeting, a group and a report with the first.</summary>

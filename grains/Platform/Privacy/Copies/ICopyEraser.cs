@@ -1,6 +1,6 @@
 namespace Actors.Privacy;
 
-/// <summary>Erases the copies of records from one place that all capabilities write to, such as the mail queue.</summary>
+/// <summary>Erases the copies of records from one place that all modules write to, such as the mail queue.</summary>
 internal interface ICopyEraser
 {
     /// <summary>Erases the copies of several records in one pass. Must be idempotent.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Privacy;
 
-/// <summary>Registers the erasure and retention of data that belongs to no single capability.</summary>
+/// <summary>Registers the erasure and retention of data that belongs to no single module.</summary>
 internal static class SharedDataServiceCollectionExtensions
 {
     /// <summary>Adds the erasers and the jobs, which run in a silo.</summary>

@@ -1,6 +1,6 @@
 namespace Actors.Privacy;
 
-/// <summary>The retention rules for data that belongs to no single capability.</summary>
+/// <summary>The retention rules for data that belongs to no single module.</summary>
 public static class SharedRetention
 {
     /// <summary>The rule for sent and failed emails. Their rows also keep an email from being sent twice.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.Privacy;
 
 /// <summary>
-/// A kind of personal data with a retention period. Capabilities register their rules with their stores.
+/// A kind of personal data with a retention period. Modules register their rules with their stores.
 /// </summary>
 /// <param name="Name">The rule's name in the API, in kebab case. Never changes.</param>
 /// <param name="Description">What happens at the end of the period, and when the period starts.</param>
