@@ -23,7 +23,7 @@ const bundled = [
   { host: 'Swashbuckle.AspNetCore.SwaggerUI', name: 'swagger-ui', licence: 'Apache-2.0' },
 ];
 
-/** Published without an entry in deps.json: api/*.targets copy Blazor's script and HarfBuzz out of them. */
+/** Published without an entry in deps.json: the API copies Blazor's script and HarfBuzz out of them. */
 const copiedPackages = ['Microsoft.AspNetCore.App.Internal.Assets', 'HarfBuzzSharp.NativeAssets.Linux'];
 
 /** Development dependencies of the pages from which the build copies fonts and icons, by the start of their names. */
