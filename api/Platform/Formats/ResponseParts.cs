@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http.Json;
+using Microsoft.AspNetCore.OpenApi;
 
 namespace Actors.Api.Formats;
 
@@ -17,7 +18,9 @@ public static class ResponseParts
     /// </summary>
     public static void AddResponsePart<TResponse, TPart>(this IServiceCollection services)
         where TResponse : ExtensibleResponse
-        where TPart : class =>
+        where TPart : class
+    {
+        services.ConfigureAll<OpenApiOptions>(MarkAsRequired<TResponse, TPart>);
         services.PostConfigure<JsonOptions>(json =>
         {
             var contracts = JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain]);
@@ -29,6 +32,23 @@ public static class ResponseParts
                 }
             });
         });
+    }
+
+    /// <remarks>The JSON contract cannot say so itself, because a required property needs a setter.</remarks>
+    private static void MarkAsRequired<TResponse, TPart>(OpenApiOptions options) =>
+        options.AddSchemaTransformer(
+            (schema, context, _) =>
+            {
+                if (context.JsonTypeInfo.Type == typeof(TResponse))
+                {
+                    var part = context.JsonTypeInfo.Options.GetTypeInfo(typeof(TPart));
+                    schema.Required ??= new HashSet<string>(StringComparer.Ordinal);
+                    schema.Required.UnionWith(part.Properties.Select(property => property.Name));
+                }
+
+                return Task.CompletedTask;
+            }
+        );
 
     private static void CopyProperties<TPart>(JsonTypeInfo part, JsonTypeInfo response)
         where TPart : class

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Actors.Api.Branding;
+using Microsoft.AspNetCore.OpenApi;
 
 namespace Actors.Api.Operations;
 
@@ -15,7 +16,11 @@ internal static class OrganisationEndpoints
         """;
 
     public static void AddOrganisationServices(this IServiceCollection services) =>
-        services.AddSingleton<OrganisationService>().AddSingleton<MailServerService>().AddSingleton<BrandImages>();
+        services
+            .AddSingleton<OrganisationService>()
+            .AddSingleton<MailServerService>()
+            .AddSingleton<BrandImages>()
+            .ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<ModuleNamesTransformer>());
 
     public static void MapOrganisationEndpoints(this IEndpointRouteBuilder app)
     {
