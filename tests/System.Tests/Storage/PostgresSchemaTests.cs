@@ -191,6 +191,7 @@ public sealed class PostgresSchemaTests
         {
             ConnectionString = await (await PostgresServer.GetSharedAsync()).CreateDatabaseAsync(),
             ConnectTimeoutSeconds = 60,
+            Modules = SiloModules.All.GetSchemas(),
         };
 
     private static T QueryScalar<T>(NpgsqlDataSource source, string sql)
