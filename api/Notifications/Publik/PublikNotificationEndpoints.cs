@@ -1,4 +1,3 @@
-
 namespace Actors.Api.Notifications;
 
 /// <summary>The endpoint that Publik's workflow action "User Notification" calls.</summary>

@@ -81,8 +81,7 @@ internal sealed record LivenessResponse(string Status);
 
 /// <summary>The response of the readiness probe.</summary>
 /// <param name="Status"><c>ready</c> or <c>unready</c>.</param>
-public sealed record ReadinessResponse(string Status, IReadOnlyList<ReadinessCheckResult> Checks)
-    : ExtensibleResponse;
+public sealed record ReadinessResponse(string Status, IReadOnlyList<ReadinessCheckResult> Checks) : ExtensibleResponse;
 
 /// <summary>The result of one readiness check.</summary>
 /// <param name="Name"><c>storage</c> or <c>grains</c>.</param>
