@@ -134,7 +134,9 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
         using var campaign = await api.NewCampaignAsync();
         await AddAttendeesAsync(campaign, "good@example.org");
         var queue = api.Services.GetRequiredService<MailStore>();
-        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), DateTimeOffset.UnixEpoch, Cancellation);
+        // The entry is first in the queue, but too recent for the retention job to delete it.
+        var due = api.Services.GetRequiredService<TimeProvider>().GetUtcNow().AddMinutes(-1);
+        await queue.EnqueueAsync("bad", "{}"u8.ToArray(), due, Cancellation);
 
         Assert.Equal((1, 0), await RunMailingAsync(campaign));
 

@@ -90,7 +90,8 @@ describe('the kiosk', () => {
     expect(await lock().lock('123')).toBe(false);
     expect(lock().isLocked).toBe(false);
     expect(await lock().lock('4711')).toBe(true);
-    expect([...stored.values()].join()).not.toContain('4711');
+    // The random salt and the hash can contain any four digits.
+    expect([...stored.values()].join()).not.toMatch(/\b4711\b/);
     for (let guess = 1; guess < 5; guess++) expect(await lock().unlock('0000')).toBe('wrong');
     expect(await lock().unlock('0000')).toEqual({ waitSeconds: 30 });
     expect(await lock().unlock('4711')).toEqual({ waitSeconds: 30 });
