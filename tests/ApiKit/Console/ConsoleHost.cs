@@ -40,7 +40,7 @@ public sealed class ConsoleHost : IAsyncLifetime
 
     internal ApiFactory Factory => _api;
 
-    internal IReadOnlyList<ConsoleModule> Modules { get; } = TestModules.CreateAll<ConsoleModule>();
+    internal IReadOnlyList<ConsoleSetup> Modules { get; } = TestModules.CreateAll<ConsoleSetup>();
 
     internal ConsoleMenu Menu => _api.Services.GetRequiredService<ConsoleMenu>();
 

@@ -1,7 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>Prepares the console tests for this module's pages.</summary>
-internal sealed class MeetingsConsoleSetup : ConsoleModule
+internal sealed class MeetingsConsoleSetup : ConsoleSetup
 {
     /// <summary>The fake BigBlueButton server, which is configured under the name <c>visio</c>.</summary>
     public BbbDouble Bbb { get; private set; } = null!;

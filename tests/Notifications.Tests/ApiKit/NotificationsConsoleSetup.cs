@@ -1,7 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>Prepares the console tests for this module's pages.</summary>
-internal sealed class NotificationsConsoleSetup : ConsoleModule
+internal sealed class NotificationsConsoleSetup : ConsoleSetup
 {
     public override async Task AddSamplesAsync(ConsoleHost host, IDictionary<string, string> values)
     {

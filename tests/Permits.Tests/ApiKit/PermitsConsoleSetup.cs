@@ -1,7 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>Prepares the console tests for this module's pages.</summary>
-internal sealed class PermitsConsoleSetup : ConsoleModule
+internal sealed class PermitsConsoleSetup : ConsoleSetup
 {
     public override async Task AddSamplesAsync(ConsoleHost host, IDictionary<string, string> values)
     {

@@ -7,9 +7,9 @@ internal abstract class ModuleFacts
     public static IReadOnlyList<ModuleFacts> All { get; } =
     [
         .. from module in ApiModules.All
-        join facts in TestModules.CreateAll<ModuleFacts>()
-            on $"{ProductAssemblies.GetFolderName(module)}Facts" equals facts.GetType().Name
-        select facts,
+        let name = $"{ProductAssemblies.GetFolderName(module)}Facts"
+        select TestModules.CreateAll<ModuleFacts>().SingleOrDefault(facts => facts.GetType().Name == name)
+            ?? throw new InvalidOperationException($"Add the class {name} to tests/Platform.Tests/Modules."),
     ];
 
     /// <summary>Who may call each route and hub method. <c>AccessTests</c> describes the format.</summary>

@@ -1,7 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>Prepares the console tests for this module's pages.</summary>
-internal sealed class TallyingConsoleSetup : ConsoleModule
+internal sealed class TallyingConsoleSetup : ConsoleSetup
 {
     public override Task StartAsync(ApiFactory api)
     {

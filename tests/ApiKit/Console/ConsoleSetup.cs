@@ -1,7 +1,7 @@
 namespace Actors.ApiKit;
 
 /// <summary>What a module adds to <see cref="ConsoleHost"/>. Put the subclass in its ApiKit folder.</summary>
-internal abstract class ConsoleModule
+internal abstract class ConsoleSetup
 {
     protected const string SampleName = SampleData.SampleName;
 
