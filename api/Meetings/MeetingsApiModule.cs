@@ -10,8 +10,6 @@ public sealed class MeetingsApiModule : IApiModule
 {
     private const string Prefix = "/bbb";
 
-    public ProductModule Product => Grains.Product;
-
     public IGrainModule Grains { get; } = new MeetingsGrainModule();
 
     public ModuleAccess Access => MeetingScopes.Access;

@@ -8,8 +8,6 @@ namespace Actors.Api.Notifications;
 /// <summary>Registers the notification services and endpoints in the API process.</summary>
 public sealed class NotificationsApiModule : IApiModule
 {
-    public ProductModule Product => Grains.Product;
-
     public IGrainModule Grains { get; } = new NotificationsGrainModule();
 
     public ModuleAccess Access => PushScopes.Access;

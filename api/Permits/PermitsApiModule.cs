@@ -7,8 +7,6 @@ namespace Actors.Api.Permits;
 /// <summary>Registers the permit services, middleware and endpoints of the API process.</summary>
 public sealed class PermitsApiModule : IApiModule
 {
-    public ProductModule Product => Grains.Product;
-
     public IGrainModule Grains { get; } = new PermitsGrainModule();
 
     public ModuleAccess Access => PermitScopes.Access;

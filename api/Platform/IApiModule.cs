@@ -8,7 +8,7 @@ namespace Actors.Api;
 public interface IApiModule
 {
     /// <summary>The name under which an organisation can switch the module off.</summary>
-    ProductModule Product { get; }
+    ProductModule Product => Grains.Product;
 
     /// <summary>The module's entry point in the grains layer.</summary>
     IGrainModule Grains { get; }

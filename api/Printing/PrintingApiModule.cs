@@ -9,8 +9,6 @@ namespace Actors.Api.Printing;
 /// <summary>Registers the services, middleware and endpoints of the print service.</summary>
 public sealed class PrintingApiModule : IApiModule
 {
-    public ProductModule Product => Grains.Product;
-
     public IGrainModule Grains { get; } = new PrintingGrainModule();
 
     public ModuleAccess Access => PrintScopes.Access;

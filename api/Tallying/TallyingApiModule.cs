@@ -9,8 +9,6 @@ namespace Actors.Api.Tallying;
 /// <summary>Registers the services and maps the endpoints of the tallying (check-in) API.</summary>
 public sealed class TallyingApiModule : IApiModule
 {
-    public ProductModule Product => Grains.Product;
-
     public IGrainModule Grains { get; } = new TallyingGrainModule();
 
     public ModuleAccess Access => TallyScopes.Access;
@@ -71,8 +69,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
         services.TryAddSingleton<IReaderBadgePrinting, NoBadgePrinting>();
-        services.AddSingleton(new OfflinePage(Product, "/reader.html"));
-        services.AddSingleton(new OfflinePage(Product, "/scanner-check.html"));
+        services.AddSingleton(new OfflinePage(Grains.Product, "/reader.html"));
+        services.AddSingleton(new OfflinePage(Grains.Product, "/scanner-check.html"));
         services.AddSingleton<ReaderCredentialService>();
         services.AddSingleton<EntryRulesService>();
         services.AddSingleton<AdmissionCheckService>();
