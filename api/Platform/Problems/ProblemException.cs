@@ -12,6 +12,9 @@ public sealed class ProblemException(
     params (string Name, object? Value)[] members
 ) : Exception((detail ?? problem.Title).ToString())
 {
+    /// <summary>The field name for an error that concerns the body as a whole, such as an unreadable file.</summary>
+    public const string WholeBody = "$";
+
     /// <summary>Creates a validation problem.</summary>
     /// <param name="errors">The error messages by field name.</param>
     public ProblemException(Dictionary<string, LocalizableText[]> errors)
@@ -34,6 +37,18 @@ public sealed class ProblemException(
 
     /// <summary>Whether the rejection is already in the audit log, so that it is not recorded again.</summary>
     public bool IsAudited { get; set; }
+
+    /// <summary>Creates a 400 response that names the wrong field in <c>errors</c>.</summary>
+    /// <param name="field">
+    /// The name of a parameter or header, a path in the body such as <c>windows[0].end</c>, or <see cref="WholeBody"/>.
+    /// </param>
+    /// <param name="problem">The problem type. The default is <see cref="Problem.Invalid"/>.</param>
+    public static ProblemException ForField(string field, LocalizableText error, Problem? problem = null) =>
+        new(
+            problem ?? Problem.Invalid,
+            error,
+            ("errors", new Dictionary<string, LocalizableText[]> { [field] = [error] })
+        );
 
     /// <summary>
     /// Validates the top-level properties of a request body, and throws if one is invalid. Use it for objects that

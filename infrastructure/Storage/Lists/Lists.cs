@@ -96,6 +96,19 @@ public static class Lists
         return new([.. all.Skip(query.Offset).Take(query.Limit)], all.Count);
     }
 
+    /// <summary>Pages a short list in memory.</summary>
+    public static ListPage<T> Page<T>(this IEnumerable<T> rows, PageQuery query) => rows.Page(query.ToListQuery());
+
+    /// <summary>Checks the size of a page of a list or feed.</summary>
+    /// <exception cref="ListQueryException">It is not between 1 and 1,000.</exception>
+    public static void ValidateLimit(int limit)
+    {
+        if (limit is < 1 or > MaxPageSize)
+        {
+            throw new ListQueryException("limit", Translatable("'limit' must be between 1 and {max}.", MaxPageSize));
+        }
+    }
+
     private static IEnumerable<string> GetSearchWords(ListQuery query) =>
         ColumnText
             .Truncate(query.Search ?? "")
@@ -111,24 +124,24 @@ public static class Lists
 
     private static void Validate(ListQuery query, IEnumerable<string> sorts)
     {
-        var problem = query switch
+        ValidateLimit(query.Limit);
+        ListQueryException? problem = query switch
         {
-            { Limit: < 1 or > MaxPageSize } => Translatable("'limit' must be between 1 and {max}.", MaxPageSize),
-            { Offset: < 0 } => Translatable("'offset' must not be negative."),
-            { Search.Length: > ColumnText.MaxLength } => Translatable(
-                "'search' must be at most {max} characters.",
-                ColumnText.MaxLength
+            { Offset: < 0 } => new("offset", Translatable("'offset' must not be negative.")),
+            { Search.Length: > ColumnText.MaxLength } => new(
+                "search",
+                Translatable("'search' must be at most {max} characters.", ColumnText.MaxLength)
             ),
-            { Sort: not null } when !sorts.Any() => Translatable("'sort' is not supported for this list."),
-            { Sort: { } sort } when !sorts.Contains(sort) => Translatable(
-                "'sort' must be one of: {sorts}.",
-                string.Join(", ", sorts)
+            { Sort: not null } when !sorts.Any() => new("sort", Translatable("'sort' is not supported for this list.")),
+            { Sort: { } sort } when !sorts.Contains(sort) => new(
+                "sort",
+                Translatable("'sort' must be one of: {sorts}.", string.Join(", ", sorts))
             ),
             _ => null,
         };
         if (problem is not null)
         {
-            throw new ListQueryException(problem);
+            throw problem;
         }
     }
 }

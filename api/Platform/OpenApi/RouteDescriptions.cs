@@ -1,0 +1,30 @@
+namespace Actors.Api.Hosting;
+
+/// <summary>Describes what ASP.NET Core cannot infer from a route's handler.</summary>
+public static class RouteDescriptions
+{
+    /// <summary>
+    /// Marks routes whose shapes another project has defined. They have their own OpenAPI document, and the
+    /// conventions of our API do not apply to them.
+    /// </summary>
+    public static TBuilder AsForeignProtocol<TBuilder>(this TBuilder builder)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new ForeignProtocol());
+
+    /// <summary>Declares that the request body is a file. Unlike <c>Accepts</c>, it does not restrict routing.</summary>
+    public static TBuilder ReadsFile<TBuilder>(this TBuilder builder, params string[] mediaTypes)
+        where TBuilder : IEndpointConventionBuilder => builder.ReadsBody(typeof(Stream), mediaTypes);
+
+    /// <summary>Declares a body that the handler reads itself. Unlike <c>Accepts</c>, it does not restrict routing.</summary>
+    public static TBuilder ReadsBody<TBuilder>(this TBuilder builder, Type type, params string[] mediaTypes)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new UnboundBody(type, mediaTypes));
+
+    /// <summary>Declares that a 200 response can be a file, in addition to any JSON that the route declares.</summary>
+    public static TBuilder ProducesFile<TBuilder>(this TBuilder builder, params string[] mediaTypes)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new FileResponse(mediaTypes));
+
+    internal sealed record ForeignProtocol;
+
+    internal sealed record UnboundBody(Type Type, IReadOnlyList<string> MediaTypes);
+
+    internal sealed record FileResponse(IReadOnlyList<string> MediaTypes);
+}
