@@ -14,10 +14,7 @@ internal static class GroupEndpoints
     {
         var members = app.MapGroup("/api/groups/{id}/members")
             .RequireScope(PushScopes.Send)
-            .WithMetadata(
-                new RequestSizeLimitAttribute(PortalEndpoints.MaxRequestBytes),
-                new ReportBindingErrorsAsInvalid()
-            );
+            .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxRequestBytes));
         members
             .MapPut(
                 "",

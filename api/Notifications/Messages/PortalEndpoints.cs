@@ -33,7 +33,7 @@ internal static class PortalEndpoints
         var messages = app.MapGroup("/api/notifications").RequireScope(PushScopes.Send);
         messages
             .MapPost("", SendAsync)
-            .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes), new ReportBindingErrorsAsInvalid())
+            .WithMetadata(new RequestSizeLimitAttribute(MaxRequestBytes))
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(

@@ -62,7 +62,7 @@ public sealed class ProblemException(
             throw new ProblemException(
                 results
                     .GroupBy(
-                        result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault("")),
+                        result => JsonNamingPolicy.CamelCase.ConvertName(result.MemberNames.FirstOrDefault(WholeBody)),
                         ValidationMessages.GetText
                     )
                     .ToDictionary(errors => errors.Key, errors => errors.ToArray())

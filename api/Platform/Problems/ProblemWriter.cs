@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.Mime;
 using Microsoft.AspNetCore.Diagnostics;
-using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 
@@ -17,6 +16,8 @@ internal sealed class ProblemWriter(
     IEnumerable<ErrorFormatPath> formatPaths
 ) : IProblemDetailsWriter
 {
+    private const string ErrorsMember = "errors";
+
     public bool CanWrite(ProblemDetailsContext context) => true;
 
     public async ValueTask WriteAsync(ProblemDetailsContext context)
@@ -47,6 +48,8 @@ internal sealed class ProblemWriter(
             return;
         }
 
+        AddErrorsIfMalformed(problem, texts);
+
         // Use English rather than the organisation's language. API clients rarely request one, and existing clients
         // expect English errors.
         Translate(problem, texts, http.FindRequestedLanguage(area: null) ?? Language.English);
@@ -60,11 +63,13 @@ internal sealed class ProblemWriter(
         );
     }
 
+    /// <remarks>The exception handler middleware clears the endpoint before it calls the writer.</remarks>
+    private static Endpoint? FindEndpoint(HttpContext http) =>
+        http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
+
     private IErrorFormat? FindErrorFormat(HttpContext http)
     {
-        // The exception handler middleware clears the endpoint before it calls the writer.
-        var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
-        return endpoint?.Metadata.GetMetadata<IErrorFormat>()
+        return FindEndpoint(http)?.Metadata.GetMetadata<IErrorFormat>()
             ?? formatPaths
                 .FirstOrDefault(shape =>
                     http.Request.Path.StartsWithSegments(shape.Path, StringComparison.OrdinalIgnoreCase)
@@ -73,13 +78,21 @@ internal sealed class ProblemWriter(
     }
 
     /// <summary>Sets the status, type, code and extension members of the response, and returns its texts.</summary>
-    private static ProblemTexts ResolveProblem(HttpContext http, ProblemDetails problem)
+    private ProblemTexts ResolveProblem(HttpContext http, ProblemDetails problem)
     {
-        var handlerFeature = http.Features.Get<IExceptionHandlerFeature>();
-        var exception = handlerFeature?.Error;
-        var jsonError = (exception as BadHttpRequestException)?.InnerException as JsonException;
+        var exception = http.Features.Get<IExceptionHandlerFeature>()?.Error;
         var texts = ProblemTexts.DetachFrom(problem);
-        if (exception is ProblemException rejection)
+        var status = problem.Status ?? http.Response.StatusCode;
+        var rejection = exception switch
+        {
+            ProblemException thrown => thrown,
+            ListQueryException list => ProblemException.ForField(list.Parameter, list.Text),
+            _ when texts is not null => null,
+            _ when problem is HttpValidationProblemDetails => new(Problem.Invalid, FindFirstValidationError(problem)),
+            _ when status is StatusCodes.Status400BadRequest => ExplainBindingFailure(http),
+            _ => new(Problem.FromStatus(status)),
+        };
+        if (rejection is not null)
         {
             rejection.Problem.ApplyTo(problem);
             http.SetRetryAfter(rejection.RetryAfter);
@@ -90,31 +103,45 @@ internal sealed class ProblemWriter(
             }
         }
 
-        if (texts is null)
+        return texts!;
+    }
+
+    /// <summary>Explains a 400 that ASP.NET Core produced. It quotes only the caller's own input.</summary>
+    private ProblemException ExplainBindingFailure(HttpContext http)
+    {
+        var failure = http.Features.Get<IExceptionHandlerFeature>();
+        var jsonError = failure?.Error.InnerException as JsonException;
+        var errors = jsonError is null
+            ? BindingErrors.Find(
+                FindEndpoint(http),
+                failure?.RouteValues ?? http.Request.RouteValues,
+                http.Request.Query
+            )
+            : JsonErrors.DescribeMembers(jsonError);
+        var messages = errors.Values.Select(texts => texts[0]).ToList();
+        var detail = messages.Count > 0 ? JoinSentences(messages) : null;
+        if (FindErrorFormat(http) is not null)
         {
-            var reportsInvalid =
-                handlerFeature?.Endpoint?.Metadata.GetMetadata<ReportBindingErrorsAsInvalid>() is not null;
-            var isInvalid =
-                problem is HttpValidationProblemDetails
-                || exception is ListQueryException
-                || (jsonError is not null && reportsInvalid);
-            var type = isInvalid ? Problem.Invalid : Problem.FromStatus(problem.Status ?? http.Response.StatusCode);
-            type.ApplyTo(problem);
-            texts = new ProblemTexts(type.Title, (exception as ListQueryException)?.Text);
+            // The clients of foreign protocols may compare the code and the wording.
+            return new(Problem.Malformed, JsonErrors.Describe(jsonError) ?? detail);
         }
 
-        // For a JSON error, report only where it occurred. The JSON path comes from the caller's own input, so it
-        // reveals no internals.
-        var detail = texts.Detail ?? JsonErrors.Describe(jsonError) ?? FindFirstValidationError(problem);
-        if (problem.Status is StatusCodes.Status400BadRequest)
-        {
-            detail ??= DescribeQueryErrors(http);
-        }
+        return detail is null
+            ? new(Problem.Malformed, Translatable("The body is missing, incomplete or not in the expected format."))
+            : new(Problem.Invalid, detail, (ErrorsMember, errors));
+    }
 
-        return texts with
+    /// <summary>A request that could not be read has no wrong field, so its error is about the whole body.</summary>
+    private static void AddErrorsIfMalformed(ProblemDetails problem, ProblemTexts texts)
+    {
+        if (texts.Title == Problem.Malformed.Title)
         {
-            Detail = detail,
-        };
+            var errors = new Dictionary<string, LocalizableText[]>
+            {
+                [ProblemException.WholeBody] = [texts.Detail ?? texts.Title],
+            };
+            problem.Extensions.TryAdd(ErrorsMember, errors);
+        }
     }
 
     private static LocalizableText? FindFirstValidationError(ProblemDetails problem) =>
@@ -167,41 +194,9 @@ internal sealed class ProblemWriter(
         }
     }
 
-    /// <summary>Describes unparsable query parameters, which ASP.NET Core rejects without an explanation.</summary>
-    private static LocalizableText? DescribeQueryErrors(HttpContext http)
-    {
-        var errors = http.GetEndpoint()
-            ?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
-            .Where(parameter => http.Request.Query[parameter.Name].Count > 0)
-            .Select(parameter =>
-                DescribeParseError(
-                    parameter.Name,
-                    parameter.ParameterInfo.ParameterType,
-                    http.Request.Query[parameter.Name].ToString()
-                )
-            )
-            .OfType<LocalizableText>()
-            .ToList();
-        return errors is { Count: > 0 } ? JoinSentences(errors) : null;
-    }
-
-    private static LocalizableText? DescribeParseError(string name, Type type, string text)
-    {
-        var valueType = Nullable.GetUnderlyingType(type) ?? type;
-        if (valueType == typeof(int) && !int.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out _))
-        {
-            return Translatable("{name} must be a whole number.", name);
-        }
-
-        if (valueType == typeof(bool) && !bool.TryParse(text, out _))
-        {
-            return Translatable("{name} must be true or false.", name);
-        }
-
-        return null;
-    }
-
     /// <summary>Converts a path of C# property names to the camelCase names of the JSON body.</summary>
     private static string ToJsonPath(string path) =>
-        string.Join('.', path.Split('.').Select(JsonNamingPolicy.CamelCase.ConvertName));
+        path.Length == 0
+            ? ProblemException.WholeBody
+            : string.Join('.', path.Split('.').Select(JsonNamingPolicy.CamelCase.ConvertName));
 }

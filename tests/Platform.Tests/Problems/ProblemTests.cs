@@ -46,10 +46,14 @@ public sealed class ProblemTests(SharedApiFactory api)
     }
 
     [Theory]
-    [InlineData("""{"name":"a","scopes":["admin"],"zz":1}""", "$.zz")]
-    [InlineData("""{"name":"a","scopes":7}""", "$.scopes")]
-    [InlineData("""{"name":"a","name":"b","scopes":["admin"]}""", "$.name")]
-    public async Task Post_InvalidJsonProperty_ReturnsMalformedWithItsPath(string body, string path)
+    [InlineData("""{"name":"a","scopes":["admin"],"zz":1}""", "zz", "unknown")]
+    [InlineData("""{"name":"a","scopes":7}""", "scopes", "wrong type")]
+    [InlineData("""{"name":"a","scopes":["admin",7]}""", "scopes[1]", "wrong type")]
+    [InlineData("""{"name":"a","name":"b","scopes":["admin"]}""", "name", "twice")]
+    [InlineData("""{"name":"a","scopes":["admin"],"expiresAt":"soon"}""", "expiresAt", "ISO 8601")]
+    [InlineData("""{"name":"a"}""", "scopes", "missing")]
+    [InlineData("{}", "name", "missing")]
+    public async Task Post_WrongMember_NamesItInErrors(string body, string field, string reason)
     {
         using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
@@ -58,8 +62,24 @@ public sealed class ProblemTests(SharedApiFactory api)
             Cancellation
         );
 
-        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
-        Assert.Contains(path, (string?)problem["detail"], StringComparison.Ordinal);
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.Contains(reason, (string?)problem["errors"]![field]![0], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("limit=many", "limit")]
+    [InlineData("limit=0", "limit")]
+    [InlineData("limit=1&limit=2", "limit")]
+    [InlineData("offset=99999999999", "offset")]
+    [InlineData("descending=yes", "descending")]
+    [InlineData("sort=colour", "sort")]
+    public async Task Get_WrongParameter_NamesItInErrors(string query, string field)
+    {
+        using var client = api.CreateClientWithToken();
+        using var response = await client.GetAsync($"/api/webhooks?{query}".ToUri(), Cancellation);
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.Equal(field, Assert.Single(problem["errors"]!.AsObject()).Key);
     }
 
     [Theory]
@@ -67,7 +87,6 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("{")]
     [InlineData("null")]
     [InlineData("[]")]
-    [InlineData("""{"name":"a"}""")]
     [InlineData("\0\0\0")]
     public async Task Post_InvalidJsonBody_ReturnsMalformed(string body)
     {

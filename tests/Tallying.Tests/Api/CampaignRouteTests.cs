@@ -28,7 +28,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
     [InlineData("a.b", """{"name":"x"}""", "invalid")]
     [InlineData("fair", """{"name":""}""", "invalid")]
     [InlineData("fair", """{"name":"a\u0001"}""", "invalid")]
-    [InlineData("fair", """{"title":"x"}""", "malformed")]
+    [InlineData("fair", """{"title":"x"}""", "invalid")]
     [InlineData("fair", "{", "malformed")]
     public async Task Put_InvalidValues_ReturnsBadRequest(string slug, string body, string code)
     {
