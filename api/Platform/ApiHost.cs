@@ -109,6 +109,6 @@ public static class ApiHost
         app.MapWebhooksEndpoints();
         app.MapPrivacyEndpoints();
         app.MapDemo(modules);
-        app.MapOpenApi();
+        app.MapApiDocs();
     }
 }

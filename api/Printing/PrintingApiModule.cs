@@ -71,7 +71,6 @@ public sealed class PrintingApiModule : IApiModule
         services.AddHostedService(provider => provider.GetRequiredService<TerminalConnections>());
         services.AddPrintingConsole();
         services.AddPrintingOperations();
-        services.AddSingleton(PrintApiErrorFormat.Instance.Schema);
         services.AddSingleton(new ApiTopic("printing"));
     }
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http.Json;
-using Microsoft.AspNetCore.OpenApi;
 
 namespace Actors.Api.Formats;
 
@@ -20,7 +19,6 @@ public static class ResponseParts
         where TResponse : ExtensibleResponse
         where TPart : class
     {
-        services.ConfigureAll<OpenApiOptions>(MarkAsRequired<TResponse, TPart>);
         services.PostConfigure<JsonOptions>(json =>
         {
             var contracts = JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain]);
@@ -33,22 +31,6 @@ public static class ResponseParts
             });
         });
     }
-
-    /// <remarks>The JSON contract cannot say so itself, because a required property needs a setter.</remarks>
-    private static void MarkAsRequired<TResponse, TPart>(OpenApiOptions options) =>
-        options.AddSchemaTransformer(
-            (schema, context, _) =>
-            {
-                if (context.JsonTypeInfo.Type == typeof(TResponse))
-                {
-                    var part = context.JsonTypeInfo.Options.GetTypeInfo(typeof(TPart));
-                    schema.Required ??= new HashSet<string>(StringComparer.Ordinal);
-                    schema.Required.UnionWith(part.Properties.Select(property => property.Name));
-                }
-
-                return Task.CompletedTask;
-            }
-        );
 
     private static void CopyProperties<TPart>(JsonTypeInfo part, JsonTypeInfo response)
         where TPart : class

@@ -1,3 +1,5 @@
+using Microsoft.OpenApi;
+
 namespace Actors.Api.Hosting;
 
 /// <summary>Describes what ASP.NET Core cannot infer from a route's handler.</summary>
@@ -21,6 +23,17 @@ public static class RouteDescriptions
     /// <summary>Declares that a 200 response can be a file, in addition to any JSON that the route declares.</summary>
     public static TBuilder ProducesFile<TBuilder>(this TBuilder builder, params string[] mediaTypes)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new FileResponse(mediaTypes));
+
+    /// <summary>Adds examples to a route of a foreign protocol that reads and writes its JSON itself.</summary>
+    /// <param name="body">An example request body, or null if the request is not JSON.</param>
+    /// <param name="response">An example response body, or null if the response is not JSON.</param>
+    public static TBuilder WithExample<TBuilder>(this TBuilder builder, string? body = null, string? response = null)
+        where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new JsonExample(body, response));
+
+    /// <remarks>It has no type (OpenAPI 3.1, "Working with Binary Data"), so TypeScript clients can pass a Blob.</remarks>
+    internal static OpenApiSchema CreateFileSchema() => new() { Format = "binary" };
+
+    internal sealed record JsonExample(string? Body, string? Response);
 
     internal sealed record ForeignProtocol;
 

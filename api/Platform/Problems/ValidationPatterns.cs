@@ -10,6 +10,9 @@ public static class ValidationPatterns
     public const string IdMessage = "{0} may contain only A-Z, a-z, 0-9, - and _.";
 
     /// <summary>An HTTP or HTTPS URL, a same-site path, or empty. It never matches <c>javascript:</c>.</summary>
-    public const string Link = @"(/(?!/)|(?i:https?)://[^/?#\s]).*|";
+    /// <remarks>It has no inline options, because OpenAPI publishes it as a JavaScript pattern.</remarks>
+    public const string Link = @"(/(?!/)|[Hh][Tt][Tt][Pp][Ss]?://[^/?#\s]).*|";
+
+    /// <remarks>It has no inline options, because OpenAPI publishes it as a JavaScript pattern.</remarks>
     public const string LinkMessage = "{0} must be an http or https address, or a path that begins with one slash.";
 }

@@ -3,10 +3,6 @@ using System.Diagnostics.CodeAnalysis;
 namespace Actors.Storage;
 
 /// <summary>The search, sort order and paging of a list request. Endpoints bind it from the query string.</summary>
-/// <param name="Search">
-/// Search words, at most 200 characters in total. A row must contain all of them. Omit to match every row.
-/// </param>
-/// <param name="Sort">The column to sort by. Omit for the default order.</param>
 /// <param name="Descending">Whether to sort that column in descending order.</param>
 /// <param name="Offset">How many rows to skip.</param>
 /// <param name="Limit">How many rows to return, 1 to 1,000.</param>
@@ -20,7 +16,10 @@ public sealed record ListQuery(
 {
     // These properties are redeclared to make them nullable. The constructor parameters cannot be nullable, because
     // ASP.NET Core's request delegate generator would then emit invalid code.
+
+    /// <summary>Search words, at most 200 characters in total. A row must contain all of them.</summary>
     public string? Search { get; init; } = Search;
 
+    /// <summary>The column to sort by. Omit for the default order.</summary>
     public string? Sort { get; init; } = Sort;
 }

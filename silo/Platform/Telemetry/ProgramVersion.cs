@@ -3,7 +3,7 @@ using System.Reflection;
 namespace Actors.Silo.Telemetry;
 
 /// <summary>The program's version, without build metadata.</summary>
-internal static class ProgramVersion
+public static class ProgramVersion
 {
     public static string Text { get; } =
         typeof(ProgramVersion)

@@ -1,0 +1,99 @@
+using System.Net.Mime;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.AspNetCore.Routing.Patterns;
+using Microsoft.OpenApi;
+
+namespace Actors.Api.Hosting;
+
+/// <summary>Completes the parameters and the request body of an operation.</summary>
+internal sealed class RequestTransformer : IOpenApiOperationTransformer
+{
+    public async Task TransformAsync(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        UseCamelCaseInQuery(operation);
+        AddUnboundPathParameters(operation, context.Description.RelativePath ?? "");
+        UnwrapOptionalBody(operation);
+
+        var metadata = context.Description.ActionDescriptor.EndpointMetadata;
+        foreach (var body in metadata.OfType<RouteDescriptions.UnboundBody>())
+        {
+            var schema =
+                body.Type == typeof(Stream)
+                    ? RouteDescriptions.CreateFileSchema()
+                    : await context.GetOrCreateSchemaAsync(body.Type, cancellationToken: cancellationToken);
+            foreach (var mediaType in body.MediaTypes)
+            {
+                GetOrAddContent(operation, mediaType).Schema = schema;
+            }
+        }
+
+        if (metadata.OfType<RouteDescriptions.JsonExample>().LastOrDefault() is { Body: { } example })
+        {
+            var json = GetOrAddContent(operation, MediaTypeNames.Application.Json);
+            json.Example = JsonNode.Parse(example);
+            json.Schema ??= ExampleSchema.Infer(json.Example);
+        }
+    }
+
+    /// <summary>Parameters that are bound with <c>[AsParameters]</c> have the names of C# properties.</summary>
+    private static void UseCamelCaseInQuery(OpenApiOperation operation)
+    {
+        var parameters = operation.Parameters?.OfType<OpenApiParameter>() ?? [];
+        foreach (var parameter in parameters.Where(item => item.In is ParameterLocation.Query))
+        {
+            parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
+        }
+    }
+
+    /// <summary>ASP.NET Core lists only the path parameters that the handler takes as arguments.</summary>
+    private static void AddUnboundPathParameters(OpenApiOperation operation, string path)
+    {
+        foreach (var name in RoutePatternFactory.Parse(path).Parameters.Select(parameter => parameter.Name))
+        {
+            operation.Parameters ??= [];
+            if (
+                !operation.Parameters.Any(parameter => parameter.In is ParameterLocation.Path && parameter.Name == name)
+            )
+            {
+                operation.Parameters.Add(
+                    new OpenApiParameter
+                    {
+                        Name = name,
+                        In = ParameterLocation.Path,
+                        Required = true,
+                        Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+                    }
+                );
+            }
+        }
+    }
+
+    /// <summary>An optional body is described as "null or T", for which generators create a wrapper type.</summary>
+    private static void UnwrapOptionalBody(OpenApiOperation operation)
+    {
+        foreach (var content in operation.RequestBody?.Content?.Values ?? [])
+        {
+            if (content.Schema?.OneOf is [{ Type: JsonSchemaType.Null }, var body])
+            {
+                content.Schema = body;
+            }
+        }
+    }
+
+    private static OpenApiMediaType GetOrAddContent(OpenApiOperation operation, string mediaType)
+    {
+        operation.RequestBody ??= new OpenApiRequestBody
+        {
+            Required = true,
+            Content = new Dictionary<string, OpenApiMediaType>(),
+        };
+        var content = operation.RequestBody.Content!;
+        content.TryAdd(mediaType, new());
+        return content[mediaType];
+    }
+}
