@@ -21,31 +21,8 @@ public static class Lists
     {
         Validate(query, list.Sorts.Keys);
         var values = new DynamicParameters(parameters);
-        var where = new StringBuilder($"({list.Where})");
-        foreach (var (index, word) in GetSearchWords(query).Index())
-        {
-            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
-            values.Add($"word{index}", ToLikePattern(word));
-            where.Append($" AND (({list.NameSearchSql ?? "''"}) LIKE @key{index} ESCAPE '!'");
-            if (list.Labels is { } labels)
-            {
-                var labelled = labels.FindValues(word).Select(stored => new { StoredValue = stored });
-                values.Add($"labelled{index}", ColumnTypes.ToJson(labelled));
-                var source = tables.JsonRowsSql($"@labelled{index}", "stored_value text");
-                where.Append($" OR {labels.Column} IN (SELECT item.stored_value FROM {source})");
-            }
-
-            where.Append($" OR lower({list.TextSearchSql ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
-        }
-
-        var direction = query.Descending ? "DESC" : "ASC";
-        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
-        var rows = await tables.ListAsync<T>(
-            $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
-                + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}",
-            values,
-            cancellationToken
-        );
+        var where = BuildCondition(tables, list, query, values);
+        var rows = await tables.ListAsync<T>(BuildSelect(list, query, where), values, cancellationToken);
 
         // On the last page, the total is known without a second query.
         var isLastPage = rows.Length < query.Limit && (rows.Length > 0 || query.Offset == 0);
@@ -71,6 +48,21 @@ public static class Lists
         Func<TRow, T> convert,
         CancellationToken cancellationToken
     ) => (await tables.PageAsync<TRow>(list, query, parameters, cancellationToken)).Select(convert);
+
+    /// <summary>Returns the rows of a page without counting all matches, which a feed does not report.</summary>
+    public static ValueTask<ImmutableArray<T>> PageWithoutTotalAsync<T>(
+        this Tables tables,
+        ListSql list,
+        ListQuery query,
+        object? parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        Validate(query, list.Sorts.Keys);
+        var values = new DynamicParameters(parameters);
+        var where = BuildCondition(tables, list, query, values);
+        return tables.ListAsync<T>(BuildSelect(list, query, where), values, cancellationToken);
+    }
 
     /// <summary>Searches, sorts and pages a short list in memory.</summary>
     /// <param name="text">Returns the searchable text of a row.</param>
@@ -107,6 +99,37 @@ public static class Lists
         {
             throw new ListQueryException("limit", Translatable("'limit' must be between 1 and {max}.", MaxPageSize));
         }
+    }
+
+    /// <summary>Combines the list's condition with the search, whose parameters it adds to the values.</summary>
+    private static string BuildCondition(Tables tables, ListSql list, ListQuery query, DynamicParameters values)
+    {
+        var where = new StringBuilder($"({list.Where})");
+        foreach (var (index, word) in GetSearchWords(query).Index())
+        {
+            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
+            values.Add($"word{index}", ToLikePattern(word));
+            where.Append($" AND (({list.NameSearchSql ?? "''"}) LIKE @key{index} ESCAPE '!'");
+            if (list.Labels is { } labels)
+            {
+                var labelled = labels.FindValues(word).Select(stored => new { StoredValue = stored });
+                values.Add($"labelled{index}", ColumnTypes.ToJson(labelled));
+                var source = tables.JsonRowsSql($"@labelled{index}", "stored_value text");
+                where.Append($" OR {labels.Column} IN (SELECT item.stored_value FROM {source})");
+            }
+
+            where.Append($" OR lower({list.TextSearchSql ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
+        }
+
+        return where.ToString();
+    }
+
+    private static string BuildSelect(ListSql list, ListQuery query, string where)
+    {
+        var direction = query.Descending ? "DESC" : "ASC";
+        var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
+        return $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
+            + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}";
     }
 
     private static IEnumerable<string> GetSearchWords(ListQuery query) =>

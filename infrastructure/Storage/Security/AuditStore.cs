@@ -9,6 +9,12 @@ public sealed class AuditStore : IDisposable
     private const string ColumnsWithTypes = "who text, address text, what text, about text, outcome text";
     private static readonly string s_columns = Tables.GetColumnNames(ColumnsWithTypes);
 
+    private static readonly ListSql s_list = new($"id, {s_columns}", "audit_event", "id DESC")
+    {
+        TextSearchSql = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
+        Sorts = { ["time"] = "id", ["who"] = "who" },
+    };
+
     private readonly Tables _tables;
     private readonly TimeProvider _time;
     private readonly Batcher<AuditEvent, bool> _events;
@@ -37,6 +43,38 @@ public sealed class AuditStore : IDisposable
             cancellationToken
         );
 
+    /// <summary>Returns the matching events that follow a position, in either direction.</summary>
+    public async Task<ImmutableArray<(long Position, AuditEvent Event)>> ReadFeedAsync(
+        AuditFeedQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var from = LogPositionCounter.GetPositionAt(query.From ?? DateTimeOffset.UnixEpoch);
+        var before = LogPositionCounter.GetPositionAt(query.To ?? DateTimeOffset.MaxValue);
+
+        // The position narrows the range, because SQLite seeks by only one bound in each direction.
+        if (query.Descending)
+        {
+            before = Math.Min(before, query.Position ?? before);
+        }
+        else if (query.Position is { } position)
+        {
+            from = Math.Max(from, Math.Min(position, before) + 1);
+        }
+
+        var rows = await _tables.PageWithoutTotalAsync<EventRow>(
+            s_list with
+            {
+                Where = GetCondition(query.FailedOnly),
+                Order = query.Descending ? "id DESC" : "id",
+            },
+            new ListQuery(query.Search, Limit: query.Limit),
+            new { from, before },
+            cancellationToken
+        );
+        return [.. rows.Select(row => row.ToEntry())];
+    }
+
     /// <summary>Searches the events in a time range, newest first by default.</summary>
     /// <param name="failedOnly">Whether to return only events that did not succeed.</param>
     /// <param name="describeAction">
@@ -51,7 +89,7 @@ public sealed class AuditStore : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var condition = "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : "");
+        var condition = GetCondition(failedOnly);
         var range = new
         {
             from = LogPositionCounter.GetPositionAt(from ?? DateTimeOffset.UnixEpoch),
@@ -72,12 +110,10 @@ public sealed class AuditStore : IDisposable
         }
 
         return await _tables.PageAsync(
-            new($"id, {s_columns}", "audit_event", "id DESC")
+            s_list with
             {
                 Where = condition,
-                TextSearchSql = "who || ' ' || address || ' ' || what || ' ' || about || ' ' || outcome",
                 Labels = phrases,
-                Sorts = { ["time"] = "id", ["who"] = "who" },
             },
             query,
             range,
@@ -124,6 +160,9 @@ public sealed class AuditStore : IDisposable
     }
 
     public void Dispose() => _events.Dispose();
+
+    private static string GetCondition(bool failedOnly) =>
+        "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : "");
 
     private async Task<bool[]> WriteAsync(List<AuditEvent> events)
     {

@@ -49,5 +49,5 @@ internal static class Eventually
     /// because the request waits at most two seconds for the write.
     /// </summary>
     public static Task<JsonNode> WaitForAuditRecordAsync(this HttpClient client, string search) =>
-        client.GetUntilAsync($"/api/audit/search?search={search}", page => (int)page["total"]! > 0);
+        client.GetUntilAsync($"/api/audit?descending=true&search={search}", page => page["items"]!.AsArray().Count > 0);
 }

@@ -211,7 +211,7 @@ public sealed class ComposeTests(ContainerEngine engine, ITestOutputHelper outpu
                 + "-H 'X-Forwarded-For: 203.0.113.7' https://localhost/api/tokens"
         );
 
-        var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancellation))!["events"]!.AsArray();
+        var log = (await Client.GetFromJsonAsync<JsonNode>("/api/audit", Cancellation))!["items"]!.AsArray();
         Assert.Equal(route, (string?)log.Last(line => (string?)line!["outcome"] == "wrong")!["address"]);
     }
 

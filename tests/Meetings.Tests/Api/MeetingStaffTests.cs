@@ -110,7 +110,10 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
         Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Old, new { weight = 0 }));
         Assert.True(next.Conferences.ContainsKey((string)(await api.CreateMeetingAsync("added"))["guid"]!));
-        foreach (var path in (string[])["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit/search"])
+        foreach (
+            var path in (string[])
+                ["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit?descending=true"]
+        )
         {
             var text = (await GetAsync(path)).ToJsonString();
             Assert.Contains(old.Address.Authority, text, StringComparison.Ordinal);

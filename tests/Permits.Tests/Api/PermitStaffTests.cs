@@ -70,7 +70,7 @@ public sealed class PermitStaffTests(PermitApi api)
         using var response = await api.SendAsync(HttpMethod.Post, "/api/privacy/erasures", selection);
 
         // Only a summary row has a colon before its subject.
-        await api.StaffClient.GetUntilAsync("/api/audit/search?search=erased", page =>
+        await api.StaffClient.GetUntilAsync("/api/audit?descending=true&search=erased", page =>
             page.ToJsonString().Contains(": [erased]", StringComparison.Ordinal)
         );
     }

@@ -32,7 +32,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         anyone                    GET    /
         token                     GET    /_framework/opaque-redirect
         audit.read                GET    /api/audit
-        audit.read                GET    /api/audit/search
         privacy.manage            GET    /api/privacy/erasures
         privacy.manage            POST   /api/privacy/erasures
         privacy.manage            POST   /api/privacy/erasures/status

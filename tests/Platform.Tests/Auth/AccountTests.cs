@@ -393,7 +393,9 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         await SendAsAdminAsync(HttpMethod.Delete, $"/api/staff/{id}");
 
         Assert.Equal(HttpStatusCode.Unauthorized, await browser.GetStatusAsync());
-        await admin.GetUntilAsync($"/api/audit/search?search=Lovelace {id}", page => (int)page["total"]! == 0);
+        await admin.GetUntilAsync($"/api/audit?descending=true&search=Lovelace {id}", page =>
+            page["items"]!.AsArray().Count == 0
+        );
         using var gone = await admin.GetAsync($"/api/staff/{id}".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
     }

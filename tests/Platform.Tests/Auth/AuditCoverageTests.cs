@@ -155,7 +155,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
         var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancellation);
         return
         [
-            .. log!["events"]!.AsArray().OfType<JsonNode>().Where(line => $"{line["who"]}" == $"program ({tokenId})"),
+            .. log!["items"]!.AsArray().OfType<JsonNode>().Where(line => $"{line["who"]}" == $"program ({tokenId})"),
         ];
     }
 }

@@ -73,8 +73,11 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
             using var unknown = await admin.DeleteAsync($"/api/tokens/t{number}".ToUri(), Cancellation);
         }
 
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=DELETE", Cancellation);
-        Assert.Equal(120, (int)log!["total"]!);
+        var log = await admin.GetFromJsonAsync<JsonNode>(
+            "/api/audit?descending=true&search=DELETE&limit=1000",
+            Cancellation
+        );
+        Assert.Equal(120, log!["items"]!.AsArray().Count);
     }
 
     [Fact]
@@ -90,8 +93,12 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
 
         await api.StopRejectingInsertsAsync("audit_event");
 
-        await admin.GetUntilAsync("/api/audit/search?search=victim", page => (int)page["total"]! == 1);
-        await admin.GetUntilAsync("/api/audit/search?search=backlog", page => (int)page["total"]! == 1_050);
+        await admin.GetUntilAsync("/api/audit?descending=true&search=victim", page =>
+            page["items"]!.AsArray().Count == 1
+        );
+        const string Backlog = "/api/audit?search=backlog&limit=1000";
+        var first = await admin.GetUntilAsync(Backlog, page => page["items"]!.AsArray().Count == 1_000);
+        await admin.GetUntilAsync($"{Backlog}&cursor={first["cursor"]}", page => page["items"]!.AsArray().Count == 50);
     }
 
     /// <summary>
@@ -118,7 +125,7 @@ public sealed class AuditFloodTests(AuditFloodTests.Fixture server) : IClassFixt
     private static async Task<IReadOnlyList<AuditEntry>> ReadAuditLogAsync(ApiServer api)
     {
         using var admin = api.CreateClient();
-        return (await admin.GetFromJsonAsync<AuditResponse>("/api/audit?limit=1000", Cancellation))!.Events;
+        return (await admin.GetFromJsonAsync<FeedPage<AuditEntry>>("/api/audit?limit=1000", Cancellation))!.Items;
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using Actors.Api.Auth;
+
 namespace Actors.Platform.Tests.Auth;
 
 /// <summary>Tests the contents and paging of the audit log.</summary>
@@ -40,8 +42,40 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         );
     }
 
+    [Fact]
+    public async Task Audit_WithFilters_IsPagedInBothDirections()
+    {
+        using var admin = api.CreateClientWithToken();
+        var trail = api.Services.GetRequiredService<AuditTrail>();
+        foreach (var outcome in (string[])["200", "403", "201"])
+        {
+            await trail.AddAsync(new AuditEvent("pager", "", "backup", "", outcome));
+        }
+
+        var oldest = await AssertPageAsync("", "200", "403");
+        var rest = await AssertPageAsync($"cursor={oldest.Cursor}", "201");
+        Assert.Equal(rest.Cursor, (await AssertPageAsync($"cursor={rest.Cursor}")).Cursor);
+
+        var newest = await AssertPageAsync("descending=true", "201", "403");
+        Assert.Null((await AssertPageAsync($"descending=true&cursor={newest.Cursor}", "200")).Cursor);
+
+        await AssertPageAsync("refused=true", "403");
+        await AssertPageAsync("from=2001-01-01&to=2099-01-01", "200", "403");
+        await AssertPageAsync($"from=2099-01-01&cursor={oldest.Cursor}");
+        await AssertPageAsync($"to=2001-01-01&descending=true&cursor={newest.Cursor}");
+
+        async Task<FeedPage<AuditEntry>> AssertPageAsync(string query, params string[] outcomes)
+        {
+            var path = $"/api/audit?search=pager&limit=2&{query}";
+            var page = await admin.GetFromJsonAsync<FeedPage<AuditEntry>>(path, Cancellation);
+            Assert.Equal(outcomes, page!.Items.Select(entry => entry.Outcome));
+            return page;
+        }
+    }
+
     [Theory]
     [InlineData("cursor=x")]
+    [InlineData("to=tomorrow")]
     [InlineData("limit=0")]
     [InlineData("limit=1001")]
     public async Task Audit_WithAnInvalidQuery_ReturnsBadRequest(string query)
@@ -65,9 +99,9 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         while (more)
         {
             var page = await client.GetFromJsonAsync<JsonNode>($"/api/audit?limit=2&cursor={cursor}", Cancellation);
-            log.AddRange(page!["events"]!.AsArray()!);
+            log.AddRange(page!["items"]!.AsArray()!);
             cursor = (string)page["cursor"]!;
-            more = (bool)page["more"]!;
+            more = page["items"]!.AsArray().Count > 0;
         }
 
         return log;

@@ -246,7 +246,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
         var log = await GetAsync(campaign.StaffClient, "/api/audit?limit=1000");
         return
         [
-            .. log["events"]!
+            .. log["items"]!
                 .AsArray()
                 .Where(entry => $"{entry!["who"]}".StartsWith($"staff of {campaign.Slug}", StringComparison.Ordinal))
                 .Select(entry => $"{entry!["outcome"]}"),

@@ -75,14 +75,14 @@ public sealed class SessionTests(SharedApiFactory api)
     }
 
     [Theory]
-    [InlineData("limit=0", "'limit'")]
-    [InlineData("offset=-1", "'offset'")]
-    [InlineData("sort=id;drop", "time, who")]
-    [InlineData("from=01/07/2027", "ISO 8601")]
-    public async Task SearchAuditLog_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
+    [InlineData("audit?limit=0", "'limit'")]
+    [InlineData("staff?offset=-1", "'offset'")]
+    [InlineData("staff?sort=id;drop", "name, signedInAt")]
+    [InlineData("audit?from=01/07/2027", "ISO 8601")]
+    public async Task List_WithAnInvalidQuery_ExplainsTheError(string query, string expectedDetail)
     {
         using var client = api.CreateClientWithToken();
-        using var response = await client.GetAsync($"/api/audit/search?{query}".ToUri(), Cancellation);
+        using var response = await client.GetAsync($"/api/{query}".ToUri(), Cancellation);
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Contains(expectedDetail, (string?)(await response.ReadJsonAsync())["detail"], StringComparison.Ordinal);

@@ -41,7 +41,10 @@ public sealed class PrivacyEndpointsTests(SharedApiFactory api)
         var list = await officer.GetStringAsync("/api/privacy/erasures".ToUri(), Cancellation);
         Assert.Contains("print-member", list, StringComparison.Ordinal);
         Assert.DoesNotContain(ErasureFingerprint.Compute(record.kind, record.id), list, StringComparison.Ordinal);
-        var log = await admin.GetFromJsonAsync<JsonNode>("/api/audit/search?search=/api/privacy", Cancellation);
+        var log = await admin.GetFromJsonAsync<JsonNode>(
+            "/api/audit?descending=true&search=/api/privacy",
+            Cancellation
+        );
         Assert.Contains(log!["items"]!.AsArray(), entry => (string?)entry!["about"] == "2 × print-member");
         Assert.DoesNotContain(Surname, log.ToJsonString(), StringComparison.OrdinalIgnoreCase);
     }

@@ -90,7 +90,7 @@ public sealed class WebhookRouteTests(PushApi api) : IClassFixture<PushApi>
         await SendAsync(HttpMethod.Put, path, s_validWebhook with { Name = "Shop" });
 
         var list = await SendAsync(HttpMethod.Get, "/api/webhooks");
-        var log = await api.PortalClient.GetUntilAsync("/api/audit/search?search=webhooks", page =>
+        var log = await api.PortalClient.GetUntilAsync("/api/audit?descending=true&search=webhooks", page =>
             page.ToJsonString().Contains("crm.invalid", StringComparison.Ordinal)
         );
         Assert.Equal("Shop", (string?)list["items"]![0]!["name"]);

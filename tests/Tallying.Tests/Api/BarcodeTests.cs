@@ -179,7 +179,7 @@ public sealed class BarcodeTests(SharedApiFactory api)
             await campaign.StaffClient.GetStringAsync(staffUrl, Cancellation),
             await campaign.GetAsync($"/certificates/{id}"),
             await campaign.GetAsync("/events"),
-            await campaign.StaffClient.GetStringAsync("/api/audit/search".ToUri(), Cancellation),
+            await campaign.StaffClient.GetStringAsync("/api/audit?descending=true".ToUri(), Cancellation),
         ];
 
         Assert.Equal(1, (int)saved["barcode_count"]!);

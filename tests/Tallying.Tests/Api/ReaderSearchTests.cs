@@ -85,7 +85,7 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
         Assert.NotNull(refused.Headers.RetryAfter);
         await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.TooManyRequests, "too_many_searches");
         var id = await _campaign.GetPublicIdAsync(_reader);
-        var url = $"/api/audit/search?search={id}&limit=100";
+        var url = $"/api/audit?descending=true&search={id}&limit=100";
         var log = await _campaign.StaffClient.GetFromJsonAsync<JsonNode>(url, Cancellation);
         var records = log!["items"]!.AsArray().Where(line => (string?)line!["who"] == $"Desk (reader {id})").ToList();
         Assert.Equal(["200", "429"], records.Select(line => $"{line!["outcome"]}").Distinct().Order());

@@ -79,7 +79,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
 
         var who = $"Desk (reader {await _campaign.GetPublicIdAsync(_desk)})";
         var log = await _campaign.StaffClient.GetFromJsonAsync<JsonNode>("/api/audit?limit=1000", Cancellation);
-        var record = Assert.Single(log!["events"]!.AsArray(), line => (string?)line!["who"] == who)!.ToJsonString();
+        var record = Assert.Single(log!["items"]!.AsArray(), line => (string?)line!["who"] == who)!.ToJsonString();
         Assert.Contains("walk-in", record, StringComparison.Ordinal);
         Assert.DoesNotContain("lovelace", record, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(_desk, record, StringComparison.Ordinal);

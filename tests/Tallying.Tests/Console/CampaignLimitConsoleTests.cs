@@ -34,7 +34,7 @@ public sealed class CampaignLimitConsoleTests(ConsoleHost host)
         other.ShouldShow("it may have ended");
         await Eventually.TrueAsync(async () =>
         {
-            var denials = await host.ListItemsAsync("/api/audit/search?refused=true");
+            var denials = await host.ListItemsAsync("/api/audit?descending=true&refused=true");
             return denials.Exists(entry => $"{entry["what"]}" == "/console/campaigns/limit-other/people");
         });
     }

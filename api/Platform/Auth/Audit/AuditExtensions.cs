@@ -2,11 +2,10 @@ using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api.Auth;
 
-/// <summary>Registers the audit log service and maps the endpoints that read the log.</summary>
+/// <summary>Registers the audit log service and maps the endpoint that reads the log.</summary>
 internal static class AuditExtensions
 {
-    private const int DefaultPageSize = 100;
-    private const int MaxPageSize = 1_000;
+    private const char CursorKind = 'a';
 
     public static void AddAudit(this IServiceCollection services)
     {
@@ -17,92 +16,53 @@ internal static class AuditExtensions
         services.AddHostedService<AuditRetention>();
     }
 
-    public static void MapAuditEndpoints(this IEndpointRouteBuilder app)
-    {
+    public static void MapAuditEndpoints(this IEndpointRouteBuilder app) =>
         app.MapGet("/api/audit", ReadAsync)
             .RequireScope(Scopes.AuditRead)
-            .WithTags("Tokens")
+            .WithTags("Audit log")
             .WithName("readAudit")
-            .WithSummary("Reads the audit log: invalid credentials, administrative actions and personal data access.")
-            .Produces<AuditResponse>()
-            .ProducesProblem(StatusCodes.Status400BadRequest);
-        app.MapGet("/api/audit/search", SearchAsync)
-            .RequireScope(Scopes.AuditRead)
-            .WithTags("Tokens")
-            .WithName("searchAudit")
-            .WithSummary("Searches the audit log, newest first. Results can be sorted by 'time' or 'who'.")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
-    }
+            .WithSummary("Reads the audit log: invalid credentials, administrative actions and personal data access.");
 
-    private static Task<ListPage<AuditEntry>> SearchAsync(
+    private static async Task<FeedPage<AuditEntry>> ReadAsync(
         Caller caller,
         AuditTrail trail,
-        [AsParameters] ListQuery query,
-        string? from,
-        string? before,
-        bool? refused,
+        [AsParameters] AuditQuery query,
         HttpContext http
     )
     {
-        if (
-            !Times.TryParse(from, http.GetTimeZone(), out var start)
-            || !Times.TryParse(before, http.GetTimeZone(), out var end)
-        )
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("'from' or 'before' is invalid. {hint}", TimeConverter.FormatHint)
-            );
-        }
-
-        return trail.SearchAsync(
-            caller,
-            query,
-            start,
-            end,
-            refused ?? false,
-            describeAction: null,
-            http.RequestAborted
+        var feed = new AuditFeedQuery(
+            ParseCursor(query.Cursor),
+            query.Limit,
+            query.Descending,
+            query.Search,
+            ParseTime("from", query.From, http.GetTimeZone()),
+            ParseTime("to", query.To, http.GetTimeZone()),
+            query.Refused
         );
+        var events = await trail.ReadFeedAsync(caller, feed, http.RequestAborted);
+
+        var position = events is [.., var last] ? last.Position : feed.Position.GetValueOrDefault();
+        var hasEnded = query.Descending && events.Length < query.Limit;
+        return new([.. events.Select(AuditEntry.From)], hasEnded ? null : Cursors.Format(position, CursorKind));
     }
 
-    private static async Task<AuditResponse> ReadAsync(
-        Caller caller,
-        AuditTrail trail,
-        string? cursor,
-        int? limit,
-        CancellationToken cancellationToken
-    )
+    private static long? ParseCursor(string? cursor)
     {
-        if (!Cursors.TryParse(cursor, out var after, kind: 'a'))
+        if (string.IsNullOrEmpty(cursor))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            return null;
+        }
+
+        return Cursors.TryParse(cursor, out var position, CursorKind)
+            ? position
+            : throw ProblemException.ForField(
+                "cursor",
                 Translatable("'cursor' must be a cursor from an earlier response or a number of seconds.")
             );
-        }
-
-        if (limit is < 1 or > MaxPageSize)
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("'limit' must be between 1 and {max}.", MaxPageSize)
-            );
-        }
-
-        var size = limit ?? DefaultPageSize;
-        var events = await trail.ReadAsync(caller, after, size + 1, cancellationToken);
-        var page = events.Take(size).ToList();
-        return new AuditResponse(
-            [.. page.Select(AuditEntry.From)],
-            Cursors.Format(page is [.., var last] ? last.Position : after, kind: 'a'),
-            events.Length > page.Count
-        );
     }
-}
 
-/// <summary>A page of the audit log.</summary>
-/// <param name="Events">The events, oldest first.</param>
-/// <param name="Cursor">The value to pass as the cursor parameter to get the next page.</param>
-/// <param name="More">Whether more events are already available.</param>
-public sealed record AuditResponse(IReadOnlyList<AuditEntry> Events, string Cursor, bool More);
+    private static DateTimeOffset? ParseTime(string parameter, string? text, TimeZoneInfo zone) =>
+        Times.TryParse(text, zone, out var time)
+            ? time
+            : throw ProblemException.ForField(parameter, TimeConverter.FormatHint);
+}

@@ -205,16 +205,14 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         }
     }
 
-    /// <summary>Returns the events after a log position, oldest first.</summary>
-    public ValueTask<ImmutableArray<(long Position, AuditEvent Event)>> ReadAsync(
+    public Task<ImmutableArray<(long Position, AuditEvent Event)>> ReadFeedAsync(
         Caller caller,
-        long after,
-        int limit,
+        AuditFeedQuery query,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(Scopes.AuditRead);
-        return store.ReadAsync(after, limit, cancellationToken);
+        return store.ReadFeedAsync(query, cancellationToken);
     }
 
     public async Task<ListPage<AuditEntry>> SearchAsync(
@@ -223,7 +221,7 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
         DateTimeOffset? from,
         DateTimeOffset? before,
         bool failedOnly,
-        Func<string, string>? describeAction,
+        Func<string, string> describeAction,
         CancellationToken cancellationToken
     )
     {
