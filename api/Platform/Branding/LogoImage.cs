@@ -87,8 +87,8 @@ internal static class LogoImage
             var header = Image.Identify(s_decoders, file, out _) ?? throw CreateUnreadableException();
             if (header.Width > MaxSourceSize || header.Height > MaxSourceSize)
             {
-                throw new ProblemException(
-                    Problem.Invalid,
+                throw ProblemException.ForField(
+                    ProblemException.WholeBody,
                     Translatable(
                         "The logo is wider or taller than {max} pixels. Choose a smaller image.",
                         MaxSourceSize
@@ -106,7 +106,10 @@ internal static class LogoImage
     }
 
     private static ProblemException CreateUnreadableException() =>
-        new(Problem.Invalid, Translatable("The logo could not be read. Choose a PNG, JPEG or WebP image."));
+        ProblemException.ForField(
+            ProblemException.WholeBody,
+            Translatable("The logo could not be read. Choose a PNG, JPEG or WebP image.")
+        );
 
     private static ImageConfiguration CreateDecoders()
     {

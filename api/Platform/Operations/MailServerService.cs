@@ -55,23 +55,20 @@ internal sealed class MailServerService(
         });
 
     /// <summary>Sends a test email from this process, without saving the mail server.</summary>
-    public Task<Finding> TestMailServerAsync(Caller caller, TestMailServerRequest request) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Server.Host ?? ""), async () =>
+    public Task<Finding> TestMailServerAsync(Caller caller, string to, MailServerRequest server) =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(server.Host ?? ""), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
-            var options = mailServer.Combine(await ParseAsync(request.Server));
-            if (!IsAddress(request.To))
+            var options = mailServer.Combine(await ParseAsync(server, prefix: "server."));
+            if (!IsAddress(to))
             {
-                throw Reject("to", Translatable("Enter an email address such as ada@example.org."));
+                throw ProblemException.ForField("to", Translatable("Enter an email address such as ada@example.org."));
             }
 
             var profile = organisation.Current;
             var test = new MailServerTest(options, profile, layout, profile.DefaultLanguage, time);
-            return await test.RunAsync(request.To);
+            return await test.RunAsync(to);
         });
-
-    private static ProblemException Reject(string name, LocalizableText error) =>
-        new(new Dictionary<string, LocalizableText[]> { [name] = [error] });
 
     private static bool IsLine(string text, int maxLength) => text.Length <= maxLength && TextRules.IsSingleLine(text);
 
@@ -85,7 +82,8 @@ internal sealed class MailServerService(
         return saved;
     }
 
-    private async Task<MailServerSettings> ParseAsync(MailServerRequest request)
+    /// <param name="prefix">The path of the server in the request body, for the field names of errors.</param>
+    private async Task<MailServerSettings> ParseAsync(MailServerRequest request, string prefix = "")
     {
         if (mailServer.IsSetInConfiguration)
         {
@@ -98,38 +96,58 @@ internal sealed class MailServerService(
         var host = request.Host?.Trim() ?? "";
         if (host.Length > MaxFieldLength || Uri.CheckHostName(host) is UriHostNameType.Unknown)
         {
-            throw Reject("host", Translatable("Enter a server name such as smtp.example.org, without a port."));
+            throw ProblemException.ForField(
+                $"{prefix}host",
+                Translatable("Enter a server name such as smtp.example.org, without a port.")
+            );
         }
 
         if (request.Port is < 1 or > ushort.MaxValue)
         {
-            throw Reject("port", Translatable("Enter a port from 1 to 65535, or leave it empty."));
+            throw ProblemException.ForField(
+                $"{prefix}port",
+                Translatable("Enter a port from 1 to 65535, or leave it empty.")
+            );
         }
 
         var from = configured.From ?? request.From?.Trim() ?? "";
         if (!IsAddress(from))
         {
-            throw Reject("from", Translatable("Enter a sender address such as hello@example.org."));
+            throw ProblemException.ForField(
+                $"{prefix}from",
+                Translatable("Enter a sender address such as hello@example.org.")
+            );
         }
 
         if (string.IsNullOrWhiteSpace(request.User))
         {
             return string.IsNullOrEmpty(request.Password)
                 ? new MailServerSettings(host, request.Port, request.Security, User: null, Password: null, from)
-                : throw Reject("user", Translatable("Enter the user name that belongs to this password."));
+                : throw ProblemException.ForField(
+                    $"{prefix}user",
+                    Translatable("Enter the user name that belongs to this password.")
+                );
         }
 
         var user = request.User.Trim();
         if (request.Security is MailSecurity.None && !MailOptions.IsLoopback(host))
         {
-            throw Reject("security", Translatable("Choose STARTTLS or TLS, so that the password is encrypted."));
+            throw ProblemException.ForField(
+                $"{prefix}security",
+                Translatable("Choose STARTTLS or TLS, so that the password is encrypted.")
+            );
         }
 
         var server = new MailServerSettings(host, request.Port, request.Security, user, Password: null, from);
-        var password = string.IsNullOrEmpty(request.Password) ? await FindPasswordAsync(server) : request.Password;
+        var password = string.IsNullOrEmpty(request.Password)
+            ? await FindPasswordAsync(server, prefix)
+            : request.Password;
         if (!IsLine(user, MaxFieldLength) || !IsLine(password, MaxPasswordLength))
         {
-            throw Reject("user", Translatable("The user name or the password is too long, or has several lines."));
+            throw ProblemException.ForField(
+                $"{prefix}user",
+                Translatable("The user name or the password is too long, or has several lines.")
+            );
         }
 
         return server with
@@ -142,12 +160,15 @@ internal sealed class MailServerService(
     /// Returns the stored password, if the connection is the one for which it was entered. Another host or port could
     /// be an attacker's, and another encryption could expose it.
     /// </summary>
-    private async Task<string> FindPasswordAsync(MailServerSettings server)
+    private async Task<string> FindPasswordAsync(MailServerSettings server, string prefix)
     {
         await organisation.RefreshAsync(CancellationToken.None);
         if (organisation.Stored.MailServer is not { Password: { } password } stored)
         {
-            throw Reject("password", Translatable("Enter the password of the mail server."));
+            throw ProblemException.ForField(
+                $"{prefix}password",
+                Translatable("Enter the password of the mail server.")
+            );
         }
 
         var isSameConnection =
@@ -157,6 +178,9 @@ internal sealed class MailServerService(
             && stored.User == server.User;
         return isSameConnection
             ? password
-            : throw Reject("password", Translatable("The server or the user has changed. Enter the password again."));
+            : throw ProblemException.ForField(
+                $"{prefix}password",
+                Translatable("The server or the user has changed. Enter the password again.")
+            );
     }
 }

@@ -59,20 +59,16 @@ public static class OperationsEndpoints
                     + "By default, the process that handles the request is used."
             );
         settings
-            .MapPost("tests/mail", (Caller caller, SettingsService service, TestMailRequest test) =>
-                service.TestMailAsync(caller, test)
-            )
+            .MapPost("tests/mail", TestMailAsync)
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithExample("""{"to":"ada@example.org"}""")
             .WithName("testMail")
-            .WithSummary("Sends a test email from each silo and returns the results.");
+            .WithSummary("Sends a test email through the mail server in effect, or through one that is not saved.");
     }
 
     /// <summary>Returns the group of administrators' routes under <c>/api/settings</c>.</summary>
     public static RouteGroupBuilder MapSettingsGroup(this IEndpointRouteBuilder app) =>
-        app.MapGroup("/api/settings")
-            .RequireScope(Scopes.Admin)
-            .WithTags("Health")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+        app.MapGroup("/api/settings").RequireScope(Scopes.Admin).WithTags("Health");
 
     private static async Task<StatusReport> GetStatusAsync(
         HttpContext http,
@@ -94,6 +90,19 @@ public static class OperationsEndpoints
         CancellationToken cancellationToken
     ) =>
         service.ListSettingsAsync(caller, process ?? ProcessInfo.CurrentName, given ?? false, query, cancellationToken);
+
+    private static async Task<ListPage<Finding>> TestMailAsync(
+        Caller caller,
+        SettingsService settings,
+        MailServerService mailServers,
+        TestMailRequest test
+    )
+    {
+        Finding[] findings = test.Server is { } server
+            ? [await mailServers.TestMailServerAsync(caller, test.To, server)]
+            : await settings.TestMailAsync(caller, test.To);
+        return new(findings, findings.Length);
+    }
 
     private static async Task<IResult> ForgetAsync(
         Caller caller,

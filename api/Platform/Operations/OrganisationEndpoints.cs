@@ -44,13 +44,12 @@ internal static class OrganisationEndpoints
                 service.SaveOrganisationAsync(caller, details)
             )
             .WithExample(ProfileExample)
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("saveOrganisation")
             .WithSummary("Replaces the profile. A field that is set in the configuration keeps its configured value.");
         organisation
             .MapPut("logo", SaveLogoAsync)
+            .ReadsFile("image/png", "image/jpeg", "image/webp")
             .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithName("saveLogo")
             .WithSummary("Replaces the logo. The body is a PNG, JPEG or WebP file of up to 2 MB.");
         organisation
@@ -63,9 +62,7 @@ internal static class OrganisationEndpoints
     private static void MapModuleSwitches(this IEndpointRouteBuilder organisation)
     {
         organisation
-            .MapGet("modules", (Caller caller, OrganisationService service, CancellationToken cancellationToken) =>
-                service.ListModulesAsync(caller, cancellationToken)
-            )
+            .MapGet("modules", ListModulesAsync)
             .WithName("listModules")
             .WithSummary("Lists the modules and whether each is switched on.");
         organisation
@@ -75,7 +72,6 @@ internal static class OrganisationEndpoints
                     service.SwitchModuleAsync(caller, name, request.Enabled)
             )
             .WithExample("""{"enabled":true}""")
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("switchModule")
             .WithSummary("Switches a module on or off. While it is off, its routes and pages answer 404.");
@@ -94,25 +90,27 @@ internal static class OrganisationEndpoints
                 service.SaveMailServerAsync(caller, request)
             )
             .WithExample(MailServerExample)
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("saveMailServer")
             .WithSummary("Replaces the mail server. The password can be omitted if the host and user stay the same.");
         organisation
-            .MapDelete("mail-server", (Caller caller, MailServerService service) =>
-                service.RemoveMailServerAsync(caller)
-            )
+            .MapDelete("mail-server", RemoveMailServerAsync)
+            .Produces(StatusCodes.Status204NoContent)
             .WithName("removeMailServer")
             .WithSummary("Removes the saved mail server. Emails stay queued until there is another.");
-        organisation
-            .MapPost("mail-server/test", (Caller caller, MailServerService service, TestMailServerRequest request) =>
-                service.TestMailServerAsync(caller, request)
-            )
-            .WithExample($$"""{"to":"ada@example.org","server":{{MailServerExample}} }""")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("testMailServer")
-            .WithSummary("Sends a test email through a mail server without saving it, and returns the result.");
+    }
+
+    private static async Task<ListPage<ModuleInfo>> ListModulesAsync(
+        Caller caller,
+        [AsParameters] PageQuery query,
+        OrganisationService service,
+        CancellationToken cancellationToken
+    ) => (await service.ListModulesAsync(caller, cancellationToken)).Page(query);
+
+    private static async Task<IResult> RemoveMailServerAsync(Caller caller, MailServerService service)
+    {
+        await service.RemoveMailServerAsync(caller);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> SaveLogoAsync(HttpContext http, Caller caller, OrganisationService service)

@@ -46,13 +46,10 @@ internal sealed class SettingsService(
         return [.. settings];
     }
 
-    public Task<Finding[]> TestMailAsync(Caller caller, TestMailRequest test) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.To ?? ""), () =>
-            test.To is { Length: <= MaxAddressLength } to && MailAddresses.IsValid(to)
+    public Task<Finding[]> TestMailAsync(Caller caller, string to) =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(to), () =>
+            to.Length <= MaxAddressLength && MailAddresses.IsValid(to)
                 ? silos.TestEachSiloAsync(async id => [await grains.GetProbeGrain(id).TestMailAsync(to)])
-                : throw new ProblemException(
-                    Problem.Invalid,
-                    Translatable("Enter an email address such as ada@example.org.")
-                )
+                : throw ProblemException.ForField("to", Translatable("Enter an email address such as ada@example.org."))
         );
 }

@@ -19,36 +19,41 @@ internal static class PrivacyEndpoints
             .MapPost("search", SearchAsync)
             .WithName("searchPersonalData")
             .WithSummary("Finds a person's records by name, email address, member number, user ID or dossier number.")
-            .WithExample("""{"term":"Ada Lovelace"}""")
-            .ProducesValidationProblem();
+            .WithExample("""{"term":"Ada Lovelace"}""");
         requests
-            .MapPost("export", ExportAsync)
+            .MapPost("export", (Caller caller, RecordSelection body, PrivacyService privacy, HttpContext http) =>
+                ExportAsync(caller, body, ExportFormat.Json, privacy, http)
+            )
             .WithName("exportPersonalData")
-            .WithSummary("Exports up to 100 records as JSON, or as an HTML document in the caller's language.")
-            .WithExample("""{"records":[{"kind":"notification-user","id":"ada"}],"format":"html"}""")
-            .Produces<string>(StatusCodes.Status200OK, "application/json", "text/html")
-            .ProducesValidationProblem()
+            .WithSummary("Exports up to 100 records as JSON.")
+            .WithExample(RecordsExample)
+            .Produces<PersonalDataExport>()
+            .ProducesProblem(StatusCodes.Status404NotFound);
+        requests
+            .MapPost("export.html", (Caller caller, RecordSelection body, PrivacyService privacy, HttpContext http) =>
+                ExportAsync(caller, body, ExportFormat.Html, privacy, http)
+            )
+            .WithName("exportPersonalDataAsHtml")
+            .WithSummary("Exports up to 100 records as an HTML document in the caller's language.")
+            .WithExample(RecordsExample)
+            .ProducesFile("text/html")
             .ProducesProblem(StatusCodes.Status404NotFound);
         requests
             .MapPost("erasures", EraseAsync)
             .WithName("erasePersonalData")
-            .WithSummary("Erases up to 100 records. Responds with 202 if that takes longer than five seconds.")
+            .WithSummary("Erases up to 100 records. If that takes over five seconds, the report is still 'pending'.")
             .WithDescription("A record that does not exist has the state `unknown`. Staff accounts require `admin`.")
             .WithExample(RecordsExample)
-            .Produces<ErasureReport>()
-            .Produces<ErasureReport>(StatusCodes.Status202Accepted)
-            .ProducesValidationProblem();
+            .ProducesProblem(StatusCodes.Status409Conflict);
         requests
             .MapPost("erasures/status", GetErasureStatusAsync)
             .WithName("getErasureStatus")
             .WithSummary("Returns the state of the erasures of up to 100 records.")
-            .WithExample(RecordsExample)
-            .ProducesValidationProblem();
+            .WithExample(RecordsExample);
         requests
             .MapGet("erasures", ListErasuresAsync)
             .WithName("listErasures")
-            .WithSummary("Lists all erasures, newest first, without saying whose records they were.")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .WithSummary("Lists all erasures, newest first, without saying whose records they were.");
 
         var retention = app.MapGroup("/api/privacy").RequireScope(Scopes.Admin).WithTags("Personal data");
         retention
@@ -60,7 +65,6 @@ internal static class PrivacyEndpoints
             .WithName("changeRetention")
             .WithSummary("Changes the periods of the named rules. Null restores a rule's default.")
             .WithExample("""{"days":{"meetings":180}}""")
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -73,32 +77,24 @@ internal static class PrivacyEndpoints
 
     private static async Task<IResult> ExportAsync(
         Caller caller,
-        PersonalDataExportRequest body,
+        RecordSelection body,
+        ExportFormat format,
         PrivacyService privacy,
         HttpContext http
     )
     {
         var language = http.GetLanguage(LanguageArea);
-        var file = await privacy.ExportPersonalDataAsync(
-            caller,
-            body.Records,
-            body.Format,
-            language,
-            http.RequestAborted
-        );
+        var file = await privacy.ExportPersonalDataAsync(caller, body.Records, format, language, http.RequestAborted);
         return Results.File(file.Content, file.ContentType, file.Name);
     }
 
-    private static async Task<IResult> EraseAsync(
+    /// <remarks>A pending erasure is not a 202, because the URL of its status would have to name the records.</remarks>
+    private static Task<ErasureReport> EraseAsync(
         Caller caller,
         RecordSelection body,
         PrivacyService privacy,
         CancellationToken cancellationToken
-    )
-    {
-        var report = await privacy.ErasePersonalDataAsync(caller, body.Records, cancellationToken);
-        return report.Pending ? Results.Accepted(value: report) : Results.Ok(report);
-    }
+    ) => privacy.ErasePersonalDataAsync(caller, body.Records, cancellationToken);
 
     private static Task<ErasureReport> GetErasureStatusAsync(
         Caller caller,
@@ -114,13 +110,14 @@ internal static class PrivacyEndpoints
         HttpContext http
     ) => privacy.ListErasuresAsync(caller, query, http.GetLanguage(LanguageArea), http.RequestAborted);
 
-    private static Task<RetentionOverview> GetRetentionAsync(
+    private static async Task<ListPage<RetentionRuleInfo>> GetRetentionAsync(
         Caller caller,
+        [AsParameters] PageQuery query,
         RetentionService retention,
         HttpContext http
-    ) => retention.GetAsync(caller, http.GetLanguage(LanguageArea), http.RequestAborted);
+    ) => (await retention.ListAsync(caller, http.GetLanguage(LanguageArea), http.RequestAborted)).Page(query);
 
-    private static async Task<RetentionOverview> ChangeRetentionAsync(
+    private static async Task<ListPage<RetentionRuleInfo>> ChangeRetentionAsync(
         Caller caller,
         RetentionChange body,
         RetentionService retention,
@@ -128,7 +125,7 @@ internal static class PrivacyEndpoints
     )
     {
         await retention.ChangeRetentionAsync(caller, body.Days, http.RequestAborted);
-        return await GetRetentionAsync(caller, retention, http);
+        return await GetRetentionAsync(caller, new PageQuery(), retention, http);
     }
 }
 
@@ -139,14 +136,6 @@ public sealed record PersonSearchRequest(string Term);
 /// <summary>Records that a search has found.</summary>
 /// <param name="Records">1 to 100 records.</param>
 public sealed record RecordSelection(IReadOnlyList<RecordReference> Records);
-
-/// <summary>A request to export records.</summary>
-/// <param name="Records">1 to 100 records.</param>
-/// <param name="Format"><c>json</c>, which is the default, or <c>html</c>.</param>
-public sealed record PersonalDataExportRequest(
-    IReadOnlyList<RecordReference> Records,
-    ExportFormat Format = ExportFormat.Json
-);
 
 /// <summary>A change of retention periods.</summary>
 /// <param name="Days">The new periods by rule name. Null restores the default. Other rules are not changed.</param>

@@ -40,8 +40,8 @@ internal sealed partial class PrivacyService(
         var query = new PersonQuery(term.Trim());
         if (query.Text.Length is 0 or > MaxTermLength || !TextRules.IsSingleLine(query.Text))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "term",
                 Translatable("Enter a search term of 1 to {max} characters, on one line.", MaxTermLength)
             );
         }
@@ -185,14 +185,14 @@ internal sealed partial class PrivacyService(
     {
         if (records.Count is 0 or > MaxRecords)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("Select 1 to {max} records.", MaxRecords));
+            throw ProblemException.ForField("records", Translatable("Select 1 to {max} records.", MaxRecords));
         }
 
         var kinds = PersonHandlers.Select(handler => handler.Kind).ToList();
         if (records.Any(record => record is null || !kinds.Contains(record.Kind)))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "records",
                 Translatable("'kind' must be one of: {kinds}.", string.Join(", ", kinds))
             );
         }
@@ -200,7 +200,7 @@ internal sealed partial class PrivacyService(
         var distinct = records.OfType<RecordReference>().Distinct().ToList();
         if (distinct.Exists(record => record.Id.Length is 0 or > MaxIdLength || record.Id.Contains('\0')))
         {
-            throw new ProblemException(Problem.Invalid, Translatable("'id' must be an ID that the search returned."));
+            throw ProblemException.ForField("records", Translatable("'id' must be an ID that the search returned."));
         }
 
         return distinct;

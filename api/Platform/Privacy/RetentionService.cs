@@ -5,11 +5,15 @@ namespace Actors.Api.Privacy;
 /// <summary>Lets administrators see and change the retention periods.</summary>
 internal sealed class RetentionService(RetentionPeriods periods, RetentionStore store, AuditTrail audit)
 {
-    public async Task<RetentionOverview> GetAsync(Caller caller, Language language, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RetentionRuleInfo>> ListAsync(
+        Caller caller,
+        Language language,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(Scopes.Admin);
         var rules = await periods.ListAsync(cancellationToken);
-        return new([.. rules.Select(status => ToInfo(status, language))]);
+        return [.. rules.Select(status => ToInfo(status, language))];
     }
 
     /// <summary>Changes the given periods, all or none.</summary>
@@ -56,7 +60,7 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
         if (rules.FirstOrDefault(candidate => candidate.Rule.Name == name) is not { } status)
         {
             var names = string.Join(", ", rules.Select(known => known.Rule.Name));
-            throw new ProblemException(Problem.Invalid, Translatable("The retention rules are: {names}.", names));
+            throw ProblemException.ForField("days", Translatable("The retention rules are: {names}.", names));
         }
 
         if (status.IsConfigured)
@@ -73,8 +77,8 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
         var minimum = GetMinimumDays(status.Rule);
         if (days < minimum || days > RetentionPeriods.MaxDays)
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                $"days.{name}",
                 Translatable(
                     "The period of “{rule}” must be between {min} and {max} days.",
                     status.Rule.Title,

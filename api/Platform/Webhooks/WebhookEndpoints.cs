@@ -17,7 +17,6 @@ internal static class WebhookEndpoints
             .WithName("createWebhook")
             .WithSummary("Creates a webhook. The signing secret is returned only in this response.")
             .Produces<WebhookSecret>(StatusCodes.Status201Created)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
         all.MapGet(
                 "",
@@ -32,7 +31,7 @@ internal static class WebhookEndpoints
             .WithSummary("Lists webhooks, without their secrets.")
             .WithDescription("Sort by `name`.");
 
-        var one = all.MapGroup("{id}").ProducesProblem(StatusCodes.Status404NotFound);
+        var one = all.MapGroup("{id}");
         one.MapGet("", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.GetAsync(caller, id, cancellationToken)
             )
@@ -49,7 +48,8 @@ internal static class WebhookEndpoints
                 ) => hooks.UpdateAsync(caller, id, body, cancellationToken)
             )
             .WithName("updateWebhook")
-            .WithSummary("Updates a webhook. Pending events are delivered to the new URL.");
+            .WithSummary("Updates a webhook. Pending events are delivered to the new URL.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
         one.MapPost("enable", (Caller caller, string id, WebhookService hooks, CancellationToken cancellationToken) =>
                 hooks.EnableAsync(caller, id, cancellationToken)
             )
@@ -95,8 +95,7 @@ internal static class WebhookEndpoints
         one.MapPost("secret", ReplaceSecretAsync)
             .WithName("replaceWebhookSecret")
             .WithSummary("Replaces the signing secret. The new secret takes effect immediately.")
-            .WithDescription("With `overlapHours` (up to 168), events also carry a signature by the old secret.")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .WithDescription("With `overlapHours` (up to 168), events also carry a signature by the old secret.");
         one.MapDelete("", DeleteAsync)
             .WithName("deleteWebhook")
             .WithSummary("Deletes a webhook and its deliveries.")

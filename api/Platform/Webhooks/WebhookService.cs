@@ -253,8 +253,8 @@ internal sealed class WebhookService(
     {
         if (requested.Count > 0 && (current.Count == 0 || current.Except(requested).Any()))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "campaigns",
                 Translatable("An existing webhook cannot be limited to fewer events. Create a new webhook instead.")
             );
         }
@@ -264,8 +264,8 @@ internal sealed class WebhookService(
     {
         if (hours is < 0 or > MaxOverlapHours)
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "overlapHours",
                 Translatable("The overlap must be between 0 and {max} hours.", MaxOverlapHours)
             );
         }
@@ -278,37 +278,34 @@ internal sealed class WebhookService(
         ProblemException.ThrowIfInvalid(body);
         if (body.Events.Count == 0)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("Choose at least one event."));
+            throw ProblemException.ForField("events", Translatable("Choose at least one event."));
         }
 
         var knownTypes = eventTypes.Select(type => type.Name).ToList();
         if (body.Events.Except(knownTypes).Any())
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "events",
                 Translatable("'events' must contain only {types}.", string.Join(", ", knownTypes))
             );
         }
 
         if (campaigns.Count > 0 && eventTypes.Any(type => !type.CanBeLimited && body.Events.Contains(type.Name)))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "events",
                 Translatable("A webhook that is limited to events can report only check-ins and conflicts (tally.*).")
             );
         }
 
         if (!MailAddresses.IsValid(body.Email))
         {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("Enter one email address, such as it@example.org.")
-            );
+            throw ProblemException.ForField("email", Translatable("Enter one email address, such as it@example.org."));
         }
 
         if (!options.IsUrlAllowed(body.Url))
         {
-            throw new ProblemException(s_urlNotAllowed);
+            throw ProblemException.ForField("url", s_urlNotAllowed.Title, s_urlNotAllowed);
         }
 
         return hook with

@@ -36,6 +36,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         privacy.manage            POST   /api/privacy/erasures
         privacy.manage            POST   /api/privacy/erasures/status
         privacy.manage            POST   /api/privacy/export
+        privacy.manage            POST   /api/privacy/export.html
         admin                     GET    /api/privacy/retention
         admin                     PUT    /api/privacy/retention
         privacy.manage            POST   /api/privacy/search
@@ -46,7 +47,6 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     DELETE /api/organisation/mail-server
         admin                     GET    /api/organisation/mail-server
         admin                     PUT    /api/organisation/mail-server
-        admin                     POST   /api/organisation/mail-server/test
         admin                     GET    /api/organisation/modules
         admin                     PUT    /api/organisation/modules/{name}
         admin                     GET    /api/organisation/profile
@@ -68,6 +68,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     GET    /api/tokens/
         admin                     POST   /api/tokens/
         admin                     DELETE /api/tokens/{id}
+        admin                     GET    /api/tokens/{id}
         admin                     GET    /api/webhooks/
         admin                     POST   /api/webhooks/
         admin                     DELETE /api/webhooks/{id}/

@@ -22,7 +22,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
 
         var list = await GetAsync(client, "/api/campaigns");
         var search = await GetAsync(client, $"/api/campaigns?search={other.Slug}");
-        var tokens = (await GetAsync(own.StaffClient, "/api/tokens"))["tokens"]!.AsArray();
+        var tokens = (await GetAsync(own.StaffClient, "/api/tokens"))["items"]!.AsArray();
 
         Assert.Equal((1, own.Slug), ((int)list["total"]!, $"{list["items"]![0]!["slug"]}"));
         Assert.Equal(0, (int)search["total"]!);

@@ -22,7 +22,7 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
     {
         ["PUT /api/organisation/mail-server"] = MailServer,
         ["DELETE /api/organisation/mail-server"] = "{}",
-        ["POST /api/organisation/mail-server/test"] = $$"""{"to":"m@example.org","server":{{MailServer}} }""",
+        ["POST /api/settings/tests/mail"] = $$"""{"to":"m@example.org","server":{{MailServer}} }""",
         ["PUT /api/organisation/profile"] = """{"contactEmail":"mallory@example.org"}""",
         ["POST /api/webhooks/"] = Webhook,
         ["PUT /api/webhooks/{id}/"] = Webhook,
@@ -38,7 +38,6 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
         "PUT /api/organisation/modules/{name}",
         "PUT /api/privacy/retention",
         "DELETE /api/sessions/{id}",
-        "POST /api/settings/tests/mail",
         "POST /api/staff/",
         "DELETE /api/staff/{accountId}",
         "POST /api/staff/{accountId}/deactivate",
@@ -94,6 +93,14 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
             changes.Order(StringComparer.Ordinal),
             s_refused.Keys.Concat(s_allowed).Order(StringComparer.Ordinal)
         );
+    }
+
+    [Fact]
+    public async Task TestMail_ThroughTheServerInEffect_IsAllowed()
+    {
+        var tested = await PostAsync(_temporary, "/api/settings/tests/mail", new { to = "ada@example.org" });
+
+        Assert.Single(tested["items"]!.AsArray());
     }
 
     [Theory]

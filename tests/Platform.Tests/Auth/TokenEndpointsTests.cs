@@ -24,6 +24,35 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
         var list = await client.GetStringAsync("/api/tokens".ToUri(), Cancellation);
         Assert.Contains((string)created["id"]!, list, StringComparison.Ordinal);
         Assert.DoesNotContain((string)created["token"]!, list, StringComparison.Ordinal);
+
+        var read = await client.GetStringAsync(response.Headers.Location, Cancellation);
+        Assert.Contains((string)created["id"]!, read, StringComparison.Ordinal);
+        Assert.DoesNotContain((string)created["token"]!, read, StringComparison.Ordinal);
+
+        using var revoked = await client.DeleteAsync(response.Headers.Location, Cancellation);
+        using var gone = await client.GetAsync(response.Headers.Location, Cancellation);
+        await gone.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
+    }
+
+    [Fact]
+    public async Task Create_TooManyKeysForAPublikSite_IsAConflict()
+    {
+        using var client = api.CreateClientWithToken();
+        var key = new
+        {
+            name = "Publik",
+            scopes = s_tallyReadScopes,
+            orig = "crowded.example.org",
+        };
+        for (var count = 0; count < TokenStore.MaxSigningKeysPerOrig; count++)
+        {
+            using var created = await client.PostAsJsonAsync("/api/tokens", key, Cancellation);
+            created.EnsureSuccessStatusCode();
+        }
+
+        using var response = await client.PostAsJsonAsync("/api/tokens", key, Cancellation);
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.Conflict, "conflict");
     }
 
     [Fact]

@@ -116,6 +116,6 @@ public sealed class TokenExpiryTests(AdjustableClockApi api) : IClassFixture<Adj
     private static async Task<JsonNode?> FindTokenAsync(HttpClient client, JsonNode? id)
     {
         var list = await client.GetFromJsonAsync<JsonNode>("/api/tokens", Cancellation);
-        return list!["tokens"]!.AsArray().SingleOrDefault(token => JsonNode.DeepEquals(token!["id"], id));
+        return list!["items"]!.AsArray().SingleOrDefault(token => JsonNode.DeepEquals(token!["id"], id));
     }
 }

@@ -191,5 +191,5 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     private async Task<List<string?>> ListTokenNamesAsync() =>
-        [.. (await host.GetAsync("/api/tokens"))["tokens"]!.AsArray().Select(token => (string?)token!["name"])];
+        [.. (await host.GetAsync("/api/tokens"))["items"]!.AsArray().Select(token => (string?)token!["name"])];
 }

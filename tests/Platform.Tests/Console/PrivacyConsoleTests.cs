@@ -44,7 +44,7 @@ public sealed class PrivacyConsoleTests(ConsoleHost host)
     [Fact]
     public async Task RetentionPage_WarnsAboutAShorterPeriod_AndSavesAPeriod()
     {
-        var rules = (await host.GetAsync("/api/privacy/retention"))["rules"]!.AsArray();
+        var rules = (await host.GetAsync("/api/privacy/retention"))["items"]!.AsArray();
         await using var page = await host.OpenPageAsync("/console/retention");
         Assert.Equal(rules.Count, page.GetTexts("section.card h2").Length);
 

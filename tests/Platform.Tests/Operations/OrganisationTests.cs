@@ -153,9 +153,9 @@ public sealed class OrganisationTests(ApiFactory api) : IClassFixture<ApiFactory
         await api.Services.GetRequiredService<MailQueue>().EnqueueAsync(queued, Cancellation);
 
         var test = new { to = "ada@example.org", server };
-        using var tested = await admin.PostAsJsonAsync($"{s_mailServer}/test".ToUri(), test, Cancellation);
+        using var tested = await admin.PostAsJsonAsync("/api/settings/tests/mail".ToUri(), test, Cancellation);
 
-        Assert.Equal("ok", (string?)(await tested.ReadJsonAsync())["level"]);
+        Assert.Equal("ok", (string?)(await tested.ReadJsonAsync())["items"]![0]!["level"]);
         Assert.Equal("ada@example.org", (string?)(await smtp.WaitForNextMailAsync())["to"]![0]);
         Assert.Null(api.Services.GetRequiredService<MailServerProvider>().Current.Host);
 
@@ -163,6 +163,11 @@ public sealed class OrganisationTests(ApiFactory api) : IClassFixture<ApiFactory
 
         saved.EnsureSuccessStatusCode();
         Assert.Equal("grace@example.org", (string?)(await smtp.WaitForNextMailAsync())["to"]![0]);
+
+        using var removed = await admin.DeleteAsync(s_mailServer, Cancellation);
+
+        Assert.Equal(HttpStatusCode.NoContent, removed.StatusCode);
+        Assert.Null(api.Services.GetRequiredService<MailServerProvider>().Current.Host);
     }
 
     private static async Task<JsonNode> GetJsonAsync(HttpClient client, string path) =>

@@ -21,6 +21,10 @@ public sealed class PrivacyEndpointsTests(SharedApiFactory api)
         var selection = new { records = new[] { record } };
         var export = await PostAsync(officer, "/api/privacy/export", selection);
         Assert.Contains(Surname, export.ToJsonString(), StringComparison.OrdinalIgnoreCase);
+        using var document = await officer.PostAsJsonAsync("/api/privacy/export.html", selection, Cancellation);
+        Assert.Equal("text/html", document.Content.Headers.ContentType?.MediaType);
+        var html = await document.Content.ReadAsStringAsync(Cancellation);
+        Assert.Contains(Surname, html, StringComparison.OrdinalIgnoreCase);
 
         var withUnknown = new { records = new[] { record, record, record with { id = Surname } } };
         await PostAsync(officer, "/api/privacy/erasures", withUnknown);
@@ -32,6 +36,7 @@ public sealed class PrivacyEndpointsTests(SharedApiFactory api)
         using var repeated = await officer.PostAsJsonAsync("/api/privacy/erasures", withUnknown, Cancellation);
         Assert.Equal(HttpStatusCode.OK, repeated.StatusCode);
         var report = await repeated.ReadJsonAsync();
+        Assert.False((bool)report["pending"]!);
         Assert.False((bool)report["recordingsPending"]!);
         var entries = report["records"]!.AsArray();
         Assert.Equal(["completed", "unknown"], entries.Select(entry => (string)entry!["state"]!));
@@ -75,7 +80,7 @@ public sealed class PrivacyEndpointsTests(SharedApiFactory api)
     {
         using var admin = api.CreateClientWithToken();
         var before = (await admin.GetFromJsonAsync<JsonNode>("/api/privacy/retention", Cancellation))!;
-        var names = before["rules"]!.AsArray().Select(rule => (string)rule!["name"]!).ToList();
+        var names = before["items"]!.AsArray().Select(rule => (string)rule!["name"]!).ToList();
         Assert.Distinct(names);
 
         foreach (var (name, period) in ((string, int)[])[(names[1], 0), (names[1], 36_501), ("no-such-rule", 30)])

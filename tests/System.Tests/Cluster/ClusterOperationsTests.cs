@@ -43,7 +43,7 @@ public sealed class ClusterOperationsTests
             new { to = "ada@example.org" },
             Cancellation
         );
-        var found = (await tested.ReadJsonAsync())
+        var found = (await tested.ReadJsonAsync())["items"]!
             .AsArray()
             .ToDictionary(finding => (string)finding!["subject"]!, finding => (string?)finding!["message"]!["en"]);
         Assert.Equal($"The connection to 127.0.0.1:{port} failed.", found[GetProcessName(mailing)]);

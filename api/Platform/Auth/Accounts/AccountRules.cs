@@ -18,7 +18,7 @@ internal static class AccountRules
     {
         if (NormalizeEmail(email) is not { } address)
         {
-            throw CreateProblem("email", Translatable("Enter one email address, such as ada@example.org."));
+            throw ProblemException.ForField("email", Translatable("Enter one email address, such as ada@example.org."));
         }
 
         return new StaffAccount(StaffAccount.CreateId(), address, ParseName(name), roles, StaffAccount.CreateStamp());
@@ -31,7 +31,7 @@ internal static class AccountRules
         var trimmed = name.Trim();
         if (!TokenService.IsValidName(trimmed))
         {
-            throw CreateProblem(
+            throw ProblemException.ForField(
                 "name",
                 Translatable("The name must be 1 to {max} characters on one line.", MaxNameLength)
             );
@@ -39,7 +39,4 @@ internal static class AccountRules
 
         return trimmed;
     }
-
-    private static ProblemException CreateProblem(string field, LocalizableText error) =>
-        new(new Dictionary<string, LocalizableText[]> { [field] = [error] });
 }

@@ -19,29 +19,24 @@ internal static class TeamEndpoints
             .WithExample($$"""{"email":"ada@example.org","name":"Ada Lovelace","roles":{{RolesExample}}}""")
             .Produces<IssuedAccountLink>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
-        staff
-            .MapGet("{accountId}", GetAsync)
-            .WithName("getStaff")
-            .WithSummary("Returns a staff account.")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+        staff.MapGet("{accountId}", GetAsync).WithName("getStaff").WithSummary("Returns a staff account.");
         staff
             .MapDelete("{accountId}", DeleteAsync)
             .WithName("deleteStaff")
             .WithSummary("Deactivates an account immediately, and erases it in the background.")
-            .ProducesChange(StatusCodes.Status202Accepted);
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPut("{accountId}/roles", SetRolesAsync)
             .WithName("setStaffRoles")
             .WithSummary("Replaces the roles of an account. The change applies to its open sessions.")
             .WithExample($$"""{"roles":{{RolesExample}}}""")
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPost("{accountId}/link", IssueLinkAsync)
             .WithName("issueStaffLink")
             .WithSummary("Issues a new invitation, or a reset link for an active account. Earlier links stop working.")
             .WithExample("""{"sendEmail":false}""")
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPost("{accountId}/deactivate", DeactivateAsync)
@@ -50,20 +45,14 @@ internal static class TeamEndpoints
                 "Deactivates an account and ends its sessions. The last administrator needs 'force=true', from a "
                     + "caller whose access does not expire."
             )
-            .ProducesChange(StatusCodes.Status204NoContent);
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict);
         staff
             .MapPost("{accountId}/reactivate", ReactivateAsync)
             .WithName("reactivateStaff")
             .WithSummary("Reactivates an account with its roles, password and passkeys.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .Produces(StatusCodes.Status204NoContent);
     }
-
-    private static RouteHandlerBuilder ProducesChange(this RouteHandlerBuilder route, int status) =>
-        route
-            .Produces(status)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status409Conflict);
 
     private static Task<ListPage<TeamMember>> ListAsync(
         Caller caller,
@@ -137,7 +126,7 @@ internal static class TeamEndpoints
     )
     {
         await team.DeleteAsync(caller, accountId, cancellationToken);
-        return Results.Accepted();
+        return Results.NoContent();
     }
 }
 

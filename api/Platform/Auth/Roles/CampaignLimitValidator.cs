@@ -8,11 +8,13 @@ public sealed class CampaignLimitValidator(ICampaignSource? source = null)
 
     /// <summary>Throws unless every campaign exists. Otherwise a future campaign could inherit the access.</summary>
     /// <param name="accepted">Campaigns that were validated earlier, and may have been deleted since.</param>
+    /// <param name="field">The member of the request that an error names.</param>
     /// <exception cref="ProblemException">There are too many campaigns, or one does not exist.</exception>
     public async Task EnsureValidAsync(
         IReadOnlyList<string> campaigns,
         CancellationToken cancellationToken,
-        IReadOnlyList<string>? accepted = null
+        IReadOnlyList<string>? accepted = null,
+        string field = "campaigns"
     )
     {
         if (campaigns.Count == 0)
@@ -22,7 +24,7 @@ public sealed class CampaignLimitValidator(ICampaignSource? source = null)
 
         if (campaigns.Count > MaxCampaigns)
         {
-            throw CreateProblem(Translatable("Choose at most {max} events.", MaxCampaigns));
+            throw ProblemException.ForField(field, Translatable("Choose at most {max} events.", MaxCampaigns));
         }
 
         var existing = source is null ? [] : await source.ListSlugsAsync(cancellationToken);
@@ -30,10 +32,10 @@ public sealed class CampaignLimitValidator(ICampaignSource? source = null)
         {
             // The JSON array can contain null.
             var slug = ColumnText.Truncate(unknown ?? "");
-            throw CreateProblem(Translatable("The event “{slug}” does not exist. Remove it from the list.", slug));
+            throw ProblemException.ForField(
+                field,
+                Translatable("The event “{slug}” does not exist. Remove it from the list.", slug)
+            );
         }
     }
-
-    private static ProblemException CreateProblem(LocalizableText error) =>
-        new(new Dictionary<string, LocalizableText[]> { ["campaigns"] = [error] });
 }

@@ -18,7 +18,8 @@ internal sealed class RoleAssignmentValidator(AccessCatalog access, CampaignLimi
             // JSON can contain null anywhere. A missing list is rejected, because it must not grant all campaigns.
             if (assignment is not { Role: not null, Campaigns: not null })
             {
-                throw CreateProblem(
+                throw ProblemException.ForField(
+                    "roles",
                     Translatable("Each role needs 'role' and 'campaigns'. For all events, send an empty list.")
                 );
             }
@@ -26,31 +27,35 @@ internal sealed class RoleAssignmentValidator(AccessCatalog access, CampaignLimi
             if (access.FindRole(assignment.Role) is not { } role)
             {
                 var names = string.Join(", ", access.Roles.Select(known => known.Name));
-                throw CreateProblem(Translatable("'role' must be one of: {values}.", names));
+                throw ProblemException.ForField("roles", Translatable("'role' must be one of: {values}.", names));
             }
 
             if (!assigned.Add(role.Name))
             {
-                throw CreateProblem(Translatable("The role {role} is listed twice. List it once.", role.Name));
+                throw ProblemException.ForField(
+                    "roles",
+                    Translatable("The role {role} is listed twice. List it once.", role.Name)
+                );
             }
 
             if (assignment.Campaigns.Count > 0 && !access.CanBeLimited(role))
             {
-                throw CreateProblem(Translatable("The role {role} cannot be limited to events.", role.Name));
+                throw ProblemException.ForField(
+                    "roles",
+                    Translatable("The role {role} cannot be limited to events.", role.Name)
+                );
             }
 
             var held = current?.FirstOrDefault(other => other.Role == role.Name);
             if (assignment.ExpiresAt <= time.GetUtcNow() && assignment.ExpiresAt != held?.ExpiresAt)
             {
-                throw CreateProblem(
+                throw ProblemException.ForField(
+                    "roles",
                     Translatable("The role “{role}” has expired. Remove it, or choose a later date.", role.Description)
                 );
             }
 
-            await campaigns.EnsureValidAsync(assignment.Campaigns, cancellationToken, held?.Campaigns);
+            await campaigns.EnsureValidAsync(assignment.Campaigns, cancellationToken, held?.Campaigns, field: "roles");
         }
     }
-
-    private static ProblemException CreateProblem(LocalizableText error) =>
-        new(new Dictionary<string, LocalizableText[]> { ["roles"] = [error] });
 }

@@ -11,18 +11,21 @@ internal static class TokenEndpoints
             .WithName("createToken")
             .WithSummary("Creates a token. Its secret is returned only in this response.")
             .Produces<CreateTokenResponse>(StatusCodes.Status201Created)
-            .ProducesValidationProblem();
+            .ProducesProblem(StatusCodes.Status409Conflict);
         tokens
             .MapGet("", ListAsync)
             .WithName("listTokens")
-            .WithSummary("Lists the active tokens, without their secrets.")
-            .Produces<TokenListResponse>();
+            .WithSummary("Lists the active tokens, newest first, without their secrets.")
+            .WithDescription("Sort by `name`, `createdAt`, `usedAt` or `expiresAt`.");
+        tokens
+            .MapGet("{id}", GetAsync)
+            .WithName("getToken")
+            .WithSummary("Returns an active token, without its secret.");
         tokens
             .MapDelete("{id}", RevokeAsync)
             .WithName("revokeToken")
             .WithSummary("Revokes a token immediately.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .Produces(StatusCodes.Status204NoContent);
 
         var sessions = app.MapGroup("/api/sessions").RequireScope(Scopes.Admin).WithTags("Tokens");
         sessions
@@ -41,8 +44,7 @@ internal static class TokenEndpoints
             .MapDelete("{id}", EndSessionAsync)
             .WithName("endSession")
             .WithSummary("Ends a console session immediately.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .Produces(StatusCodes.Status204NoContent);
     }
 
     private static async Task<IResult> EndSessionAsync(
@@ -77,11 +79,19 @@ internal static class TokenEndpoints
         return Results.Created($"/api/tokens/{token.Id}", created);
     }
 
-    private static async Task<TokenListResponse> ListAsync(
+    private static Task<ListPage<TokenInfo>> ListAsync(
         Caller caller,
+        [AsParameters] ListQuery query,
         TokenService tokens,
         CancellationToken cancellationToken
-    ) => new(await tokens.ListAsync(caller, cancellationToken));
+    ) => tokens.ListAsync(caller, query, cancellationToken);
+
+    private static Task<TokenInfo> GetAsync(
+        Caller caller,
+        string id,
+        TokenService tokens,
+        CancellationToken cancellationToken
+    ) => tokens.GetAsync(caller, id, cancellationToken);
 
     private static async Task<IResult> RevokeAsync(
         Caller caller,

@@ -137,7 +137,7 @@ public sealed class TokenService(
         if (campaigns.Count > 0 && scopes.FirstOrDefault(scope => !access.CanBeLimited(scope)) is { } other)
         {
             var error = Translatable("The scope {scope} cannot be limited to events. Use a separate API key.", other);
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["scopes"] = [error] });
+            throw ProblemException.ForField("scopes", error);
         }
 
         await limits.EnsureValidAsync(campaigns, cancellationToken);
@@ -226,7 +226,7 @@ public sealed class TokenService(
         if (!SignedUrl.IsValidOrig(orig))
         {
             var error = Translatable("Enter only the host name of the Publik site, such as forms.example.org.");
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["orig"] = [error] });
+            throw ProblemException.ForField("orig", error);
         }
 
         var host = orig.ToLowerInvariant();
@@ -234,7 +234,7 @@ public sealed class TokenService(
         if (existing.Length >= TokenStore.MaxSigningKeysPerOrig)
         {
             var error = Translatable("This Publik site has too many API keys. Revoke one first.");
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["orig"] = [error] });
+            throw new ProblemException(Problem.Conflict, error);
         }
 
         var secret = TokenSecret.Create();
@@ -279,12 +279,35 @@ public sealed class TokenService(
             cancellationToken
         );
 
-    /// <summary>Lists the active tokens. The caller must be an administrator.</summary>
-    public async Task<IReadOnlyList<TokenInfo>> ListAsync(Caller caller, CancellationToken cancellationToken)
+    /// <summary>Lists the active tokens, newest first. The caller must be an administrator.</summary>
+    public async Task<ListPage<TokenInfo>> ListAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
-        caller.EnsureScope(Auth.Scopes.Admin);
+        caller.EnsureScope(Scopes.Admin);
         var tokens = await ListAsync(cancellationToken);
-        return [.. tokens.Select(ToInfo)];
+        return tokens
+            .Select(ToInfo)
+            .Reverse()
+            .Page(
+                query,
+                token =>
+                    $"{token.Name} {token.Id} {string.Join(' ', token.Scopes.Concat(token.Campaigns))} {token.Orig}",
+                ("name", token => token.Name),
+                ("createdAt", token => token.CreatedAt),
+                ("usedAt", token => token.UsedAt),
+                ("expiresAt", token => token.ExpiresAt)
+            );
+    }
+
+    /// <summary>Returns an active token. The caller must be an administrator.</summary>
+    public async Task<TokenInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(Scopes.Admin);
+        var tokens = await ListAsync(cancellationToken);
+        return ToInfo(tokens.FirstOrDefault(token => token.Id == id) ?? throw new ProblemException(Problem.NotFound));
     }
 
     /// <summary>
@@ -404,11 +427,7 @@ public sealed class TokenService(
     {
         if (expiresAt <= time.GetUtcNow())
         {
-            var errors = new Dictionary<string, LocalizableText[]>
-            {
-                ["expiresAt"] = [Translatable("The expiry must be in the future.")],
-            };
-            throw new ProblemException(errors);
+            throw ProblemException.ForField("expiresAt", Translatable("The expiry must be in the future."));
         }
     }
 

@@ -84,7 +84,12 @@ internal static class AuditPhrases
         new(Translatable("Skipped a webhook delivery"), "Skip", "POST /api/webhooks/*/deliveries/*/skip"),
         // Data protection.
         new(Translatable("Searched for personal data"), "FindPerson", "POST /api/privacy/search"),
-        new(Translatable("Exported personal data"), "ExportPersonalData", "POST /api/privacy/export"),
+        new(
+            Translatable("Exported personal data"),
+            "ExportPersonalData",
+            "POST /api/privacy/export",
+            "POST /api/privacy/export.html"
+        ),
         new(Translatable("Erased personal data"), "ErasePersonalData", "POST /api/privacy/erasures"),
         new(Translatable("Checked an erasure"), "GetErasureStatus", "POST /api/privacy/erasures/status"),
         new(Translatable("Changed retention periods"), "ChangeRetention", "PUT /api/privacy/retention"),

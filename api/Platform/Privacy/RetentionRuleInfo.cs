@@ -1,9 +1,5 @@
 namespace Actors.Api.Privacy;
 
-/// <summary>How long each kind of personal data is kept.</summary>
-/// <param name="Rules">All rules.</param>
-public sealed record RetentionOverview(IReadOnlyList<RetentionRuleInfo> Rules);
-
 /// <summary>A retention rule and its period.</summary>
 /// <param name="Name">The name by which the period is changed.</param>
 /// <param name="Title">The rule's title in the caller's language.</param>
