@@ -7,6 +7,7 @@ namespace Actors.Api.Notifications;
 internal sealed class NotificationService(
     IGrainFactory grains,
     DeliveryStore deliveries,
+    PushHistory history,
     UserTokens tokens,
     IOptions<PushOptions> options,
     TimeProvider time,
@@ -28,8 +29,8 @@ internal sealed class NotificationService(
         caller.EnsureScope(PushScopes.User);
         if (ReservedUserIds.IsReserved(user))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "id",
                 Translatable(
                     "Ids that begin with '{prefix}' are reserved for personal printers.",
                     ReservedUserIds.Prefix
@@ -58,7 +59,7 @@ internal sealed class NotificationService(
             {
                 if (RequestBodies.GetValidationError(message, services) is { } error)
                 {
-                    throw new ProblemException(Problem.Invalid, error);
+                    throw ProblemException.ForField(ProblemException.WholeBody, error);
                 }
 
                 var id = message.Id ?? CreateMessageId(caller, key);
@@ -92,21 +93,32 @@ internal sealed class NotificationService(
         return (message, await grain.GetDeliveriesAsync(id));
     }
 
-    public Task<int> ReplaceGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+    public Task<ListedGroup> ReplaceGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.ReplaceMembersAsync(users.DistinctUsers));
 
-    public Task<int> AddToGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+    public Task<ListedGroup> AddToGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.AddMembersAsync(users.DistinctUsers));
 
-    public Task<int> RemoveFromGroupAsync(Caller caller, string? group, GroupMembersRequest users) =>
+    public Task<ListedGroup> RemoveFromGroupAsync(Caller caller, string group, GroupMembersRequest users) =>
         ChangeGroupAsync(caller, group, users, grain => grain.RemoveMembersAsync(users.DistinctUsers));
 
-    /// <summary>Returns a page of a group's members, ordered by user id.</summary>
-    public async Task<GroupMemberPage> ListGroupAsync(Caller caller, string group, string? after, int limit)
+    /// <summary>Returns a page of a group's members. Both senders and staff may read them.</summary>
+    public async Task<ListPage<GroupMembership>> ListGroupAsync(
+        Caller caller,
+        string? group,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
     {
-        caller.EnsureScope(PushScopes.Send);
-        await audit.AddAccessAsync(caller, subject: group);
-        return await grains.GetGroupGrain(group).ListMembersAsync(after, limit);
+        if (!caller.HasScope(PushScopes.Manage))
+        {
+            caller.EnsureScope(PushScopes.Send);
+        }
+
+        var id = Ids.EnsureValid(group);
+        var members = await history.ListMembersAsync(id, query, cancellationToken);
+        await audit.AddAccessAsync(caller, subject: id);
+        return members;
     }
 
     /// <summary>
@@ -137,10 +149,10 @@ internal sealed class NotificationService(
         return Base64Url.EncodeToString(hash.AsSpan(0, MessageIdBytes));
     }
 
-    /// <summary>Applies a change to a group and returns the new member count.</summary>
-    private Task<int> ChangeGroupAsync(
+    /// <summary>Applies a change to a group and returns it with its new member count.</summary>
+    private Task<ListedGroup> ChangeGroupAsync(
         Caller caller,
-        string? group,
+        string group,
         GroupMembersRequest users,
         Func<IGroupGrain, Task> change,
         [CallerMemberName] string action = ""
@@ -152,9 +164,10 @@ internal sealed class NotificationService(
             async () =>
             {
                 ProblemException.ThrowIfInvalid(users);
-                var grain = grains.GetGroupGrain(Ids.EnsureValid(group));
+                var id = Ids.EnsureValid(group);
+                var grain = grains.GetGroupGrain(id);
                 await change(grain);
-                return (await grain.ListMembersAsync(after: null, 1)).Count;
+                return new ListedGroup(id, await grain.CountMembersAsync());
             },
             action
         );

@@ -53,6 +53,11 @@ internal static class PushProblems
         409,
         Translatable("This id belongs to another notification.")
     );
+    public static readonly Problem DeviceExpired = new(
+        "device_expired",
+        410,
+        Translatable("This device is no longer subscribed and has been removed.")
+    );
     public static readonly Problem TooManyTestNotifications = new(
         "too_often",
         429,

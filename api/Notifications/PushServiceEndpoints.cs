@@ -15,20 +15,20 @@ internal static class PushServiceEndpoints
             .WithSummary(
                 "Lists the browser push services with their backlog, response statuses and response times. Set "
                     + "the `hours` query parameter (1 to 24) to choose how far back the statistics go."
-            )
-            .Produces<IReadOnlyList<PushServiceStatisticsResponse>>();
+            );
     }
 
-    private static async Task<IEnumerable<PushServiceStatisticsResponse>> ListAsync(
+    private static async Task<ListPage<PushServiceStatisticsResponse>> ListAsync(
         Caller caller,
         NotificationService notifications,
         HttpContext http,
+        [AsParameters] PageQuery query,
         int hours = MaxHours
     )
     {
         if (hours is < 1 or > MaxHours)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("hours must be 1 to 24."));
+            throw ProblemException.ForField("hours", Translatable("hours must be 1 to 24."));
         }
 
         var (waiting, statistics) = await notifications.GetPushServiceStatisticsAsync(
@@ -36,6 +36,6 @@ internal static class PushServiceEndpoints
             hours,
             http.RequestAborted
         );
-        return PushServiceStatisticsResponse.CreateList(waiting, statistics);
+        return PushServiceStatisticsResponse.CreateList(waiting, statistics).Page(query);
     }
 }

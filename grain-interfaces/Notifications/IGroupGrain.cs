@@ -17,9 +17,7 @@ public interface IGroupGrain : IGrainWithStringKey
     [Alias("remove"), AtMostOnce]
     Task<int> RemoveMembersAsync(ImmutableArray<string> users);
 
-    /// <summary>Returns a page of members, ordered by user id.</summary>
-    /// <param name="after">The last user id of the previous page, or null for the first page.</param>
-    /// <param name="limit">The page size, 1 to 1,000.</param>
-    [Alias("list"), Idempotent, AlwaysInterleave]
-    Task<GroupMemberPage> ListMembersAsync(string? after, int limit);
+    /// <summary>Returns the number of members.</summary>
+    [Alias("count"), Idempotent, AlwaysInterleave]
+    Task<int> CountMembersAsync();
 }

@@ -14,9 +14,5 @@ internal sealed class GroupGrain(GroupStore groups, TimeProvider time) : Grain, 
     public Task<int> RemoveMembersAsync(ImmutableArray<string> users) =>
         groups.RemoveAsync(Id, users, CancellationToken.None).AsTask();
 
-    public async Task<GroupMemberPage> ListMembersAsync(string? after, int limit) =>
-        new(
-            await groups.ListAsync(Id, after, until: null, limit, CancellationToken.None),
-            await groups.CountAsync(Id, CancellationToken.None)
-        );
+    public Task<int> CountMembersAsync() => groups.CountAsync(Id, CancellationToken.None).AsTask();
 }

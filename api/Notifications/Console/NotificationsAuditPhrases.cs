@@ -36,6 +36,7 @@ internal static class NotificationsAuditPhrases
             "AddToGroup",
             "RemoveFromGroup",
             "POST /api/groups/*/members",
+            "POST /api/groups/*/members/remove",
             "PUT /api/groups/*/members",
             "DELETE /api/groups/*/members"
         ),

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
@@ -49,10 +50,7 @@ internal static class DeviceEndpoints
             .WithSummary("Returns the VAPID public key that browsers need to subscribe.")
             .Produces<VapidPublicKeyResponse>();
         var userRoutes = app.MapGroup("/push")
-            .WithMetadata(
-                new ReportBindingErrorsAsInvalid(),
-                new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes)
-            )
+            .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes))
             .RequireUserToken();
         var devices = userRoutes.MapGroup("/subscriptions");
         devices
@@ -66,11 +64,12 @@ internal static class DeviceEndpoints
             )
             .Produces<SubscribedDeviceResponse>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
+        devices.MapGet("", ListAsync).WithName("listDevices").WithSummary("Lists the user's devices, oldest first.");
         devices
-            .MapGet("", ListAsync)
-            .WithName("listDevices")
-            .WithSummary("Lists the user's devices, oldest first.")
-            .Produces<DeviceList>();
+            .MapGet("{id}", GetAsync)
+            .WithName("getDevice")
+            .WithSummary("Returns a device. Status 410 means that its push service has ended the subscription.")
+            .ProducesProblem(StatusCodes.Status410Gone);
         devices
             .MapPatch("{id}", ChangeAsync)
             .WithExample(ChangeExample)
@@ -95,11 +94,7 @@ internal static class DeviceEndpoints
             .WithSummary("Removes a device and cancels its pending deliveries.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
-        devices
-            .MapDelete("", RemoveAllAsync)
-            .WithName("removeDevices")
-            .WithSummary("Removes all devices.")
-            .Produces<RemovedDevicesResponse>();
+        devices.MapDelete("", RemoveAllAsync).WithName("removeDevices").WithSummary("Removes all devices.");
         var preferences = userRoutes.MapGroup("/preferences");
         preferences
             .MapGet("", GetPreferencesAsync)
@@ -165,15 +160,27 @@ internal static class DeviceEndpoints
         );
     }
 
-    private static async Task<IResult> ListAsync(HttpContext http, IGrainFactory grains)
+    private static async Task<ListPage<DeviceResponse>> ListAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        [AsParameters] PageQuery query
+    )
+    {
+        var devices = await grains.GetCurrentUserGrain(http).GetDevicesAsync();
+        return devices.Select(DeviceResponse.Create).Page(query);
+    }
+
+    private static async Task<DeviceResponse> GetAsync(HttpContext http, IGrainFactory grains, string id)
     {
         var user = grains.GetCurrentUserGrain(http);
-        return Results.Ok(
-            new DeviceList(
-                [.. (await user.GetDevicesAsync()).Select(DeviceResponse.Create)],
-                await user.GetExpiredDevicesAsync()
-            )
-        );
+        var devices = await user.GetDevicesAsync();
+        if (devices.FirstOrDefault(candidate => candidate.Id == id) is { } device)
+        {
+            return DeviceResponse.Create(device);
+        }
+
+        var isExpired = (await user.GetExpiredDevicesAsync()).Contains(id, StringComparer.Ordinal);
+        throw new ProblemException(isExpired ? PushProblems.DeviceExpired : PushProblems.DeviceUnknown);
     }
 
     private static async Task<IResult> ChangeAsync(
@@ -237,8 +244,11 @@ internal static class DeviceEndpoints
         return removed > 0 ? Results.NoContent() : PushProblems.DeviceUnknown.ToResult();
     }
 
-    private static async Task<IResult> RemoveAllAsync(HttpContext http, IGrainFactory grains) =>
-        Results.Ok(new RemovedDevicesResponse(await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(device: null)));
+    private static async Task<NoContent> RemoveAllAsync(HttpContext http, IGrainFactory grains)
+    {
+        await grains.GetCurrentUserGrain(http).RemoveDevicesAsync(device: null);
+        return TypedResults.NoContent();
+    }
 
     private static async Task<IResult> GetPreferencesAsync(HttpContext http, IGrainFactory grains) =>
         Results.Ok(

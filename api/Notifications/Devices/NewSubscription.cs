@@ -8,7 +8,6 @@ namespace Actors.Api.Notifications;
 /// <param name="Keys">The keys used to encrypt messages.</param>
 /// <param name="ExpirationTime">When the subscription expires, in milliseconds since the Unix epoch, or null.</param>
 /// <param name="Replaces">The id of the device whose subscription is being renewed, or null.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewSubscription(
     string Endpoint,
     SubscriptionKeys Keys,
@@ -55,6 +54,7 @@ public sealed record NewSubscription(
 }
 
 /// <summary>The encryption keys of a subscription, encoded as base64url.</summary>
+/// <remarks>Other keys are ignored, because the Push API defines this object as an open map.</remarks>
 /// <param name="P256dh">The browser's public key: 65 bytes.</param>
 /// <param name="Auth">The authentication secret: 16 bytes.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]

@@ -1,9 +1,6 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>New notification preferences. When updating a device, omitted properties are left unchanged.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public class PreferenceChange : IValidatableObject
 {
     /// <summary>

@@ -1,12 +1,9 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>A daily period in which only urgent notifications are delivered. It can span midnight.</summary>
 /// <param name="From">The inclusive start time, such as <c>22:00</c>.</param>
 /// <param name="To">The exclusive end time, such as <c>07:00</c>.</param>
 /// <param name="TimeZone">An IANA time zone name, such as <c>Europe/Paris</c>.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record QuietHoursJson(
     [property:
         StringLength(5, MinimumLength = 5),

@@ -1,102 +1,95 @@
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>Endpoints for managing the members of user groups.</summary>
+/// <summary>Endpoints for listing user groups and managing their members.</summary>
 internal static class GroupEndpoints
 {
     private const string Example = """{"users":["ada","grace"]}""";
 
-    /// <summary>The maximum and default page size (the <c>limit</c> parameter) when listing members.</summary>
-    private const int MaxPageSize = 1_000;
-
     public static void MapGroups(this IEndpointRouteBuilder app)
     {
-        var members = app.MapGroup("/api/groups/{id}/members")
+        app.MapGet("/api/groups", ListAsync)
+            .RequireScope(PushScopes.Manage)
+            .WithName("listGroups")
+            .WithSummary("Lists the groups and their member counts.");
+        var members = app.MapGroup("/api/groups/{id}/members");
+        members
+            .MapGet("", ListMembersAsync)
+            .RequireEitherScope(PushScopes.Send, PushScopes.Manage)
+            .WithName("listGroupMembers")
+            .WithSummary("Lists the members of the group. Sort by `user` (the default) or `added`.");
+        var changes = members
+            .MapGroup("")
             .RequireScope(PushScopes.Send)
             .WithMetadata(new RequestSizeLimitAttribute(PortalEndpoints.MaxRequestBytes));
-        members
+        changes
             .MapPut(
                 "",
-                (GroupMembersRequest body, Caller caller, NotificationService notifications, HttpContext http) =>
-                    ToMemberCountResponseAsync(notifications.ReplaceGroupAsync(caller, Ids.GetValidRouteId(http), body))
+                (string id, GroupMembersRequest body, Caller caller, NotificationService service, HttpContext http) =>
+                    service.ReplaceGroupAsync(caller, Ids.DecodeRouteId(http, id), body)
             )
-            .Produces<GroupMembersResponse>()
             .WithExample(Example)
             .WithName("replaceGroup")
             .WithSummary("Replaces all members of the group.");
-        members
+        changes
             .MapPost(
                 "",
-                (GroupMembersRequest body, Caller caller, NotificationService notifications, HttpContext http) =>
-                    ToMemberCountResponseAsync(notifications.AddToGroupAsync(caller, Ids.GetValidRouteId(http), body))
+                (string id, GroupMembersRequest body, Caller caller, NotificationService service, HttpContext http) =>
+                    service.AddToGroupAsync(caller, Ids.DecodeRouteId(http, id), body)
             )
-            .Produces<GroupMembersResponse>()
             .WithExample(Example)
             .WithName("addToGroup")
             .WithSummary("Adds members to the group.");
-        members
-            .MapDelete("", RemoveAsync)
-            .Produces<GroupMembersResponse>()
+        changes
+            .MapPost(
+                "remove",
+                (string id, GroupMembersRequest body, Caller caller, NotificationService service, HttpContext http) =>
+                    service.RemoveFromGroupAsync(caller, Ids.DecodeRouteId(http, id), body)
+            )
             .WithExample(Example)
             .WithName("removeFromGroup")
-            .WithSummary("Removes members from the group. A request without a body removes all members.");
-        members
-            .MapGet("", ListAsync)
-            .Produces<GroupMembersResponse>()
-            .WithName("listGroup")
-            .WithSummary("Lists the members of the group, ordered by user id.");
+            .WithSummary("Removes the given members from the group.");
+        changes.MapDelete("", ClearAsync).WithName("clearGroup").WithSummary("Removes all members of the group.");
     }
 
-    private static Task<GroupMembersResponse> RemoveAsync(
-        GroupMembersRequest? members,
+    private static Task<ListPage<ListedGroup>> ListAsync(
         Caller caller,
-        NotificationService notifications,
+        PushHistoryService history,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    ) => history.ListGroupsAsync(caller, query, cancellationToken);
+
+    private static Task<ListPage<GroupMembership>> ListMembersAsync(
+        string id,
+        Caller caller,
+        NotificationService service,
+        [AsParameters] ListQuery query,
+        HttpContext http
+    ) => service.ListGroupAsync(caller, Ids.DecodeRouteId(http, id), query, http.RequestAborted);
+
+    private static async Task<NoContent> ClearAsync(
+        string id,
+        Caller caller,
+        NotificationService service,
         HttpContext http
     )
     {
-        if (members is not null)
+        // A client that sends a body means to remove only some members. Ignoring it would empty the group.
+        if (http.Features.GetRequiredFeature<IHttpRequestBodyDetectionFeature>().CanHaveBody)
         {
-            return ToMemberCountResponseAsync(
-                notifications.RemoveFromGroupAsync(caller, Ids.GetValidRouteId(http), members)
+            throw ProblemException.ForField(
+                ProblemException.WholeBody,
+                Translatable(
+                    "This request takes no body. To remove only some members, use POST {path}.",
+                    "/api/groups/{id}/members/remove"
+                )
             );
         }
 
-        // A request without a body removes all members. A body that is the JSON literal null also makes `members` null.
-        // Reject such a body, so that it does not empty the group by accident.
-        var hasBody = http.Request.ContentLength is not (null or 0) || http.Request.Headers.TransferEncoding.Count > 0;
-        if (hasBody)
-        {
-            throw new ProblemException(Problem.Invalid, Translatable("The body must be a JSON object."));
-        }
-
-        return ToMemberCountResponseAsync(notifications.ReplaceGroupAsync(caller, Ids.GetValidRouteId(http), new([])));
-    }
-
-    private static async Task<GroupMembersResponse> ToMemberCountResponseAsync(Task<int> change) =>
-        new(Users: null, await change);
-
-    private static async Task<GroupMembersResponse> ListAsync(
-        Caller caller,
-        NotificationService notifications,
-        HttpContext http,
-        string? after = null,
-        int limit = MaxPageSize
-    )
-    {
-        if (
-            Ids.GetValidRouteId(http) is not { } id
-            || limit is < 1 or > MaxPageSize
-            || after is not null && !Ids.IsValidUserOrGroupId(after)
-        )
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("limit must be 1 to 1000, and ids must be 1 to 128 characters.")
-            );
-        }
-
-        var page = await notifications.ListGroupAsync(caller, id, after, limit);
-        return new GroupMembersResponse(page.Users, page.Count);
+        await service.ReplaceGroupAsync(caller, Ids.DecodeRouteId(http, id), new([]));
+        return TypedResults.NoContent();
     }
 }

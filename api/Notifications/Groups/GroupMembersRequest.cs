@@ -1,10 +1,7 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Notifications;
 
 /// <summary>The users to add to or remove from a group.</summary>
 /// <param name="Users">At most 100,000 user ids.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record GroupMembersRequest([property: MaxLength(100_000)] IReadOnlyList<string> Users)
     : IValidatableObject
 {

@@ -26,7 +26,7 @@ internal sealed record MessageProgressResponse(
     int Total,
     int Told,
     bool Done,
-    IReadOnlyDictionary<string, long> Counts,
+    PushDeliveryCounts Counts,
     IReadOnlyList<PushDeliveryResponse> Deliveries
 )
 {
@@ -47,11 +47,25 @@ internal sealed record MessageProgressResponse(
             message.Total,
             message.Notified,
             message.IsDone,
-            message.Counts.ToDictionary(
-                count => PushDeliveryResponse.FormatState(count.State),
-                count => count.Count,
-                StringComparer.Ordinal
-            ),
+            PushDeliveryCounts.Create(message.Counts),
             [.. deliveries.Select(PushDeliveryResponse.Create)]
         );
+}
+
+/// <summary>The number of a message's deliveries in each state.</summary>
+internal sealed record PushDeliveryCounts(long Pending, long Retrying, long Sent, long Failed, long Expired, long Gone)
+{
+    public static PushDeliveryCounts Create(ImmutableArray<DeliveryCount> counts)
+    {
+        return new(
+            Count(DeliveryState.Pending),
+            Count(DeliveryState.Retrying),
+            Count(DeliveryState.Sent),
+            Count(DeliveryState.Failed),
+            Count(DeliveryState.Expired),
+            Count(DeliveryState.Gone)
+        );
+
+        long Count(DeliveryState state) => counts.Where(entry => entry.State == state).Sum(entry => entry.Count);
+    }
 }

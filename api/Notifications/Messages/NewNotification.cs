@@ -20,7 +20,6 @@ namespace Actors.Api.Notifications;
 /// <param name="Topic">A newer message with the same topic replaces this one if it is still undelivered.</param>
 /// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
 /// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewNotification(
     [property:
         StringLength(64, MinimumLength = 1),
@@ -149,7 +148,6 @@ public sealed record NewNotification(
 /// opens <c>url</c>.
 /// </param>
 /// <param name="Url">The URL that a custom action opens, or null.</param>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 public sealed record NewNotificationAction(
     [property:
         StringLength(32, MinimumLength = 1),

@@ -13,13 +13,11 @@ internal static class NotificationListEndpoints
         notifications
             .MapGet("", ListAsync)
             .WithName("listNotifications")
-            .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.")
-            .Produces<NotificationList>();
+            .WithSummary("Lists the user's notifications, newest first. With new=true, lists only unread ones.");
         notifications
             .MapGet("{id}/deliveries", ListDeliveriesAsync)
             .WithName("listDeliveries")
-            .WithSummary("Returns the delivery state of a notification on each of the user's devices.")
-            .Produces<DeliveryList>();
+            .WithSummary("Returns the delivery state of a notification on each of the user's devices.");
         var marks = notifications.MapGroup("{id}");
         marks
             .MapPost("ack", (HttpContext http, IGrainFactory grains, string id) =>
@@ -48,7 +46,7 @@ internal static class NotificationListEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound);
 
-    private static async Task<IResult> ListAsync(
+    private static async Task<NotificationList> ListAsync(
         HttpContext http,
         IGrainFactory grains,
         string? cursor = null,
@@ -58,43 +56,46 @@ internal static class NotificationListEndpoints
     {
         if (!TryParseCursor(cursor, out var before))
         {
-            return Problem.Invalid.ToResult(Translatable("cursor must be a value returned with a previous page."));
+            throw ProblemException.ForField(
+                "cursor",
+                Translatable("cursor must be a value returned with a previous page.")
+            );
         }
 
         if (limit is < 1 or > 100)
         {
-            return Problem.Invalid.ToResult(Translatable("limit must be 1 to 100."));
+            throw ProblemException.ForField("limit", Translatable("limit must be 1 to 100."));
         }
 
         var page = await grains
             .GetCurrentUserGrain(http)
             .ListNotificationsAsync(new ListNotifications(@new, before, limit));
-        return Results.Ok(
-            new NotificationList(
-                [.. page.Items.Select(NotificationResponse.Create)],
-                page.Unread,
-                FormatCursor(page.Next)
-            )
+        return new NotificationList(
+            [.. page.Items.Select(NotificationResponse.Create)],
+            page.Unread,
+            FormatCursor(page.Next)
         );
     }
 
-    private static async Task<IResult> ListDeliveriesAsync(HttpContext http, IGrainFactory grains, string id)
+    private static async Task<ListPage<PushDeliveryResponse>> ListDeliveriesAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        string id,
+        [AsParameters] PageQuery query
+    )
     {
         if (!NotificationIds.IsValid(id))
         {
-            return PushProblems.NotificationUnknown.ToResult();
+            throw new ProblemException(PushProblems.NotificationUnknown);
         }
 
         var deliveries = await grains.GetMessageGrain(NotificationIds.GetMessageId(id)).GetDeliveriesAsync(id);
 
         // Users choose their endpoints, so the reason would let them read other servers' responses through Actors.
-        return Results.Ok(
-            new DeliveryList([
-                .. deliveries
-                    .Where(delivery => delivery.User == http.GetUserCaller().User)
-                    .Select(delivery => PushDeliveryResponse.Create(delivery with { Reason = null })),
-            ])
-        );
+        return deliveries
+            .Where(delivery => delivery.User == http.GetUserCaller().User)
+            .Select(delivery => PushDeliveryResponse.Create(delivery with { Reason = null }))
+            .Page(query);
     }
 
     private static async Task<IResult> MarkAsync(
@@ -168,6 +169,3 @@ internal static class NotificationListEndpoints
 /// <param name="Unread">The user's total number of unread notifications, capped at 1,000.</param>
 /// <param name="Cursor">The cursor for the next page, or null on the last page.</param>
 internal sealed record NotificationList(IReadOnlyList<NotificationResponse> Items, int Unread, string? Cursor);
-
-/// <summary>The deliveries of a notification to the user's devices.</summary>
-internal sealed record DeliveryList(IReadOnlyList<PushDeliveryResponse> Items);

@@ -13,6 +13,7 @@ internal static class PortalEndpoints
         """;
 
     private const int MaxNotificationIdsInResponse = 1_000;
+    private const string IdempotencyKeyHeader = "Idempotency-Key";
     private const int MaxIdempotencyKeyLength = 256;
 
     /// <summary>
@@ -51,34 +52,38 @@ internal static class PortalEndpoints
     }
 
     private static async Task<UserTokenResponse> CreateTokenAsync(
+        string id,
         Caller caller,
         NotificationService notifications,
         HttpContext http
     )
     {
-        var id = Ids.GetValidRouteId(http)
-            ?? throw new ProblemException(Problem.Invalid, Translatable("A user id must have 1 to 128 characters."));
-        return await notifications.CreateUserTokenAsync(caller, id, http.RequestAborted);
+        var user = Ids.DecodeRouteId(http, id);
+        if (!Ids.IsValidUserOrGroupId(user))
+        {
+            throw ProblemException.ForField("id", Translatable("A user id must have 1 to 128 characters."));
+        }
+
+        return await notifications.CreateUserTokenAsync(caller, user, http.RequestAborted);
     }
 
     private static async Task<IResult> SendAsync(
         NewNotification message,
         Caller caller,
         NotificationService notifications,
-        HttpContext http
+        [FromHeader(Name = IdempotencyKeyHeader)] string? key
     )
     {
-        var key = http.Request.Headers["Idempotency-Key"].ToString();
-        if (key.Length > MaxIdempotencyKeyLength)
+        if (key?.Length > MaxIdempotencyKeyLength)
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                IdempotencyKeyHeader,
                 Translatable("Idempotency-Key must have at most 256 characters.")
             );
         }
 
         var command = message.ToCommand();
-        var id = await notifications.SendAsync(caller, message, command, key);
+        var id = await notifications.SendAsync(caller, message, command, key ?? "");
         var ids =
             message.Users is not null && command.Users.Length <= MaxNotificationIdsInResponse
                 ? command.Users.Select(user => NotificationIds.ForRecipient(id, user)).ToList()
@@ -104,5 +109,5 @@ internal static class PortalEndpoints
 /// </param>
 internal sealed record MessageAcceptedResponse(
     string Id,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Ids = null
 );

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Notifications;
 
 /// <summary>The delivery of a notification to one device.</summary>
-/// <param name="Device">The device id.</param>
 /// <param name="State">
 /// <c>pending</c>, <c>retrying</c>, <c>sent</c>, <c>failed</c>, <c>expired</c> or <c>gone</c> (the device was
 /// unsubscribed, removed or switched off).
@@ -17,8 +16,8 @@ namespace Actors.Api.Notifications;
 /// The push service's own reason for refusing the last attempt, in at most 200 characters. Omitted if there is none.
 /// </param>
 internal sealed record PushDeliveryResponse(
-    string Device,
-    string State,
+    string DeviceId,
+    DeliveryState State,
     int Attempts,
     int? LastStatus,
     DateTimeOffset? LastAttempt,
@@ -29,13 +28,11 @@ internal sealed record PushDeliveryResponse(
     public static PushDeliveryResponse Create(DeliveryInfo delivery) =>
         new(
             delivery.Device,
-            FormatState(delivery.State),
+            delivery.State,
             delivery.Attempts,
             delivery.LastStatus,
             delivery.LastAttempt,
             delivery.Shown,
             delivery.Reason
         );
-
-    public static string FormatState(DeliveryState state) => state.ToString().ToLowerInvariant();
 }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Staff endpoints for looking up messages, users and groups.</summary>
+/// <summary>Staff endpoints for looking up messages and users.</summary>
 internal static class PushHistoryEndpoints
 {
     public static void MapPushHistory(this IEndpointRouteBuilder app)
@@ -56,38 +56,23 @@ internal static class PushHistoryEndpoints
             .WithName("listPushUsers")
             .WithSummary("Lists the users who have at least one device.");
         routes
-            .MapGet("users/{id}", (Caller caller, PushHistoryService history, HttpContext http) =>
-                history.GetUserAsync(caller, Ids.GetValidRouteId(http), http.RequestAborted)
+            .MapGet("users/{id}", (Caller caller, PushHistoryService history, string id, HttpContext http) =>
+                history.GetUserAsync(caller, Ids.DecodeRouteId(http, id), http.RequestAborted)
             )
             .WithName("getPushUser")
             .WithSummary("Returns a user's devices, muted senders, quiet hours, groups and scheduled messages.");
         routes
             .MapGet(
                 "users/{id}/messages",
-                (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, HttpContext http) =>
-                    history.ListReceivedAsync(caller, Ids.GetValidRouteId(http), query, http.RequestAborted)
-            )
-            .WithName("listReceivedPushMessages")
-            .WithSummary("Lists a user's messages, newest first, with the delivery outcome on each device.");
-        routes
-            .MapGet(
-                "groups",
                 (
                     Caller caller,
                     PushHistoryService history,
+                    string id,
                     [AsParameters] ListQuery query,
-                    CancellationToken cancellationToken
-                ) => history.ListGroupsAsync(caller, query, cancellationToken)
+                    HttpContext http
+                ) => history.ListReceivedAsync(caller, Ids.DecodeRouteId(http, id), query, http.RequestAborted)
             )
-            .WithName("listPushGroups")
-            .WithSummary("Lists the groups and their member counts.");
-        routes
-            .MapGet(
-                "groups/{id}",
-                (Caller caller, PushHistoryService history, [AsParameters] ListQuery query, HttpContext http) =>
-                    history.ListMembersAsync(caller, Ids.GetValidRouteId(http), query, http.RequestAborted)
-            )
-            .WithName("listPushGroupMembers")
-            .WithSummary("Searches the members of a group. Sort by `user` or `added`.");
+            .WithName("listReceivedPushMessages")
+            .WithSummary("Lists a user's messages, newest first, with the delivery outcome on each device.");
     }
 }

@@ -16,8 +16,9 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         string reference,
         CancellationToken cancellationToken
     ) =>
-        await ReadPersonalAsync(caller, () => history.FindMessageAsync(Ids.EnsureValid(reference), cancellationToken))
-        ?? throw new ProblemException(PushProblems.NotificationUnknown);
+        await ReadPersonalAsync(caller, () =>
+            history.FindMessageAsync(Ids.EnsureValid(reference, nameof(reference)), cancellationToken)
+        ) ?? throw new ProblemException(PushProblems.NotificationUnknown);
 
     public Task<ListPage<RecipientOutcome>> ListRecipientsAsync(
         Caller caller,
@@ -27,7 +28,12 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         CancellationToken cancellationToken
     ) =>
         ReadPersonalAsync(caller, () =>
-            history.ListRecipientsAsync(Ids.EnsureValid(reference), undelivered, query, cancellationToken)
+            history.ListRecipientsAsync(
+                Ids.EnsureValid(reference, nameof(reference)),
+                undelivered,
+                query,
+                cancellationToken
+            )
         );
 
     public Task<ListPage<ListedUser>> ListUsersAsync(
@@ -69,13 +75,6 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         caller.EnsureScope(PushScopes.Manage);
         return history.ListGroupsAsync(query, cancellationToken);
     }
-
-    public Task<ListPage<GroupMembership>> ListMembersAsync(
-        Caller caller,
-        string? group,
-        ListQuery query,
-        CancellationToken cancellationToken
-    ) => ReadPersonalAsync(caller, () => history.ListMembersAsync(Ids.EnsureValid(group), query, cancellationToken));
 
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {

@@ -19,9 +19,7 @@ internal static class NotificationsOperations
 
     public static void MapPushTest(this IEndpointRouteBuilder app) =>
         app.MapSettingsGroup()
-            .MapPost("tests/push", (Caller caller, PushTestService service, TestPushRequest test) =>
-                service.TestPushAsync(caller, test)
-            )
+            .MapPost("tests/push", TestPushAsync)
             .WithExample("""{"user":"ada"}""")
             .WithName("testPush")
             .WithSummary("Sends a test notification to each enabled device of a user and returns the results.");
@@ -48,5 +46,15 @@ internal static class NotificationsOperations
             .WithExample("""{"graceDays":30}""")
             .WithName("rotateUserTokenKey")
             .WithSummary("Replaces the key that signs user and device tokens. Old tokens work for the grace period.");
+    }
+
+    private static async Task<ListPage<Finding>> TestPushAsync(
+        Caller caller,
+        PushTestService service,
+        TestPushRequest test
+    )
+    {
+        var findings = await service.TestPushAsync(caller, test);
+        return new(findings, findings.Length);
     }
 }

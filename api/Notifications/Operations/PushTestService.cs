@@ -21,14 +21,14 @@ internal sealed class PushTestService(
     private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
     public Task<Finding[]> TestPushAsync(Caller caller, TestPushRequest test) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User ?? ""), async () =>
+        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User), async () =>
         {
             if (!Ids.IsValidUserOrGroupId(test.User))
             {
-                throw new ProblemException(Problem.Invalid, Translatable("Enter a user ID of 1 to 128 characters."));
+                throw ProblemException.ForField("user", Translatable("Enter a user ID of 1 to 128 characters."));
             }
 
-            var user = grains.GetUserGrain(test.User!);
+            var user = grains.GetUserGrain(test.User);
             var devices = await user.GetDevicesAsync();
             var findings = await Task.WhenAll(
                 devices.Where(device => device.IsOn).Select(device => TestDeviceAsync(user, device))
@@ -36,7 +36,7 @@ internal sealed class PushTestService(
             return findings
                 .DefaultIfEmpty(
                     Findings.Create(
-                        test.User!,
+                        test.User,
                         Warning,
                         Translatable("Nothing was sent because this user has no enabled device."),
                         Translatable("Subscribe a test device, or enter another user.")

@@ -5,7 +5,7 @@ namespace Actors.Api.Notifications;
 /// For how many days the tokens of older keys keep working, 0 to 365. Use 0 if the key has leaked.
 /// </param>
 public sealed record RotateUserTokenKeyRequest(
-    [property: Required, Range(0, RotateUserTokenKeyRequest.MaxGraceDays)] int? GraceDays
+    [property: Range(0, RotateUserTokenKeyRequest.MaxGraceDays)] int GraceDays
 )
 {
     internal const int MaxGraceDays = 365;

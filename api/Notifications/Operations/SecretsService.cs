@@ -16,7 +16,7 @@ internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, Au
     ) => audit.DoAsync(caller, Scopes.Admin, $"grace period in days: {request.GraceDays}", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
-            var grace = TimeSpan.FromDays(request.GraceDays.GetValueOrDefault());
+            var grace = TimeSpan.FromDays(request.GraceDays);
             return Describe(await keys.RotateAsync(grace, cancellationToken));
         });
 

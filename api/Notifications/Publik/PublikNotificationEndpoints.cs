@@ -12,10 +12,12 @@ internal static class PublikNotificationEndpoints
 
     public static void MapPublikNotifications(this IEndpointRouteBuilder app) =>
         app.MapPost("/api/notification/add/", AddAsync)
+            .AsForeignProtocol()
             .RequireScope(PushScopes.Send)
             .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .WithExample(Example, ExampleResponse)
+            .Produces<PublikNotificationResponse>()
             .AllowSignedUrls()
             .WithName("addPublikNotification")
             .WithSummary("Sends a notification to up to 1,000 users, in the format of Publik.")
@@ -27,6 +29,16 @@ internal static class PublikNotificationEndpoints
     private static async Task<IResult> AddAsync(HttpContext http, Caller caller, PublikNotificationService service)
     {
         var body = await TemplateBodies.BindAsync<PublikNotification>(http, PublikNotification.MaxBytes);
-        return Envelope.Success(new { Id = await service.SendAsync(caller, body, http.RequestAborted) });
+        return Envelope.Success(
+            new PublikNotificationReceipt(await service.SendAsync(caller, body, http.RequestAborted))
+        );
     }
 }
+
+/// <summary>The envelope of an accepted notification.</summary>
+/// <param name="Err">Always 0.</param>
+internal sealed record PublikNotificationResponse(int Err, PublikNotificationReceipt Data);
+
+/// <summary>A notification that was accepted from Publik.</summary>
+/// <param name="Id">The ID from the request, or a generated one if the request had none.</param>
+internal sealed record PublikNotificationReceipt(string Id);

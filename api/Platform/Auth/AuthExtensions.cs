@@ -55,6 +55,11 @@ public static class AuthExtensions
         return builder.WithMetadata(new RequiredScope(scope)).RequireAuthorization(scope);
     }
 
+    /// <summary>Restricts an endpoint to callers that have at least one of two scopes, or the admin scope.</summary>
+    public static TBuilder RequireEitherScope<TBuilder>(this TBuilder builder, string scope, string alternative)
+        where TBuilder : IEndpointConventionBuilder =>
+        RequireLimitableScope(builder, new RequiredScope(scope, Alternative: alternative));
+
     /// <summary>
     /// Restricts an endpoint to callers that have this scope for the campaign in the route parameter <c>slug</c> or
     /// <c>campaign</c>.

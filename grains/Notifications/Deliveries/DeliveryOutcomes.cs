@@ -26,7 +26,7 @@ internal static class DeliveryOutcomes
 
         if (outcomes.Count == 0)
         {
-            outcomes.Add(new(Device: null, PushFate.NoDevice));
+            outcomes.Add(new(DeviceName: null, PushFate.NoDevice));
         }
 
         return outcomes;

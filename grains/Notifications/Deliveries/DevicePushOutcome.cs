@@ -1,13 +1,13 @@
 namespace Actors.Notifications;
 
 /// <summary>The outcome of a notification on one device.</summary>
-/// <param name="Device">The device's name when the user was notified, or null if no device is known.</param>
+/// <param name="DeviceName">The device's name when the user was notified, or null if no device is known.</param>
 /// <param name="Fate">What happened to the notification on this device.</param>
 /// <param name="At">When the outcome occurred or, for a pending delivery, when it is due.</param>
 /// <param name="Status">The push service's last HTTP status, or null.</param>
 /// <param name="Reason">The push service's own reason for refusing the last attempt, or null.</param>
 public sealed record DevicePushOutcome(
-    string? Device,
+    string? DeviceName,
     PushFate Fate,
     DateTimeOffset? At = null,
     int? Status = null,

@@ -40,7 +40,7 @@ public sealed class DeliveryTests(PushApi api)
         var delivery = await api.WaitForDeliveryAsync(id, "sent");
         Assert.Equal(
             (device.Id, 1, 201),
-            ((string?)delivery["device"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!)
+            ((string?)delivery["deviceId"], (int)delivery["attempts"]!, (int)delivery["lastStatus"]!)
         );
         Assert.Empty(service.RejectionReasons);
     }
@@ -111,12 +111,17 @@ public sealed class DeliveryTests(PushApi api)
         };
         var user = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(user);
-        await api.SubscribeDeviceAsync(page, service);
+        var device = await api.SubscribeDeviceAsync(page, service);
 
         var id = await api.SendNotificationAsync(user);
 
         Assert.Equal(status, (int)(await api.WaitForDeliveryAsync(id, "gone"))["lastStatus"]!);
         await api.WaitUntilAsync(page, "/push/subscriptions", body => body["items"]!.AsArray().Count == 0);
+        using var expired = await page.GetAsync(
+            $"/push/subscriptions/{device.Id}".ToUri(),
+            TestContext.Current.CancellationToken
+        );
+        await expired.ShouldBeProblemAsync(HttpStatusCode.Gone, "device_expired");
         var later = await api.WaitUntilAsync(await api.SendNotificationAsync(user), body => (bool)body["done"]!);
         Assert.Empty(later["deliveries"]!.AsArray());
         Assert.Equal(1, service.RequestCount);
@@ -309,6 +314,6 @@ public sealed class DeliveryTests(PushApi api)
         Assert.Equal(System.Net.HttpStatusCode.BadRequest, refused.StatusCode);
 
         JsonNode? Find(JsonNode body) =>
-            body.AsArray().FirstOrDefault(item => (string?)item!["service"] == service.Origin);
+            body["items"]!.AsArray().FirstOrDefault(item => (string?)item!["service"] == service.Origin);
     }
 }

@@ -34,6 +34,19 @@ public sealed class DeviceTests(PushApi api)
     }
 
     [Fact]
+    public async Task Subscribe_WithAKeyThatABrowserAdded_CreatesTheDeviceAtItsLocation()
+    {
+        using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
+        var subscription = JsonSerializer.SerializeToNode(api.PushService.Subscribe().ToJson())!;
+        subscription["keys"]!["future"] = "AAAA";
+
+        using var created = await page.PostAsJsonAsync("/push/subscriptions".ToUri(), subscription, Cancellation);
+
+        var device = await api.GetJsonAsync(page, created.Headers.Location!.OriginalString);
+        Assert.Equal((await created.ReadJsonAsync())["device"]!.ToJsonString(), device.ToJsonString());
+    }
+
+    [Fact]
     public async Task Subscribe_WithAnotherUsersEndpoint_RequiresThatEndpointsAuthSecret()
     {
         using var ann = await api.CreateUserClientAsync(PushApi.NewUserId());
@@ -294,13 +307,14 @@ public sealed class DeviceTests(PushApi api)
 
         using var response = await page.DeleteAsync("/push/subscriptions".ToUri(), Cancellation);
 
-        Assert.Equal(2, (int)(await response.ReadJsonAsync())["removed"]!);
+        Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
+        Assert.Equal(0, (int)(await api.GetJsonAsync(page, "/push/subscriptions"))["total"]!);
         var id = await api.SendNotificationAsync(user);
         Assert.Empty((await api.WaitUntilAsync(id, body => (bool)body["done"]!))["deliveries"]!.AsArray());
     }
 
     [Theory]
-    [InlineData("[]")]
+    [InlineData("[]", "malformed")]
     [InlineData("{}")]
     [InlineData("""{"endpoint":7}""")]
     [InlineData("""{"endpoint":"ftp://push.example.org/x","keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}""")]
@@ -321,7 +335,7 @@ public sealed class DeviceTests(PushApi api)
     [InlineData(
         """{"endpoint":"https://push.example.org/x","replaces":7,"keys":{"p256dh":"P","auth":"BTBZMqHH6r4Tts7J_aSIgg"}}"""
     )]
-    public async Task Subscribe_WithAnInvalidBody_IsRejected(string body)
+    public async Task Subscribe_WithAnInvalidBody_IsRejected(string body, string code = "invalid")
     {
         using var page = await api.CreateUserClientAsync(PushApi.NewUserId());
 
@@ -335,11 +349,12 @@ public sealed class DeviceTests(PushApi api)
             Cancellation
         );
 
-        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
     [Theory]
     [InlineData("""{"name":7}""")]
+    [InlineData("""{"enabled":false}""")]
     [InlineData("""{"name":"two\nlines"}""")]
     [InlineData("""{"on":"yes"}""")]
     [InlineData("""{"mutedOrigins":"library"}""")]
@@ -369,6 +384,7 @@ public sealed class DeviceTests(PushApi api)
         var device = await api.SubscribeDeviceAsync(page);
         using var stranger = await api.CreateUserClientAsync(PushApi.NewUserId());
 
+        using var read = await stranger.GetAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation);
         using var changed = await stranger.PatchAsJsonAsync(
             $"/push/subscriptions/{device.Id}".ToUri(),
             new { on = false },
@@ -381,6 +397,7 @@ public sealed class DeviceTests(PushApi api)
         );
         using var removed = await stranger.DeleteAsync($"/push/subscriptions/{device.Id}".ToUri(), Cancellation);
 
+        await read.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
         await changed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
         await tested.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");
         await removed.ShouldBeProblemAsync(HttpStatusCode.NotFound, "device_unknown");

@@ -51,8 +51,8 @@ public sealed class NotificationListTests(PushApi api)
         var listed = Assert.Single((await api.GetJsonAsync(page, "/push/notifications"))["items"]!.AsArray())!;
         Assert.Equal((true, false), ((bool)listed["acked"]!, (bool)listed["forgotten"]!));
         var deliveries = (await api.GetJsonAsync(page, $"/push/notifications/{id}/deliveries"))["items"]!.AsArray();
-        Assert.NotNull((string?)deliveries.Single(delivery => (string?)delivery!["device"] == phone.Id)!["shown"]);
-        Assert.Null((string?)deliveries.Single(delivery => (string?)delivery!["device"] == desk.Id)!["shown"]);
+        Assert.NotNull((string?)deliveries.Single(delivery => (string?)delivery!["deviceId"] == phone.Id)!["shown"]);
+        Assert.Null((string?)deliveries.Single(delivery => (string?)delivery!["deviceId"] == desk.Id)!["shown"]);
         Assert.False(service.HasUnreadMessages);
     }
 

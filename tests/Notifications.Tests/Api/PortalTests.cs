@@ -117,32 +117,12 @@ public sealed class PortalTests(PushApi api)
         string[] users = [PushApi.NewUserId(), PushApi.NewUserId(), PushApi.NewUserId()];
         var group = $"/api/groups/staff-{users[0]}/members".ToUri();
         await api.PortalClient.PutAsJsonAsync(group, new { users = users.Take(2) }, Cancellation);
-        // A DELETE without a body empties the group, but a JSON null body is rejected.
-        using (
-            var nothing = await api.PortalClient.SendAsync(
-                new HttpRequestMessage(HttpMethod.Delete, group)
-                {
-                    Content = new StringContent("null", Encoding.UTF8, "application/json"),
-                },
-                Cancellation
-            )
-        )
-        {
-            await nothing.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
-        }
-
-        using (
-            var removed = await api.PortalClient.SendAsync(
-                new HttpRequestMessage(HttpMethod.Delete, group)
-                {
-                    Content = JsonContent.Create(new { users = new[] { users[1] } }),
-                },
-                Cancellation
-            )
-        )
-        {
-            Assert.Equal(1, (int)(await removed.ReadJsonAsync())["count"]!);
-        }
+        using var removed = await api.PortalClient.PostAsJsonAsync(
+            $"{group}/remove".ToUri(),
+            new { users = new[] { users[1] } },
+            Cancellation
+        );
+        Assert.Equal(1, (int)(await removed.ReadJsonAsync())["members"]!);
 
         var id = await api.SendNotificationAsync(
             new
@@ -166,9 +146,9 @@ public sealed class PortalTests(PushApi api)
         var listed = await api.GetJsonAsync(api.PortalClient, group.OriginalString);
         Assert.Equal(
             users.Where((_, i) => i != 1).Order(StringComparer.Ordinal),
-            listed["users"]!.AsArray().Select(user => (string)user!)
+            listed["items"]!.AsArray().Select(member => (string)member!["user"]!)
         );
-        Assert.Equal(2, (int)listed["count"]!);
+        Assert.Equal(2, (int)listed["total"]!);
     }
 
     [Fact]
@@ -260,8 +240,9 @@ public sealed class PortalTests(PushApi api)
     [InlineData("""{"user":"a","origin":"o","summary":"s","validTo":"2001-01-01T00:00:00Z"}""")]
     [InlineData("""{"user":"a","origin":"o","summary":"s","validFrom":"soon"}""")]
     [InlineData("""{"id":"a b","user":"a","origin":"o","summary":"s"}""")]
-    [InlineData("7")]
-    public async Task Send_WithAnInvalidBody_IsRejected(string body)
+    [InlineData("""{"user":"a","origin":"o","summary":"s","text":"misnamed"}""")]
+    [InlineData("7", "malformed")]
+    public async Task Send_WithAnInvalidBody_IsRejected(string body, string code = "invalid")
     {
         using var response = await api.PortalClient.PostAsync(
             "/api/notifications".ToUri(),
@@ -269,7 +250,7 @@ public sealed class PortalTests(PushApi api)
             Cancellation
         );
 
-        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
         Assert.NotNull((string?)problem["detail"]);
     }
 

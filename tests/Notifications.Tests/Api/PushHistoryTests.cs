@@ -40,7 +40,6 @@ public sealed class PushHistoryTests(PushApi api)
     [InlineData(400, "messages?limit=0")]
     [InlineData(400, "messages/none/recipients?undelivered=perhaps")]
     [InlineData(400, "users/a%01b")]
-    [InlineData(400, "groups/a?sort=none")]
     public async Task InvalidRequest_ReturnsTheExpectedErrorStatus(int status, string path)
     {
         using var response = await api.PortalClient.GetAsync(

@@ -18,7 +18,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.ClickAndConfirmAsync("Remove", "Remove omar from the group Parents 6/B?");
 
         Assert.Equal(["ada", "grace"], page.GetTexts("tbody .row-link").Order(StringComparer.Ordinal));
-        Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync("/api/push/groups?search=Parents"))["members"]);
+        Assert.Equal(2, (int?)Assert.Single(await host.ListItemsAsync("/api/groups?search=Parents"))["members"]);
 
         async Task FillNewGroupAsync()
         {

@@ -29,7 +29,6 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/push/users")]
     [InlineData("/api/push/users/Lovelace")]
     [InlineData("/api/push/users/Lovelace/messages")]
-    [InlineData("/api/push/groups/staff")]
     [InlineData("/api/groups/staff/members")]
     public async Task ReadPersonalData_Repeatedly_WritesOneAuditRecordThatOmitsTheData(string route)
     {

@@ -37,7 +37,7 @@ export interface Preferences {
 
 /** The progress of one notification on its way to one device. */
 export interface Delivery {
-  readonly device: string;
+  readonly deviceId: string;
   readonly state: 'pending' | 'retrying' | 'sent' | 'failed' | 'expired' | 'gone';
   readonly lastStatus: number | null;
   readonly shown: string | null;

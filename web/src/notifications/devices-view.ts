@@ -126,7 +126,7 @@ export class DevicesView {
             'GET',
             `notifications/${id}/deliveries`,
           );
-          const delivery = items.find((item) => item.device === device.id);
+          const delivery = items.find((item) => item.deviceId === device.id);
           const outcome = getTestOutcome(delivery);
           this.showStatus(device, outcome, delivery?.lastStatus ?? null);
           if (['shown', 'failed', 'expired', 'gone'].includes(outcome)) break;

@@ -4,6 +4,7 @@ import {
   flushOutbox,
   deleteDeviceRegistration,
   isStorageAvailable,
+  toSubscriptionBody,
   usesVapidKey,
   saveDeviceRegistration,
   loadDeviceRegistration,
@@ -132,7 +133,7 @@ async function registerSubscription(options: PushOptions): Promise<Subscribed> {
     `${base}/push/subscriptions`,
     {
       token: options.token,
-      body: { ...subscription.toJSON(), replaces },
+      body: { ...toSubscriptionBody(subscription.toJSON()), replaces },
     },
   );
   await saveDeviceRegistration({ base, id: device.id, token, key: publicKey });
@@ -149,12 +150,16 @@ async function fetchDeviceStatus(
   id: string,
   options: PushOptions,
 ): Promise<'listed' | 'expired' | 'unknown'> {
-  const url = `${getBaseUrl(options)}/push/subscriptions`;
-  const { items, expired } = await requestOrThrow<{ items: Subscribed[]; expired?: string[] }>(url, {
-    token: options.token,
-  });
-  if (items.some((device) => device.id === id)) return 'listed';
-  return expired?.includes(id) ? 'expired' : 'unknown';
+  const url = `${getBaseUrl(options)}/push/subscriptions/${encodeURIComponent(id)}`;
+  try {
+    await requestOrThrow(url, { token: options.token });
+    return 'listed';
+  } catch (error) {
+    // Check the code, not the status: a 404 from a proxy or a disabled module must not end the subscription.
+    if (error instanceof ApiError && error.code === 'device_expired') return 'expired';
+    if (error instanceof ApiError && error.code === 'device_unknown') return 'unknown';
+    throw error;
+  }
 }
 
 async function endSubscription(options: Partial<PushOptions>): Promise<void> {

@@ -73,9 +73,16 @@ export async function deleteDeviceRegistration(): Promise<void> {
 export const reportNotificationStatus = (id: string, verb: 'shown' | 'ack' | 'forget'): Promise<boolean> =>
   enqueueAndFlush({ path: `/push/notifications/${encodeURIComponent(id)}/${verb}`, body: null });
 
+/** Selects the standard members of a subscription. The API would refuse any that a browser adds. */
+export const toSubscriptionBody = ({ endpoint, expirationTime, keys }: PushSubscriptionJSON) => ({
+  endpoint,
+  expirationTime,
+  keys,
+});
+
 /** Sends this device's new push subscription to the API. Returns false if a retry is needed. */
 export const reportSubscription = (subscription: PushSubscriptionJSON): Promise<boolean> =>
-  enqueueAndFlush({ path: '/push/subscriptions', body: JSON.stringify(subscription) });
+  enqueueAndFlush({ path: '/push/subscriptions', body: JSON.stringify(toSubscriptionBody(subscription)) });
 
 async function enqueueAndFlush(next: OutboxRequest): Promise<boolean> {
   await addToOutbox(next);

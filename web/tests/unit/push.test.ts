@@ -128,7 +128,7 @@ describe('a status report', () => {
 
 describe('the page', () => {
   it('shows the outcome of a test notification', () => {
-    const delivery = { device: 'd', state: 'sent', lastStatus: 201, shown: null } as const;
+    const delivery = { deviceId: 'd', state: 'sent', lastStatus: 201, shown: null } as const;
     expect(getTestOutcome(undefined)).toBe('pending');
     expect(getTestOutcome(delivery)).toBe('sent');
     expect(getTestOutcome({ ...delivery, state: 'gone' })).toBe('gone');

@@ -4,15 +4,15 @@ internal sealed class NotificationsFacts : ModuleFacts
 {
     public override string AccessRules =>
         """
+            push.manage               GET    /api/groups
             push.send                 DELETE /api/groups/{id}/members/
-            push.send                 GET    /api/groups/{id}/members/
+            push.send push.manage     GET    /api/groups/{id}/members/
             push.send                 POST   /api/groups/{id}/members/
             push.send                 PUT    /api/groups/{id}/members/
+            push.send                 POST   /api/groups/{id}/members/remove
             push.send                 POST   /api/notification/add/
             push.send                 POST   /api/notifications/
             push.send                 GET    /api/notifications/{id}
-            push.manage               GET    /api/push/groups
-            push.manage               GET    /api/push/groups/{id}
             push.manage               GET    /api/push/messages
             push.manage               GET    /api/push/messages/{reference}
             push.manage               GET    /api/push/messages/{reference}/recipients
@@ -46,6 +46,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             user                      GET    /push/subscriptions/
             user                      POST   /push/subscriptions/
             user                      DELETE /push/subscriptions/{id}
+            user                      GET    /push/subscriptions/{id}
             user                      PATCH  /push/subscriptions/{id}
             user                      POST   /push/subscriptions/{id}/test
             user                      HUB    NotificationsHub.Acknowledge
