@@ -1,7 +1,7 @@
 namespace Actors.Api.Permits;
 
 /// <summary>An alert that a dossier needs attention, for example because it is overdue.</summary>
-/// <param name="Dossier">The dossier's key.</param>
+/// <param name="DossierId">The dossier's key.</param>
 /// <param name="Code">The numeric code of the rule that raised the alert.</param>
 /// <param name="Message">The description of the alert, in the language of the request.</param>
 /// <param name="Url">The dossier's URL in démarche numérique.</param>
@@ -14,7 +14,7 @@ namespace Actors.Api.Permits;
 /// <param name="MailAt">When that email was queued or blocked, or null.</param>
 /// <param name="Instructors">The email addresses of all past and current instructors of the dossier.</param>
 public sealed record AlertResponse(
-    string Dossier,
+    string DossierId,
     int Code,
     string Message,
     DossierGroup Group,

@@ -1,5 +1,8 @@
+using System.Buffers;
 using System.Collections.Concurrent;
+using System.Net.Mime;
 using Actors.Api.Tallying;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Permits;
@@ -9,12 +12,11 @@ namespace Actors.Api.Permits;
 /// </summary>
 internal static class DossierEndpoints
 {
+    private const string KeyField = "ds_key";
     private const int MaxDossierBytes = 64 << 20;
     private const long MaxImportBytes = 8L << 30;
     private const int MaxReportedLines = 1_000;
     private const int MaxKeysCheckedForRepeats = 1_000_000;
-    private const int DefaultPageSize = 100;
-    private const int MaxPageSize = 1_000;
 
     private const string Example = """
         {"ds_key":"123-456789","metadata":{"state":"closed","procedure_id":123,
@@ -35,122 +37,85 @@ internal static class DossierEndpoints
     {
         var dossiers = app.MapGroup("/api/dossiers");
         dossiers
-            .MapPut("{key}", PutAsync)
+            .MapPut("{id}", PutAsync)
             .RequireScope(PermitScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxDossierBytes))
+            .ReadsBody(typeof(Dictionary<string, JsonElement>), MediaTypeNames.Application.Json)
             .WithExample(Example)
             .WithName("putDossier")
             .WithSummary(
-                "Creates or updates a dossier from a record in the Kinto format. "
+                "Creates or updates a dossier from a record in the Kinto format, whose `ds_key` is the ID. "
                     + "Missing or invalid data is reported in 'faults'. The request is idempotent. "
                     + "A dossier that was erased or has expired is rejected with `dossier_erased` or `dossier_expired`."
             )
-            .Produces<SavedDossierResponse>()
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict);
         dossiers
-            .MapGet("{key}", GetAsync)
+            .MapGet("{id}", GetAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("getDossier")
-            .WithSummary("Returns a dossier and its alerts.")
-            .Produces<DossierResponse>()
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Returns a dossier and its alerts.");
         dossiers
-            .MapDelete("{key}", DeleteAsync)
+            .MapDelete("{id}", DeleteAsync)
             .RequireScope(PermitScopes.Write)
             .WithName("deleteDossier")
             .WithSummary(
                 "Deletes a dossier, its alerts and its permit, and soon afterwards its copies in emails, webhook "
                     + "deliveries and reports. Unlike an erased dossier, it can be stored again."
-            )
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
-        dossiers
-            .MapGet("", ListFaultyAsync)
-            .RequireScope(PermitScopes.Read)
-            .WithName("listFaultyDossiers")
-            .WithSummary("Lists dossiers that have missing or invalid data.")
-            .Produces<FaultyDossierPage>();
+            );
         dossiers
             .MapGet("problems", SearchFaultyAsync)
             .RequireScope(PermitScopes.Read)
-            .WithName("searchFaultyDossiers")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithName("listFaultyDossiers")
             .WithSummary(
-                "Searches the dossiers that have missing or invalid data, by dossier key or department. Sort by "
-                    + "`dossier`, `group` or `savedAt`."
+                "Searches the dossiers that have missing or invalid data, by ID or department. Sort by "
+                    + "`id`, `group` or `savedAt`."
             );
         dossiers
-            .MapPost("{key}/certificate", IssuePermitAsync)
+            .MapPost("{id}/certificate", IssuePermitAsync)
             .RequireScope(PermitScopes.Write)
             .RequireScope(TallyScopes.Write)
             .WithName("issuePermit")
-            .WithExample("""{"campaign":"permits"}""")
+            .WithExample("""{"campaignId":"permits"}""")
             .WithSummary(
                 "Issues the permit as a signed QR code that a campaign's readers can verify offline. "
-                    + "The QR code is revoked if the permit is withdrawn."
+                    + "The QR code is revoked if the permit is withdrawn. Repeating the request returns the same one."
             )
-            .Produces<IssuedPermitResponse>()
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
         dossiers
             .MapPost("import", ImportAsync)
             .RequireScope(PermitScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxImportBytes))
             .WithStreamedBody()
-            .WithExample(Example.ReplaceLineEndings(""))
+            .ReadsFile("application/x-ndjson")
             .WithName("importDossiers")
             .WithSummary(
                 "Imports dossiers from NDJSON, one per line. Invalid lines are skipped and reported by line number. "
                     + "The request is idempotent."
-            )
-            .Produces<ImportReport>()
-            .ProducesProblem(StatusCodes.Status408RequestTimeout);
+            );
     }
 
-    private static async Task<SavedDossierResponse> PutAsync(
+    private static async Task<Results<Created<SavedDossierResponse>, Ok<SavedDossierResponse>>> PutAsync(
         HttpContext http,
         Caller caller,
         PermitService permits,
         DossierReader reader,
         DossierSourceStore source,
-        string key
+        string id
     )
     {
         var mapping = await source.ReadMappingAsync(http.RequestAborted);
         var dossier = await RequestBodies.ReadAsync(http, MaxDossierBytes, body =>
+            ParseBody(body, RequestBodies.GetCharset(http), reader, mapping)
+        );
+        if (dossier.Key != id)
         {
-            try
-            {
-                if (!RequestBodies.GetCharset(http).TryConvertBody(body, out var utf8))
-                {
-                    throw new ProblemException(Problem.Malformed, Charset.UnreadableMessage);
-                }
+            throw ProblemException.ForField(
+                KeyField,
+                Translatable("ds_key is {bodyKey}, but the URL has {urlKey}.", dossier.Key, id)
+            );
+        }
 
-                using var document = JsonDocument.Parse(utf8);
-                var (parsed, problem) = reader.Read(document.RootElement, mapping);
-                if (parsed is null)
-                {
-                    throw new ProblemException(Problem.Invalid, problem);
-                }
-
-                if (parsed.Key != key)
-                {
-                    throw new ProblemException(
-                        Problem.Invalid,
-                        Translatable("ds_key is {bodyKey}, but the URL has {urlKey}.", parsed.Key, key)
-                    );
-                }
-
-                return parsed;
-            }
-            catch (JsonException)
-            {
-                throw new ProblemException(Problem.Malformed, Translatable("The body is not valid JSON."));
-            }
-        });
-        var status = await permits.SaveDossierAsync(caller, dossier, isBulk: false);
+        var (status, isNew) = await permits.SaveDossierAsync(caller, dossier);
         var refusal = status switch
         {
             SaveDossierStatus.Outdated => PermitProblems.DossierOutdated,
@@ -164,7 +129,39 @@ internal static class DossierEndpoints
         }
 
         var faults = DossierFaultTexts.Translate(dossier.Faults, http.GetStaffLanguage());
-        return new SavedDossierResponse(status is SaveDossierStatus.Saved, faults);
+        var saved = new SavedDossierResponse(id, status is SaveDossierStatus.Saved, faults);
+        return isNew ? TypedResults.Created($"/api/dossiers/{id}", saved) : TypedResults.Ok(saved);
+    }
+
+    private static Dossier ParseBody(
+        ReadOnlySequence<byte> body,
+        Charset charset,
+        DossierReader reader,
+        DossierMapping mapping
+    )
+    {
+        if (!charset.TryConvertBody(body, out var utf8))
+        {
+            throw ProblemException.ForField(ProblemException.WholeBody, Charset.UnreadableMessage, Problem.Malformed);
+        }
+
+        try
+        {
+            using var document = JsonDocument.Parse(utf8);
+            var (dossier, problem) = reader.Read(document.RootElement, mapping);
+
+            // An object is rejected only for its key. Other invalid values become the dossier's faults.
+            var field = document.RootElement.ValueKind is JsonValueKind.Object ? KeyField : ProblemException.WholeBody;
+            return dossier ?? throw ProblemException.ForField(field, problem!);
+        }
+        catch (JsonException)
+        {
+            throw ProblemException.ForField(
+                ProblemException.WholeBody,
+                Translatable("The body is not valid JSON."),
+                Problem.Malformed
+            );
+        }
     }
 
     private static async Task<DossierResponse> GetAsync(
@@ -172,44 +169,17 @@ internal static class DossierEndpoints
         Caller caller,
         PermitService permits,
         DossierLinkProvider linkProvider,
-        string key
+        string id
     )
     {
-        var dossier = await permits.GetDossierAsync(caller, key);
+        var dossier = await permits.GetDossierAsync(caller, id);
         return DossierResponse.From(dossier, await linkProvider.GetAsync(http.RequestAborted), http.GetStaffLanguage());
     }
 
-    private static async Task<IResult> DeleteAsync(Caller caller, PermitService permits, string key)
+    private static async Task<NoContent> DeleteAsync(Caller caller, PermitService permits, string id)
     {
-        await permits.DeleteDossierAsync(caller, key);
-        return Results.NoContent();
-    }
-
-    private static async Task<FaultyDossierPage> ListFaultyAsync(
-        HttpContext http,
-        Caller caller,
-        PermitService permits,
-        string? after,
-        CancellationToken cancellationToken,
-        int limit = DefaultPageSize,
-        bool faulty = true
-    )
-    {
-        if (!faulty)
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("Only dossiers with faults can be listed. Use faulty=true.")
-            );
-        }
-
-        limit = Math.Clamp(limit, 1, MaxPageSize);
-        var page = await permits.ListFaultyAsync(caller, after, limit, cancellationToken);
-        var language = http.GetStaffLanguage();
-        return new FaultyDossierPage(
-            [.. page.Select(dossier => TranslateFaults(dossier, language))],
-            page.Length < limit ? null : page[^1].Key
-        );
+        await permits.DeleteDossierAsync(caller, id);
+        return TypedResults.NoContent();
     }
 
     private static async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
@@ -222,24 +192,21 @@ internal static class DossierEndpoints
     {
         var language = http.GetStaffLanguage();
         var page = await permits.SearchFaultyAsync(caller, query, cancellationToken);
-        return page.Select(dossier => TranslateFaults(dossier, language));
+        return page.Select(dossier => dossier with { Faults = DossierFaultTexts.Translate(dossier.Faults, language) });
     }
 
-    private static FaultyDossier TranslateFaults(FaultyDossier dossier, Language language) =>
-        dossier with
-        {
-            Faults = DossierFaultTexts.Translate(dossier.Faults, language),
-        };
-
-    private static async Task<IssuedPermitResponse> IssuePermitAsync(
+    private static async Task<Results<Created<IssuedPermitResponse>, Ok<IssuedPermitResponse>>> IssuePermitAsync(
         Caller caller,
         PermitService permits,
-        string key,
+        string id,
         IssuePermitRequest body
     )
     {
-        var (id, link) = await permits.IssueAsync(caller, key, body.Campaign);
-        return new IssuedPermitResponse(id, link.QrCodeUrl);
+        var (certificateId, link, isNew) = await permits.IssueAsync(caller, id, body.CampaignId);
+        var issued = new IssuedPermitResponse(certificateId, link.QrCodeUrl);
+        return isNew
+            ? TypedResults.Created($"/api/campaigns/{body.CampaignId}/certificates/{certificateId}", issued)
+            : TypedResults.Ok(issued);
     }
 
     private static Task<ImportReport> ImportAsync(
@@ -275,9 +242,7 @@ internal static class DossierEndpoints
             dossier => dossier.Key,
             FanOut.DefaultLimit,
             async dossier =>
-                counts.AddOrUpdate(await permits.SaveDossierAsync(caller, dossier, isBulk: true), 1, (_, count) =>
-                    count + 1
-                ),
+                counts.AddOrUpdate(await permits.SaveImportedDossierAsync(caller, dossier), 1, (_, count) => count + 1),
             http.RequestAborted
         );
         return new ImportReport(
@@ -354,10 +319,10 @@ internal static class DossierEndpoints
 /// <summary>The result of saving a dossier.</summary>
 /// <param name="Changed">False if an identical version was already stored.</param>
 /// <param name="Faults">Descriptions of missing or invalid data, in the language of the request.</param>
-internal sealed record SavedDossierResponse(bool Changed, ImmutableArray<string> Faults);
+internal sealed record SavedDossierResponse(string Id, bool Changed, ImmutableArray<string> Faults);
 
 /// <summary>A stored dossier and its alerts.</summary>
-/// <param name="Dossier">The dossier's key.</param>
+/// <param name="Id">The dossier's key in its source, such as <c>123-456789</c>.</param>
 /// <param name="Url">The dossier's URL in démarche numérique.</param>
 /// <param name="Record">The dossier's data.</param>
 /// <param name="Alerts">The open and closed alerts.</param>
@@ -365,15 +330,17 @@ internal sealed record SavedDossierResponse(bool Changed, ImmutableArray<string>
 /// <param name="NextLook">
 /// When the dossier's alerts will next be re-evaluated, or null if no evaluation is scheduled.
 /// </param>
-/// <param name="Certificate">The UUID of the certificate (QR code) issued for the permit, or null.</param>
+/// <param name="CampaignId">The slug of the campaign that holds the permit's certificate, or null.</param>
+/// <param name="CertificateId">The ID of the certificate (QR code) issued for the permit, or null.</param>
 internal sealed record DossierResponse(
-    string Dossier,
+    string Id,
     string Url,
     Dossier Record,
     IReadOnlyList<AlertResponse> Alerts,
     DateTimeOffset SavedAt,
     DateTimeOffset? NextLook,
-    Guid? Certificate
+    string? CampaignId,
+    Guid? CertificateId
 )
 {
     public static DossierResponse From(DossierInfo info, DossierLinks links, Language language) =>
@@ -387,19 +354,16 @@ internal sealed record DossierResponse(
             [.. info.Alerts.Select(alert => AlertResponse.From(alert, links, language))],
             info.SavedAt,
             info.NextLook,
+            info.Certificate?.Campaign,
             info.Certificate?.Id
         );
 }
 
-/// <summary>A page of dossiers with missing or invalid data, ordered by key.</summary>
-/// <param name="Cursor">The value to pass as <c>after</c> for the next page, or null on the last page.</param>
-internal sealed record FaultyDossierPage(ImmutableArray<FaultyDossier> Items, string? Cursor);
-
 /// <summary>A request to issue a permit as a QR code.</summary>
-/// <param name="Campaign">The slug of the campaign whose readers verify the code.</param>
-internal sealed record IssuePermitRequest(string Campaign);
+/// <param name="CampaignId">The slug of the campaign whose readers verify the code.</param>
+internal sealed record IssuePermitRequest(string CampaignId);
 
 /// <summary>A permit that was issued as a QR code.</summary>
-/// <param name="Uuid">The certificate's UUID.</param>
+/// <param name="Id">The certificate's ID.</param>
 /// <param name="QrcodeUrl">The URL of the QR code image.</param>
-internal sealed record IssuedPermitResponse(Guid Uuid, string QrcodeUrl);
+internal sealed record IssuedPermitResponse(Guid Id, string QrcodeUrl);

@@ -16,7 +16,10 @@ internal static class DossierSourceRules
             || address.UserInfo.Length > 0
         )
         {
-            throw Reject(Translatable("Enter an HTTPS address such as https://demarche.numerique.gouv.fr."));
+            throw ProblemException.ForField(
+                "address",
+                Translatable("Enter an HTTPS address such as https://demarche.numerique.gouv.fr.")
+            );
         }
 
         return new Uri(address.GetLeftPart(UriPartial.Authority));
@@ -27,13 +30,20 @@ internal static class DossierSourceRules
         var token = text.Trim();
         return token.Length <= MaxTokenLength && token.All(character => character is > ' ' and <= '~')
             ? token
-            : throw Reject(Translatable("The API token is not valid. Copy it again, without spaces."));
+            : throw ProblemException.ForField(
+                "token",
+                Translatable("The API token is not valid. Copy it again, without spaces.")
+            );
     }
 
-    /// <summary>Checks that a mapping is within its limits, and has the fields that a permit needs.</summary>
-    /// <param name="available">The procedure's fields, or null if they are unknown.</param>
-    public static void EnsureComplete(DossierMapping mapping, IReadOnlyList<FieldReference>? available)
+    public static void EnsureWithinLimits(DossierMapping mapping)
     {
+        // The JSON serializer does not enforce the nullability of a list's elements.
+        if (mapping.PublicFields.Any(reference => reference is null))
+        {
+            throw ProblemException.ForField("mapping.publicFields", Translatable("A public field cannot be null."));
+        }
+
         FieldReference?[] all =
         [
             mapping.FirstName,
@@ -46,20 +56,34 @@ internal static class DossierSourceRules
         ];
         if (
             mapping.PublicFields.Length > DossierMapping.MaxPublicFields
-            || all.Any(reference => reference is { Label.Length: > FieldReference.MaxLength })
+            || all.Any(reference =>
+                reference is { Label.Length: > FieldReference.MaxLength } or { Id.Length: > FieldReference.MaxLength }
+            )
         )
         {
-            throw Reject(Translatable("There are too many fields, or a field’s name is too long."));
+            throw ProblemException.ForField(
+                "mapping",
+                Translatable("There are too many fields, or a field’s name is too long.")
+            );
         }
+    }
 
+    /// <summary>Checks that a mapping has the fields that a permit needs.</summary>
+    /// <param name="available">The procedure's fields, or null if they are unknown.</param>
+    public static void EnsureComplete(DossierMapping mapping, IReadOnlyList<FieldReference>? available)
+    {
         if (!IsAvailable(mapping.BirthDate))
         {
-            throw Reject(Translatable("Choose the field that holds the birth date. Permits are checked with it."));
+            throw ProblemException.ForField(
+                "mapping.birthDate",
+                Translatable("Choose the field that holds the birth date. Permits are checked with it.")
+            );
         }
 
         if (!mapping.HasNoDates && !(IsAvailable(mapping.Starts) && IsAvailable(mapping.Ends)))
         {
-            throw Reject(
+            throw ProblemException.ForField(
+                IsAvailable(mapping.Starts) ? "mapping.ends" : "mapping.starts",
                 Translatable("Choose the fields for the first and last day, or tick “Permits have no validity dates”.")
             );
         }
@@ -67,6 +91,4 @@ internal static class DossierSourceRules
         bool IsAvailable(FieldReference? reference) =>
             reference is not null && (available is null || reference.FindIn(available) is not null);
     }
-
-    public static ProblemException Reject(LocalizableText error) => new(Problem.Invalid, error);
 }

@@ -30,8 +30,9 @@ internal sealed class DossierSourceService(
     public Task<DossierSourceTest> TestDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
         audit.DoAsync(caller, Scopes.Admin, request.ToString(), async () =>
         {
+            DossierSourceRules.EnsureWithinLimits(request.Mapping);
             var source = await FindSourceAsync(request)
-                ?? throw DossierSourceRules.Reject(Translatable("Enter the procedure number."));
+                ?? throw ProblemException.ForField("procedureNumber", Translatable("Enter the procedure number."));
             var sample = await ReadSampleAsync(source);
             var dossiers = sample
                 .Records.Select(record => reader.Read(record, request.Mapping).Record)
@@ -45,6 +46,7 @@ internal sealed class DossierSourceService(
         audit.DoAsync(caller, Scopes.Admin, request.ToString(), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+            DossierSourceRules.EnsureWithinLimits(request.Mapping);
 
             // With Kinto, the stored connection is not shown. Keep it for the day when DS_API is removed.
             var connection = UsesKinto
@@ -78,9 +80,7 @@ internal sealed class DossierSourceService(
             about: "",
             async () =>
                 await earlierDossiers.DeleteAsync(origin, CancellationToken.None)
-                ?? throw DossierSourceRules.Reject(
-                    Translatable("Nothing was deleted, because the source has changed or is being read again.")
-                ),
+                ?? throw new ProblemException(PermitProblems.SourceChanged),
             describe: deleted => deleted.ToString(CultureInfo.InvariantCulture)
         );
 
@@ -92,19 +92,19 @@ internal sealed class DossierSourceService(
         }
         catch (DossierSourceException exception)
         {
-            throw DossierSourceRules.Reject(RunErrorTexts.Describe(exception.EncodedError));
+            throw ProblemException.ForField(ProblemException.WholeBody, RunErrorTexts.Describe(exception.EncodedError));
         }
     }
 
-    private static List<(LocalizableText Name, int Count)> CountValues(List<Dossier> dossiers) =>
-        [
-            (Translatable("First name"), dossiers.Count(dossier => dossier.FirstName is not null)),
-            (Translatable("Surname"), dossiers.Count(dossier => dossier.LastName is not null)),
-            (Translatable("Date of birth"), dossiers.Count(dossier => dossier.BirthDate is not null)),
-            (Translatable("Nationality"), dossiers.Count(dossier => dossier.Nationality is not null)),
-            (Translatable("First day of the permit"), dossiers.Count(dossier => dossier.Starts is not null)),
-            (Translatable("Last day of the permit"), dossiers.Count(dossier => dossier.Ends is not null)),
-        ];
+    private static DossierValueCounts CountValues(List<Dossier> dossiers) =>
+        new(
+            dossiers.Count(dossier => dossier.FirstName is not null),
+            dossiers.Count(dossier => dossier.LastName is not null),
+            dossiers.Count(dossier => dossier.BirthDate is not null),
+            dossiers.Count(dossier => dossier.Nationality is not null),
+            dossiers.Count(dossier => dossier.Starts is not null),
+            dossiers.Count(dossier => dossier.Ends is not null)
+        );
 
     private async Task<IDossierSource?> FindSourceAsync(DossierSourceRequest request)
     {
@@ -118,7 +118,7 @@ internal sealed class DossierSourceService(
 
     private async Task<DemarcheConnection?> ParseConnectionAsync(DossierSourceRequest request)
     {
-        var token = DossierSourceRules.ParseToken(request.Token);
+        var token = DossierSourceRules.ParseToken(request.Token ?? "");
         if (request.ProcedureNumber is null && token.Length == 0)
         {
             return null;
@@ -126,10 +126,10 @@ internal sealed class DossierSourceService(
 
         if (request.ProcedureNumber is not { } number || number < 1)
         {
-            throw DossierSourceRules.Reject(Translatable("Enter the procedure number."));
+            throw ProblemException.ForField("procedureNumber", Translatable("Enter the procedure number."));
         }
 
-        var address = DossierSourceRules.ParseAddress(request.Address);
+        var address = DossierSourceRules.ParseAddress(request.Address ?? "");
         return new DemarcheConnection(address, number, token.Length > 0 ? token : await FindTokenAsync(address));
     }
 
@@ -139,6 +139,6 @@ internal sealed class DossierSourceService(
         var stored = await store.ReadConnectionAsync(CancellationToken.None);
         return stored is not null && stored.Address == address
             ? stored.Token
-            : throw DossierSourceRules.Reject(Translatable("Enter the API token for this address."));
+            : throw ProblemException.ForField("token", Translatable("Enter the API token for this address."));
     }
 }

@@ -8,5 +8,15 @@ internal sealed record DossierSourceTest(
     string? Title,
     IReadOnlyList<FieldReference> Fields,
     int Dossiers,
-    IReadOnlyList<(LocalizableText Name, int Count)> Values
+    DossierValueCounts Values
+);
+
+/// <summary>The number of dossiers in which each field of a mapping has a value.</summary>
+internal sealed record DossierValueCounts(
+    int FirstName,
+    int LastName,
+    int BirthDate,
+    int Nationality,
+    int Starts,
+    int Ends
 );

@@ -21,11 +21,11 @@ public sealed record MonthlyReportResponse(
     string Url
 )
 {
-    public static MonthlyReportResponse From(StoredReport stored, string prefix)
+    public static MonthlyReportResponse From(StoredReport stored)
     {
         var report = stored.Report;
         var group = Uri.EscapeDataString(report.Group.Id);
-        var url = $"{prefix}/monthly-reports/{report.Month.Year}/{report.Month.Month}/{group}/download";
+        var url = $"/api/permits/reports/{group}/{report.Month:yyyy-MM}/report.xlsx";
         return new(
             report.Group,
             $"{report.Month:yyyy-MM}",

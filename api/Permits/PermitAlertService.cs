@@ -14,22 +14,7 @@ internal sealed class PermitAlertService(
 {
     public const int MaxCommentLength = 2_000;
 
-    /// <summary>Returns a page of alerts, oldest first.</summary>
-    /// <param name="after">The last alert of the previous page, or null for the first page.</param>
-    public async ValueTask<ImmutableArray<PermitAlert>> ListAlertsAsync(
-        Caller caller,
-        AlertFilter filter,
-        PermitAlert? after,
-        int limit,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(PermitScopes.Read);
-        ValidateCode(filter.Code);
-        await audit.AddAccessAsync(caller);
-        return await alerts.ListAsync(filter, after, limit, cancellationToken);
-    }
-
+    /// <summary>Returns a page of alerts. The default order is oldest first.</summary>
     public async Task<ListPage<AlertResponse>> SearchAlertsAsync(
         Caller caller,
         AlertSearch search,
@@ -69,8 +54,8 @@ internal sealed class PermitAlertService(
                 && (comment.Length > MaxCommentLength || comment.Contains('\0', StringComparison.Ordinal))
             )
             {
-                throw new ProblemException(
-                    Problem.Invalid,
+                throw ProblemException.ForField(
+                    "comment",
                     Translatable("A comment can have at most {max} characters, and no NUL character.", MaxCommentLength)
                 );
             }
@@ -116,7 +101,7 @@ internal sealed class PermitAlertService(
         if (code is { } given && !Enum.IsDefined(given))
         {
             var validCodes = string.Join(", ", Enum.GetValues<AlertCode>().Select(value => (int)value));
-            throw new ProblemException(Problem.Invalid, Translatable("'code' must be one of {codes}.", validCodes));
+            throw ProblemException.ForField("code", Translatable("'code' must be one of {codes}.", validCodes));
         }
     }
 

@@ -23,6 +23,7 @@ internal static class PermitProblems
         404,
         Translatable("This schedule does not exist.")
     );
+    public static readonly Problem RunUnknown = new("run_unknown", 404, Translatable("This run does not exist."));
     public static readonly Problem CampaignUnknown = new(
         "campaign_unknown",
         404,
@@ -44,6 +45,11 @@ internal static class PermitProblems
         Translatable(
             "This dossier was deleted at the end of its retention period. Send it again only if it is reopened or decided again."
         )
+    );
+    public static readonly Problem SourceChanged = new(
+        "source_changed",
+        409,
+        Translatable("Nothing was deleted, because the source has changed or is being read again.")
     );
     public static readonly Problem NoValidPermit = new(
         "permit_not_valid",

@@ -7,13 +7,9 @@ internal sealed class PermitReportService(
     DashboardBuilder dashboards,
     WorkCalendar calendar,
     AuditTrail audit,
-    IOptions<PermitOptions> options,
     TimeProvider time
 )
 {
-    /// <summary>The URL path under which the Excel downloads are served, such as <c>/api/20190501</c>.</summary>
-    public string DownloadsPath => $"/api/{options.Value.Prefix}";
-
     /// <summary>Returns the statistics of each department for the last seven days.</summary>
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
@@ -33,7 +29,23 @@ internal sealed class PermitReportService(
     {
         caller.EnsureScope(PermitScopes.Read);
         var stored = await reports.ListAsync(from, until, cancellationToken);
-        return [.. stored.Select(report => MonthlyReportResponse.From(report, DownloadsPath))];
+        return [.. stored.Select(MonthlyReportResponse.From)];
+    }
+
+    /// <summary>Returns a page of the reports for a range of months, inclusive.</summary>
+    /// <param name="group">A department's ID, or null for all departments.</param>
+    public async Task<ListPage<MonthlyReportResponse>> SearchReportsAsync(
+        Caller caller,
+        DateOnly from,
+        DateOnly until,
+        string? group,
+        PageQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        var page = await reports.SearchAsync(from, until, group, query, cancellationToken);
+        return page.Select(MonthlyReportResponse.From);
     }
 
     /// <summary>Returns the report of a past month, computing it first if it does not exist yet.</summary>

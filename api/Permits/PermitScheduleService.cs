@@ -28,6 +28,18 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
         );
     }
 
+    public async Task<ScheduleRun> GetRunAsync(
+        Caller caller,
+        string name,
+        Guid runId,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        var run = await runs.FindAsync(runId, cancellationToken);
+        return run?.Schedule == name ? run : throw new ProblemException(PermitProblems.RunUnknown);
+    }
+
     /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
         audit.DoAsync(caller, PermitScopes.Admin, name, () =>

@@ -16,19 +16,20 @@ internal sealed class PermitService(
 )
 {
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
-    /// <param name="isBulk">
-    /// Whether the dossier is part of an import. If so, no audit entry is written, because <see cref="ImportAsync"/>
-    /// writes one for the whole import.
-    /// </param>
-    public Task<SaveDossierStatus> SaveDossierAsync(Caller caller, Dossier dossier, bool isBulk)
+    public Task<(SaveDossierStatus Status, bool IsNew)> SaveDossierAsync(Caller caller, Dossier dossier) =>
+        audit.DoCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, async () =>
+        {
+            var grain = grains.GetDossierGrain(dossier.Key);
+            var previous = await grain.GetAsync();
+            var status = await grain.SaveAsync(dossier, isBulk: false);
+            return (status, previous is null && status is SaveDossierStatus.Saved);
+        });
+
+    /// <summary>Saves one dossier of an import. <see cref="ImportAsync"/> writes one audit entry for all.</summary>
+    public Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
     {
         caller.EnsureScope(PermitScopes.Write);
-        var grain = grains.GetDossierGrain(dossier.Key);
-        return isBulk
-            ? grain.SaveAsync(dossier, isBulk)
-            : audit.DoCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, () =>
-                grain.SaveAsync(dossier, isBulk)
-            );
+        return grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk: true);
     }
 
     /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>
@@ -68,20 +69,6 @@ internal sealed class PermitService(
         });
 
     /// <summary>Returns a page of the dossiers that have missing or invalid data.</summary>
-    public async ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
-        Caller caller,
-        string? after,
-        int limit,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(PermitScopes.Read);
-        await audit.AddAccessAsync(caller);
-        var page = await dossiers.ListFaultyAsync(after, limit, cancellationToken);
-        var dossierLinks = await linkProvider.GetAsync(cancellationToken);
-        return [.. page.Select(dossier => dossier with { Url = dossierLinks.GetUrl(dossier.Key) })];
-    }
-
     public async Task<ListPage<FaultyDossier>> SearchFaultyAsync(
         Caller caller,
         ListQuery query,
@@ -96,7 +83,7 @@ internal sealed class PermitService(
     }
 
     /// <summary>Issues a permit as a signed QR code that a campaign's readers can verify.</summary>
-    public Task<(Guid Id, CertificateLink Link)> IssueAsync(Caller caller, string key, string campaign) =>
+    public Task<(Guid Id, CertificateLink Link, bool IsNew)> IssueAsync(Caller caller, string key, string campaign) =>
         audit.DoAsync(caller, PermitScopes.Write, key, async () =>
         {
             caller.EnsureScope(TallyScopes.Write);
@@ -105,14 +92,17 @@ internal sealed class PermitService(
                 throw new ProblemException(PermitProblems.CampaignUnknown);
             }
 
-            var outcome = await GetDossierGrainOrThrow(key).IssueCertificateAsync(campaign);
-            return outcome.Status switch
+            var grain = GetDossierGrainOrThrow(key);
+            var previous = await grain.GetAsync();
+            var outcome = await grain.IssueCertificateAsync(campaign);
+            var id = outcome.Status switch
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
                 IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
                 IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
-                _ => (outcome.Certificate!.Id, await links.CreateAsync(caller, campaign, outcome.Certificate.Id)),
+                _ => outcome.Certificate!.Id,
             };
+            return (id, await links.CreateAsync(caller, campaign, id), id != previous?.Certificate?.Id);
         });
 
     /// <summary>Returns a page of the log of validity checks, newest first.</summary>

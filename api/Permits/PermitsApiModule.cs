@@ -50,6 +50,7 @@ public sealed class PermitsApiModule : IApiModule
         var routes = app.MapGroup("").WithTags("Permits");
         routes.MapValidityCheck();
         routes.MapDossiers();
+        routes.MapDossierSource();
         routes.MapAlerts();
         routes.MapReports();
         routes.MapSchedules();

@@ -1,3 +1,6 @@
+using Actors.Spreadsheets;
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Permits;
 
 /// <summary>The endpoints for department statistics, monthly reports and the log of validity checks.</summary>
@@ -9,25 +12,47 @@ internal static class ReportEndpoints
     {
         app.MapGet("/api/permits/overview", GetOverviewAsync)
             .RequireScope(PermitScopes.Read)
-            .WithName("permitsOverview")
+            .WithName("getPermitsOverview")
             .WithSummary(
                 "Returns statistics for each department: pending dossiers, open alerts, and the decisions and "
                     + "processing times of the last seven days."
-            )
-            .Produces<PermitsOverview>();
+            );
         app.MapGet("/api/permits/reports", ListAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("listReports")
             .WithSummary(
-                "Lists monthly reports, ordered by month and department. By default, covers the last twelve months."
+                "Lists monthly reports, ordered by month and department. `from` and `to` are the first and last month, "
+                    + "such as 2026-01. By default, covers the last twelve months. Filter by `group` (department)."
+            );
+        app.MapGet("/api/permits/reports/{group}/{month}/report.xlsx", DownloadAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithBasicChallenge()
+            .WithName("downloadReport")
+            .WithSummary(
+                "Downloads a department's report for a past month, such as 2026-01, as an Excel workbook. "
+                    + "The report is computed first if necessary."
             )
-            .Produces<ReportPage>()
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .ProducesFile(Workbook.ContentType);
         app.MapGet("/api/permits/checks", ListChecksAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("listPermitChecks")
-            .WithSummary("Lists the public permit validity checks and who requested them, newest first.")
-            .Produces<PermitLookupPage>();
+            .WithSummary("Lists the public permit validity checks and who requested them, newest first.");
+    }
+
+    public static async Task<PushStreamHttpResult> CreateWorkbookAsync(
+        HttpContext http,
+        StoredReport report,
+        DossierLinkProvider linkProvider,
+        string? language
+    )
+    {
+        var workbookLanguage = http.GetDocumentLanguage(language, PermitLanguage.TranslationArea);
+        var links = await linkProvider.GetAsync(http.RequestAborted);
+        return TypedResults.Stream(
+            output => ReportWorkbook.WriteAsync(report, links, workbookLanguage, output, http.RequestAborted),
+            Workbook.ContentType,
+            ReportWorkbook.GetFileName(report.Report)
+        );
     }
 
     private static async Task<PermitsOverview> GetOverviewAsync(
@@ -37,81 +62,88 @@ internal static class ReportEndpoints
     )
     {
         var dashboard = await reports.GetOverviewAsync(caller, cancellationToken);
-        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To, reports.DownloadsPath);
+        return new PermitsOverview(dashboard.Groups, dashboard.From, dashboard.To);
     }
 
-    private static async Task<ReportPage> ListAsync(
+    private static Task<ListPage<MonthlyReportResponse>> ListAsync(
         Caller caller,
         PermitReportService reports,
         WorkCalendar calendar,
         TimeProvider time,
         string? from,
-        string? until,
+        string? to,
+        string? group,
+        [AsParameters] PageQuery query,
         CancellationToken cancellationToken
     )
     {
         var current = calendar.GetFirstDayOfMonth(time.GetUtcNow());
-        if (
-            ParseMonth(from, current.AddMonths(-12)) is not { } first
-            || ParseMonth(until, current) is not { } last
-            || last < first
-            || last > first.AddMonths(MaxMonths)
-        )
+        var first = from is null ? current.AddMonths(-12) : ParseMonth(from) ?? throw InvalidPeriod(nameof(from));
+        var last = to is null ? current : ParseMonth(to) ?? throw InvalidPeriod(nameof(to));
+        var months = ((last.Year - first.Year) * 12) + last.Month - first.Month;
+        if (months is < 0 or > MaxMonths)
         {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable(
-                    "'from' and 'until' must be months such as 2026-01, in order and at most {max} months apart.",
-                    MaxMonths
-                )
-            );
+            throw InvalidPeriod(to is null ? nameof(from) : nameof(to));
         }
 
-        return new ReportPage(await reports.ListReportsAsync(caller, first, last, cancellationToken));
+        return reports.SearchReportsAsync(caller, first, last, group, query, cancellationToken);
     }
 
-    private static async Task<PermitLookupPage> ListChecksAsync(
+    private static async Task<PushStreamHttpResult> DownloadAsync(
+        HttpContext http,
+        Caller caller,
+        PermitReportService reports,
+        DossierLinkProvider linkProvider,
+        string group,
+        string month,
+        string? language
+    )
+    {
+        var reportMonth = ParseMonth(month) ?? throw new ProblemException(PermitProblems.ReportUnknown);
+        var report = await reports.GetReportAsync(caller, group, reportMonth, http.RequestAborted);
+        return await CreateWorkbookAsync(http, report, linkProvider, language);
+    }
+
+    private static async Task<FeedPage<PermitLookup>> ListChecksAsync(
         Caller caller,
         PermitService permits,
         long? number,
-        long? before,
+        string? cursor,
         CancellationToken cancellationToken,
         int limit = 100
     )
     {
-        limit = Math.Clamp(limit, 1, 1_000);
+        Lists.ValidateLimit(limit);
+        long? before = cursor is null ? null : ParseCursor(cursor);
         var page = await permits.ListChecksAsync(caller, number, before, limit, cancellationToken);
-        return new PermitLookupPage(
+        return new FeedPage<PermitLookup>(
             [.. page.Select(row => row.Lookup)],
-            page.Length < limit ? null : page[^1].Position
+            page.Length < limit ? null : page[^1].Position.ToString(CultureInfo.InvariantCulture)
         );
     }
 
-    private static DateOnly? ParseMonth(string? text, DateOnly defaultMonth)
-    {
-        if (text is null)
-        {
-            return defaultMonth;
-        }
+    private static long ParseCursor(string cursor) =>
+        long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var position)
+            ? position
+            : throw ProblemException.ForField(
+                nameof(cursor),
+                Translatable("'cursor' must be a value returned by this endpoint.")
+            );
 
-        return DateOnly.TryParseExact(text, "yyyy-MM", out var month) ? month : null;
-    }
+    private static DateOnly? ParseMonth(string text) =>
+        DateOnly.TryParseExact(text, "yyyy-MM", out var month) ? month : null;
+
+    private static ProblemException InvalidPeriod(string parameter) =>
+        ProblemException.ForField(
+            parameter,
+            Translatable(
+                "'from' and 'to' must be months such as 2026-01, in order and at most {max} months apart.",
+                MaxMonths
+            )
+        );
 }
 
 /// <summary>The statistics of each department, ordered by department id.</summary>
 /// <param name="From">The first day of the seven-day period.</param>
 /// <param name="To">The last day of the period.</param>
-/// <param name="Downloads">The base path of the workbook downloads.</param>
-internal sealed record PermitsOverview(
-    ImmutableArray<DepartmentStatistics> Groups,
-    DateOnly From,
-    DateOnly To,
-    string Downloads
-);
-
-/// <summary>Monthly reports, ordered by month and department.</summary>
-internal sealed record ReportPage(IReadOnlyList<MonthlyReportResponse> Items);
-
-/// <summary>A page of validity checks, newest first.</summary>
-/// <param name="Before">The value to pass as <c>before</c> for the next page, or null on the last page.</param>
-internal sealed record PermitLookupPage(IReadOnlyList<PermitLookup> Items, long? Before);
+internal sealed record PermitsOverview(ImmutableArray<DepartmentStatistics> Groups, DateOnly From, DateOnly To);

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Permits;
 
 /// <summary>The endpoints that list and start scheduled jobs.</summary>
@@ -8,34 +10,66 @@ internal static class ScheduleEndpoints
         app.MapGet("/api/schedules", ListAsync)
             .RequireScope(PermitScopes.Read)
             .WithName("listSchedules")
-            .WithSummary("Lists the scheduled jobs with their next run time and recent runs.")
-            .Produces<IReadOnlyList<ScheduleResponse>>();
-        app.MapPost("/api/schedules/{name}/run", RunAsync)
+            .WithSummary("Lists the scheduled jobs with their next run time and recent runs.");
+        app.MapPost("/api/schedules/{id}/run", RunAsync)
             .RequireScope(PermitScopes.Admin)
             .WithName("runSchedule")
-            .WithSummary("Starts a scheduled job now, unless it is already running.")
-            .Produces<StartedRunResponse>(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary(
+                "Starts a scheduled job now, unless it is already running. `alerts` re-evaluates the alerts of all "
+                    + "dossiers, and `all-reports` recomputes all monthly reports."
+            );
+        app.MapGet("/api/schedules/{id}/runs/{runId}", GetRunAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("getScheduleRun")
+            .WithSummary("Returns a run of a scheduled job. It is finished once `ended` is set.");
     }
 
-    private static async Task<IReadOnlyList<ScheduleResponse>> ListAsync(
+    private static async Task<ListPage<ScheduleResponse>> ListAsync(
         HttpContext http,
         Caller caller,
         PermitScheduleService scheduleService,
+        [AsParameters] PageQuery query,
         CancellationToken cancellationToken
     )
     {
         var language = http.GetStaffLanguage();
         var schedules = await scheduleService.ListSchedulesAsync(caller, cancellationToken);
-        return [.. schedules.Select(schedule => schedule with { Runs = [.. schedule.Runs.Select(TranslateError)] })];
-
-        ScheduleRun TranslateError(ScheduleRun run) =>
-            run.Error is null ? run : run with { Error = language.Translate(RunErrorTexts.Describe(run.Error)) };
+        return schedules
+            .Page(query)
+            .Select(schedule =>
+                schedule with
+                {
+                    Runs = [.. schedule.Runs.Select(run => TranslateError(run, language))],
+                }
+            );
     }
 
-    private static async Task<IResult> RunAsync(Caller caller, PermitScheduleService schedules, string name) =>
-        Results.Accepted("/api/schedules", new StartedRunResponse(await schedules.RunScheduleAsync(caller, name)));
+    private static async Task<Accepted<StartedRunResponse>> RunAsync(
+        Caller caller,
+        PermitScheduleService schedules,
+        string id
+    )
+    {
+        var runId = await schedules.RunScheduleAsync(caller, id);
+        return TypedResults.Accepted($"/api/schedules/{id}/runs/{runId}", new StartedRunResponse(runId));
+    }
+
+    private static async Task<ScheduleRun> GetRunAsync(
+        HttpContext http,
+        Caller caller,
+        PermitScheduleService schedules,
+        string id,
+        Guid runId,
+        CancellationToken cancellationToken
+    )
+    {
+        var run = await schedules.GetRunAsync(caller, id, runId, cancellationToken);
+        return TranslateError(run, http.GetStaffLanguage());
+    }
+
+    private static ScheduleRun TranslateError(ScheduleRun run, Language language) =>
+        run.Error is null ? run : run with { Error = language.Translate(RunErrorTexts.Describe(run.Error)) };
 }
 
 /// <summary>The id of the run that was started or is already in progress.</summary>
-internal sealed record StartedRunResponse(Guid Run);
+internal sealed record StartedRunResponse(Guid Id);

@@ -1,6 +1,7 @@
 namespace Actors.Api.Permits;
 
 /// <summary>A scheduled job with its status and recent runs.</summary>
+/// <param name="Id">The job, such as <c>monthly-reports</c>.</param>
 /// <param name="Cron">
 /// A six-field cron expression (second, minute, hour, day, month, day of week), or <c>-</c> for never.
 /// </param>
@@ -8,7 +9,7 @@ namespace Actors.Api.Permits;
 /// <param name="LastSuccess">When the last successful run started, or null.</param>
 /// <param name="Runs">The last 20 runs, newest first.</param>
 internal sealed record ScheduleResponse(
-    string Name,
+    string Id,
     string Cron,
     bool Running,
     DateTimeOffset? Next,

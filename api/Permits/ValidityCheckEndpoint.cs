@@ -11,6 +11,7 @@ internal static class ValidityCheckEndpoint
 
     public static void MapValidityCheck(this IEndpointRouteBuilder app) =>
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
+            .AsForeignProtocol()
             .WithName("checkPermit")
             .WithSummary(
                 "Checks whether a permit is valid today, given its dossier number (`ds_id`) and the holder's birth "

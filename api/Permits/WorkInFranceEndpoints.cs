@@ -1,4 +1,5 @@
 using Actors.Spreadsheets;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Permits;
 
@@ -10,14 +11,14 @@ internal static class WorkInFranceEndpoints
 {
     public static void MapWorkInFranceRoutes(this IEndpointRouteBuilder app, string prefix)
     {
-        var routes = app.MapGroup("/api/" + prefix);
+        var routes = app.MapGroup("/api/" + prefix).AsForeignProtocol();
         routes
-            .MapGet("alerts/download", DownloadAlertsAsync)
+            .MapGet("alerts/download", AlertEndpoints.DownloadAsync)
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
-            .WithName("downloadAlerts")
+            .WithName("downloadWorkInFranceAlerts")
             .WithSummary("Downloads the open alerts as an Excel workbook.")
-            .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType);
+            .ProducesFile(Workbook.ContentType);
         routes
             .MapPost("alerts/sync-all", (Caller caller, PermitScheduleService schedules) =>
                 StartJobAsync(
@@ -28,18 +29,16 @@ internal static class WorkInFranceEndpoints
                 )
             )
             .RequireScope(PermitScopes.Admin)
-            .WithName("syncAlerts")
-            .WithSummary("Re-evaluates alerts for all dossiers.")
-            .Produces<WorkInFranceConfirmation>();
+            .WithName("syncWorkInFranceAlerts")
+            .WithSummary("Re-evaluates alerts for all dossiers.");
         routes
             .MapDelete("alerts", DeleteAlertsAsync)
             .RequireScope(PermitScopes.Admin)
-            .WithName("deleteAlerts")
+            .WithName("deleteWorkInFranceAlerts")
             .WithSummary(
                 "Deletes all alerts and their comments. "
                     + "An alert whose cause still exists is raised again when its dossier is next evaluated."
-            )
-            .Produces<WorkInFranceConfirmation>();
+            );
         routes
             .MapPost("monthly-reports/sync-all", (Caller caller, PermitScheduleService schedules) =>
                 StartJobAsync(
@@ -50,35 +49,15 @@ internal static class WorkInFranceEndpoints
                 )
             )
             .RequireScope(PermitScopes.Admin)
-            .WithName("syncReports")
-            .WithSummary("Recomputes all monthly reports.")
-            .Produces<WorkInFranceConfirmation>();
+            .WithName("syncWorkInFranceReports")
+            .WithSummary("Recomputes all monthly reports.");
         routes
             .MapGet("monthly-reports/{year}/{month}/{group}/download", DownloadReportAsync)
             .RequireScope(PermitScopes.Read)
             .WithBasicChallenge()
-            .WithName("downloadReport")
+            .WithName("downloadWorkInFranceReport")
             .WithSummary("Downloads a monthly report as an Excel workbook, computing it first if necessary.")
-            .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
-            .ProducesProblem(StatusCodes.Status404NotFound);
-    }
-
-    private static async Task<IResult> DownloadAlertsAsync(
-        HttpContext http,
-        Caller caller,
-        PermitAlertService alerts,
-        DossierLinkProvider linkProvider,
-        CancellationToken cancellationToken
-    )
-    {
-        var open = alerts.OpenAlertsAsync(caller, cancellationToken).SelectMany(page => page);
-        var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
-        var links = await linkProvider.GetAsync(cancellationToken);
-        return Results.Stream(
-            output => AlertWorkbook.WriteAsync(open, links, language, output, cancellationToken),
-            Workbook.ContentType,
-            AlertWorkbook.FileName
-        );
+            .ProducesFile(Workbook.ContentType);
     }
 
     private static async Task<WorkInFranceConfirmation> StartJobAsync(
@@ -98,7 +77,7 @@ internal static class WorkInFranceEndpoints
         CancellationToken cancellationToken
     ) => new($"{await alerts.DeleteAlertsAsync(caller, cancellationToken)} alerts deleted!");
 
-    private static async Task<IResult> DownloadReportAsync(
+    private static async Task<PushStreamHttpResult> DownloadReportAsync(
         HttpContext http,
         Caller caller,
         PermitReportService reports,
@@ -106,6 +85,7 @@ internal static class WorkInFranceEndpoints
         string year,
         string month,
         string group,
+        string? language,
         CancellationToken cancellationToken
     )
     {
@@ -118,12 +98,6 @@ internal static class WorkInFranceEndpoints
         }
 
         var report = await reports.GetReportAsync(caller, group, reportMonth, cancellationToken);
-        var language = http.GetDocumentLanguage(PermitLanguage.TranslationArea);
-        var links = await linkProvider.GetAsync(cancellationToken);
-        return Results.Stream(
-            output => ReportWorkbook.WriteAsync(report, links, language, output, cancellationToken),
-            Workbook.ContentType,
-            ReportWorkbook.GetFileName(report.Report)
-        );
+        return await ReportEndpoints.CreateWorkbookAsync(http, report, linkProvider, language);
     }
 }

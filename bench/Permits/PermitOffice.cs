@@ -33,10 +33,7 @@ internal static class PermitOffice
                 async () =>
                 {
                     using var workbook = await staff.GetAsync(
-                        new Uri(
-                            $"/api/20190501/monthly-reports/{month.Year}/{month.Month}/75/download",
-                            UriKind.Relative
-                        )
+                        new Uri($"/api/permits/reports/75/{month:yyyy-MM}/report.xlsx", UriKind.Relative)
                     );
                     await workbook.EnsureSuccessStatusCode().Content.ReadAsByteArrayAsync();
                 }
@@ -101,16 +98,13 @@ internal static class PermitOffice
             new Uri($"/api/schedules/{schedule}/run", UriKind.Relative),
             content: null
         );
-        var run = (string?)JsonNode.Parse(await started.EnsureSuccessStatusCode().Content.ReadAsStringAsync())!["run"];
+        var status = started.EnsureSuccessStatusCode().Headers.Location;
         while (true)
         {
-            var schedules = JsonNode
-                .Parse(await staff.GetStringAsync(new Uri("/api/schedules", UriKind.Relative)))!
-                .AsArray();
-            var runs = schedules.Single(item => (string?)item!["name"] == schedule)!["runs"]!.AsArray();
-            if (runs.FirstOrDefault(item => (string?)item!["id"] == run) is { } found && found["ended"] is not null)
+            var run = JsonNode.Parse(await staff.GetStringAsync(status))!;
+            if (run["ended"] is not null)
             {
-                Console.WriteLine($"  {found["done"]} dossiers changed; {found["error"] ?? "no error"}");
+                Console.WriteLine($"  {run["done"]} dossiers changed; {run["error"] ?? "no error"}");
                 return;
             }
 

@@ -42,17 +42,9 @@ internal sealed partial class ScheduleGrain(
             return;
         }
 
-        if (state.State.Run is { } interruptedId)
+        if (state.State.Run is not null)
         {
-            var interrupted = new ScheduleRun(
-                interruptedId,
-                JobName,
-                state.State.Started ?? now,
-                now,
-                Done: 0,
-                CodedText.Encode(RunError.Interrupted)
-            );
-            await runs.WriteAsync(interrupted, CancellationToken.None);
+            // The run was interrupted.
             await StartRunAsync(now);
         }
         else if (state.State.Cron != Cron)
@@ -95,8 +87,24 @@ internal sealed partial class ScheduleGrain(
 
     private async Task<Guid> StartRunAsync(DateTimeOffset now)
     {
+        if (state.State.Run is { } interruptedId)
+        {
+            var interrupted = new ScheduleRun(
+                interruptedId,
+                JobName,
+                state.State.Started ?? now,
+                now,
+                Done: 0,
+                CodedText.Encode(RunError.Interrupted)
+            );
+            await runs.WriteAsync(interrupted, CancellationToken.None);
+        }
+
         var run = new ScheduleRun(Guid.NewGuid(), JobName, now, Ended: null, Done: 0, Error: null);
         await StoreAsync(state.State with { Run = run.Id, Started = now, Cron = Cron, Next = GetNextOccurrence(now) });
+
+        // Store the run before returning its ID, so that the caller can read its status at once.
+        await runs.WriteAsync(run, CancellationToken.None);
         _currentRunId = run.Id;
 
         // Run the job on an interleaving timer, so that this call returns immediately and other calls are not blocked.
@@ -115,7 +123,6 @@ internal sealed partial class ScheduleGrain(
     {
         try
         {
-            await runs.WriteAsync(run, cancellationToken);
             var ended = await ExecuteJobAsync(run, cancellationToken);
             if (cancellationToken.IsCancellationRequested)
             {

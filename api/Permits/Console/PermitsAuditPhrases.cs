@@ -25,19 +25,25 @@ internal static class PermitsAuditPhrases
             "SearchAlerts",
             "OpenAlerts",
             "GET /api/alerts",
+            "GET /api/alerts.xlsx",
             "GET /api/alerts/search",
             "GET /api/20190501/alerts/download"
         ),
         new(Translatable("Updated an alert"), "ChangeAlert", "PATCH /api/alerts/*/*"),
-        new(Translatable("Deleted all alerts"), "DeleteAlerts", "DELETE /api/20190501/alerts"),
+        new(Translatable("Deleted all alerts"), "DeleteAlerts", "DELETE /api/alerts", "DELETE /api/20190501/alerts"),
         new(
             Translatable("Downloaded a monthly report"),
             "GetReport",
+            "GET /api/permits/reports/*/*/report.xlsx",
             "GET /api/20190501/monthly-reports/*/*/*/download"
         ),
-        new(Translatable("Changed the dossier source or its fields"), "SaveDossierSource"),
-        new(Translatable("Tested the dossier source"), "TestDossierSource"),
-        new(Translatable("Deleted dossiers from an earlier source"), "DeleteEarlierDossiers"),
+        new(Translatable("Changed the dossier source or its fields"), "SaveDossierSource", "PUT /api/permits/source"),
+        new(Translatable("Tested the dossier source"), "TestDossierSource", "POST /api/permits/source/test"),
+        new(
+            Translatable("Deleted dossiers from an earlier source"),
+            "DeleteEarlierDossiers",
+            "POST /api/permits/source/earlier-dossiers/purge"
+        ),
         new(Translatable("Viewed permit checks"), "ListChecks", "GET /api/permits/checks"),
         new(
             Translatable("Ran a scheduled task"),

@@ -2,9 +2,4 @@ namespace Actors.Permits;
 
 /// <summary>The filter for listing alerts. Properties that are null are not filtered on.</summary>
 /// <param name="IsOpen">True for open alerts, false for closed ones.</param>
-public sealed record AlertFilter(
-    string? Group = null,
-    AlertCode? Code = null,
-    bool? IsOpen = null,
-    AlertMail? Mail = null
-);
+public sealed record AlertFilter(bool? IsOpen = null, AlertMail? Mail = null);

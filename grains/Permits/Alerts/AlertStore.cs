@@ -16,8 +16,6 @@ public sealed class AlertStore(Tables tables)
         var rows =
             "SELECT opened_at, key, code, record FROM permit_alert"
             + " WHERE (opened_at, key, code) > (@openedAt, @key, @lastCode)"
-            + (filter.Group is null ? "" : " AND group_id = @Group")
-            + (filter.Code is null ? "" : " AND code = @Code")
             + (filter.Mail is null ? "" : " AND mail = @Mail");
         // The index orders open and closed alerts separately. To list both and still use it, combine two queries.
         var listed = filter.IsOpen switch
@@ -34,8 +32,6 @@ public sealed class AlertStore(Tables tables)
                 key = after?.Key ?? "",
                 lastCode = (int?)after?.Code ?? 0,
                 limit,
-                filter.Group,
-                filter.Code,
                 filter.Mail,
             },
             (AlertRow row) => DossierCodec.Decode<PermitAlert>(row.Record),
@@ -68,7 +64,7 @@ public sealed class AlertStore(Tables tables)
                 TextSearchSql = "key",
                 Sorts =
                 {
-                    ["dossier"] = "key",
+                    ["dossierId"] = "key",
                     ["code"] = "code",
                     ["openedAt"] = "opened_at",
                 },

@@ -363,21 +363,6 @@ public sealed class DossierStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns a page of the dossiers that have missing or invalid data, ordered by key.</summary>
-    public ValueTask<ImmutableArray<FaultyDossier>> ListFaultyAsync(
-        string? after,
-        int limit,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            $"""
-            SELECT {FaultyDossierColumns} FROM permit_case WHERE faults IS NOT NULL AND key > @after ORDER BY key LIMIT @limit
-            """,
-            new { after = after ?? "", limit },
-            (FaultyDossierRow row) => row.ToDossier(),
-            cancellationToken
-        );
-
     /// <summary>Searches the dossiers that have missing or invalid data, by dossier key or department.</summary>
     public Task<ListPage<FaultyDossier>> SearchFaultyAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync(
@@ -387,7 +372,7 @@ public sealed class DossierStore(Tables tables)
                 TextSearchSql = "key || ' ' || group_id || ' ' || group_label",
                 Sorts =
                 {
-                    ["dossier"] = "key",
+                    ["id"] = "key",
                     ["group"] = "group_id",
                     ["savedAt"] = "saved_at",
                 },

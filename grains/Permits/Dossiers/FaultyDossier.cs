@@ -9,7 +9,7 @@ namespace Actors.Permits;
 /// each is an error code with its arguments.
 /// </param>
 public sealed record FaultyDossier(
-    [property: JsonPropertyName("dossier")] string Key,
+    [property: JsonPropertyName("id")] string Key,
     DossierGroup Group,
     DateTimeOffset SavedAt,
     ImmutableArray<string> Faults

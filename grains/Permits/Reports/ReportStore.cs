@@ -9,7 +9,8 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
     /// </summary>
     internal const string IsLongPermitSql = "coalesce(state = 3 AND ends - starts + 1 >= 91, false)";
 
-    private const string SelectSql = "SELECT report, revision, computed_at, mailed_at FROM permit_report";
+    private const string Columns = "report, revision, computed_at, mailed_at";
+    private const string SelectSql = $"SELECT {Columns} FROM permit_report";
     private const string KeyFilterSql = "month = @month AND group_id = @group";
 
     public ValueTask<StoredReport?> ReadAsync(string group, DateOnly month, CancellationToken cancellationToken) =>
@@ -91,6 +92,31 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         tables.ListAsync(
             $"{SelectSql} WHERE month >= @from AND month <= @until ORDER BY month, group_id",
             new { from = from.DayNumber, until = until.DayNumber },
+            (ReportRow row) => row.ToReport(),
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of the reports for a range of months, inclusive, by month and department.</summary>
+    /// <param name="group">A department's ID, or null for all departments.</param>
+    public Task<ListPage<StoredReport>> SearchAsync(
+        DateOnly from,
+        DateOnly until,
+        string? group,
+        PageQuery query,
+        CancellationToken cancellationToken
+    ) =>
+        tables.PageAsync(
+            new(Columns, "permit_report", "month, group_id")
+            {
+                Where = "month >= @from AND month <= @until" + (group is null ? "" : " AND group_id = @group"),
+            },
+            query.ToListQuery(),
+            new
+            {
+                from = from.DayNumber,
+                until = until.DayNumber,
+                group = ColumnText.Truncate(group ?? ""),
+            },
             (ReportRow row) => row.ToReport(),
             cancellationToken
         );

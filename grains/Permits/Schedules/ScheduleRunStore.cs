@@ -16,6 +16,13 @@ public sealed class ScheduleRunStore(Tables tables)
             cancellationToken
         );
 
+    public ValueTask<ScheduleRun?> FindAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.FindAsync<ScheduleRun>(
+            "SELECT id, schedule, started, ended, done, error FROM permit_run WHERE id = @id",
+            new { id },
+            cancellationToken
+        );
+
     /// <summary>Returns the latest runs of a schedule, newest first.</summary>
     public ValueTask<ImmutableArray<ScheduleRun>> ListAsync(
         string schedule,

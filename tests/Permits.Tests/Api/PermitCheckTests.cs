@@ -62,6 +62,21 @@ public sealed class PermitCheckTests(PermitApi api)
     }
 
     [Fact]
+    public async Task ListChecks_WithACursor_ContinuesWithOlderChecks()
+    {
+        await CheckPermitAsync("200301", "1990-12-10");
+        await api.PutDossierAsync(new SampleDossier().WithNumber(200_301).WithDates(api.Today, api.Today));
+        await CheckPermitAsync("200301", "1990-12-10");
+
+        var newest = await api.GetJsonAsync("/api/permits/checks?number=200301&limit=1");
+        var older = await api.GetJsonAsync($"/api/permits/checks?number=200301&cursor={newest["cursor"]}");
+
+        Assert.True((bool)Assert.Single(newest["items"]!.AsArray())!["isValid"]!);
+        Assert.False((bool)Assert.Single(older["items"]!.AsArray())!["isValid"]!);
+        Assert.Null(older["cursor"]);
+    }
+
+    [Fact]
     public async Task Check_FromAnotherOrigin_IsAllowedByCors()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/api/v1/apt_validity_check/200001/1990-12-10")

@@ -11,6 +11,43 @@ public sealed class PermitStaffTests(PermitApi api)
     private static readonly DateTimeOffset s_decisionTime = new(2026, 1, 6, 10, 0, 0, TimeSpan.Zero);
 
     [Fact]
+    public async Task PutDossier_Twice_CreatesAndThenReplaces()
+    {
+        var dossier = new SampleDossier().WithNumber(400_010);
+        var path = $"/api/dossiers/{dossier.Key}";
+
+        using var created = await api.SendAsync(HttpMethod.Put, path, dossier.ToString());
+        using var replaced = await api.SendAsync(
+            HttpMethod.Put,
+            path,
+            dossier.WithState("refused", api.Now).ToString()
+        );
+
+        Assert.Equal((HttpStatusCode.Created, HttpStatusCode.OK), (created.StatusCode, replaced.StatusCode));
+        var stored = await api.GetJsonAsync(created.Headers.Location!.ToString());
+        Assert.Equal((dossier.Key, "refused"), ((string?)stored["id"], (string?)stored["record"]!["state"]));
+    }
+
+    [Fact]
+    public async Task IssuePermit_Twice_CreatesOneCertificate()
+    {
+        const string Body = """{"campaignId":"permits"}""";
+        var dossier = new SampleDossier().WithNumber(400_011).WithDates(api.Today, api.Today.AddDays(30));
+        var path = $"/api/dossiers/{dossier.Key}";
+        await api.PutDossierAsync(dossier);
+        using var campaign = await api.SendAsync(HttpMethod.Put, "/api/campaigns/permits", """{"name":"Permits"}""");
+
+        using var issued = await api.SendAsync(HttpMethod.Post, $"{path}/certificate", Body);
+        using var repeated = await api.SendAsync(HttpMethod.Post, $"{path}/certificate", Body);
+
+        Assert.Equal((HttpStatusCode.Created, HttpStatusCode.OK), (issued.StatusCode, repeated.StatusCode));
+        var id = (string)(await repeated.ReadJsonAsync())["id"]!;
+        Assert.Equal(id, (string?)(await api.GetJsonAsync(path))["certificateId"]);
+        var certificate = await api.GetJsonAsync(issued.Headers.Location!.ToString());
+        Assert.Contains(id, certificate.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Dossier_WithInvalidFields_IsStoredAndListed()
     {
         var dossier = new SampleDossier().WithNumber(400_001).WithState("closed", s_decisionTime);
@@ -26,9 +63,9 @@ public sealed class PermitStaffTests(PermitApi api)
         );
         Assert.Contains(
             "123-400001",
-            (await api.GetJsonAsync("/api/dossiers?faulty=true&limit=1000"))["items"]!
+            (await api.GetJsonAsync("/api/dossiers/problems?limit=1000"))["items"]!
                 .AsArray()
-                .Select(item => (string?)item!["dossier"])
+                .Select(item => (string?)item!["id"])
         );
         Assert.Equal(1, (int)(await api.GetJsonAsync("/api/dossiers/problems?search=400001"))["total"]!);
         var english = await api.GetJsonAsync("/api/dossiers/123-400001?language=en");
@@ -89,11 +126,11 @@ public sealed class PermitStaffTests(PermitApi api)
         }
 
         var found = new List<string?>();
-        for (var next = ""; next is not null; )
+        for (var offset = 0; offset < 5; offset += 2)
         {
-            var page = await api.GetJsonAsync($"/api/alerts?group=13&code=102&open=true&limit=2{next}");
-            found.AddRange(page["items"]!.AsArray().Select(item => (string?)item!["dossier"]));
-            next = page["cursor"] is { } cursor ? $"&after={cursor}" : null;
+            var page = await api.GetJsonAsync($"/api/alerts?group=13&code=102&open=true&limit=2&offset={offset}");
+            found.AddRange(page["items"]!.AsArray().Select(item => (string?)item!["dossierId"]));
+            Assert.Equal(5, (int)page["total"]!);
         }
 
         Assert.Equal(
@@ -113,19 +150,49 @@ public sealed class PermitStaffTests(PermitApi api)
             )
         );
         var left = await api.GetJsonAsync(
-            "/api/alerts/search?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossier&limit=1"
+            "/api/alerts?group=13&code=102&open=true&handled=false&snoozed=false&sort=dossierId&limit=1"
         );
-        Assert.Equal((4, "123-400101"), ((int)left["total"]!, (string?)left["items"]![0]!["dossier"]));
+        Assert.Equal((4, "123-400101"), ((int)left["total"]!, (string?)left["items"]![0]!["dossierId"]));
     }
 
     [Theory]
-    [InlineData("/api/alerts/search?code=7")]
-    [InlineData("/api/alerts/search?sort=record")]
-    [InlineData("/api/dossiers/problems?limit=0")]
-    public async Task Search_WithAnInvalidParameter_IsRefused(string path)
+    [InlineData("/api/alerts?code=7", "code")]
+    [InlineData("/api/alerts?sort=record", "sort")]
+    [InlineData("/api/dossiers/problems?limit=0", "limit")]
+    [InlineData("/api/permits/checks?limit=0", "limit")]
+    [InlineData("/api/permits/reports?from=9999-12", "from")]
+    [InlineData("/api/permits/reports?to=May", "to")]
+    public async Task List_WithAnInvalidParameter_NamesIt(string path, string parameter)
     {
         using var response = await api.SendAsync(HttpMethod.Get, path);
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.NotNull(problem["errors"]?[parameter]);
+    }
+
+    [Fact]
+    public async Task DeleteAlerts_RemovesThemButKeepsTheDossier()
+    {
+        var dossier = new SampleDossier().WithNumber(400_110).WithDates(s_permitStart, ends: null);
+        await api.PutDossierAsync(dossier);
+        Assert.Equal(1, (int)(await api.GetJsonAsync($"/api/alerts?search={dossier.Key}"))["total"]!);
+
+        using var response = await api.SendAsync(HttpMethod.Delete, "/api/alerts");
+
+        Assert.Equal(HttpStatusCode.NoContent, response.StatusCode);
+        Assert.Empty((await api.GetJsonAsync($"/api/dossiers/{dossier.Key}"))["alerts"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task DeleteAlerts_WithAFilter_DeletesNothing()
+    {
+        var dossier = new SampleDossier().WithNumber(400_119).WithDates(s_permitStart, ends: null);
+        await api.PutDossierAsync(dossier);
+
+        using var response = await api.SendAsync(HttpMethod.Delete, "/api/alerts?handled=true");
+
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.Single((await api.GetJsonAsync($"/api/dossiers/{dossier.Key}"))["alerts"]!.AsArray());
     }
 
     [Fact]
@@ -150,7 +217,7 @@ public sealed class PermitStaffTests(PermitApi api)
 
         var report = await response.ReadJsonAsync();
         Assert.Equal((2, 1, 2), ((int)report["saved"]!, (int)report["unchanged"]!, (int)report["refusedCount"]!));
-        Assert.Equal("""[{"line":6,"key":"123-400201","firstLine":1}]""", report["repeated"]!.ToJsonString());
+        Assert.Equal("""[{"line":6,"dossierId":"123-400201","firstLine":1}]""", report["repeated"]!.ToJsonString());
         Assert.Equal([3, 4], report["refused"]!.AsArray().Select(line => (int)line!["line"]!).Order());
     }
 
@@ -177,14 +244,13 @@ public sealed class PermitStaffTests(PermitApi api)
         Assert.Equal("Ada", (string?)(await api.GetJsonAsync($"/api/dossiers/123-{number}"))["record"]!["firstName"]);
     }
 
-    [Fact]
-    public async Task Download_RequiresAToken_AndAcceptsItAsABasicPassword()
+    [Theory]
+    [InlineData("/api/alerts.xlsx")]
+    [InlineData(PermitApi.WorkInFrancePrefix + "/alerts/download")]
+    public async Task Download_RequiresAToken_AndAcceptsItAsABasicPassword(string path)
     {
         using var browser = api.CreateClient();
-        using var challenged = await browser.GetAsync(
-            $"{PermitApi.WorkInFrancePrefix}/alerts/download".ToUri(),
-            TestContext.Current.CancellationToken
-        );
+        using var challenged = await browser.GetAsync(path.ToUri(), TestContext.Current.CancellationToken);
         Assert.Equal(HttpStatusCode.Unauthorized, challenged.StatusCode);
         Assert.Contains(challenged.Headers.WwwAuthenticate, challenge => challenge.Scheme == "Basic");
 
@@ -192,10 +258,7 @@ public sealed class PermitStaffTests(PermitApi api)
             "Basic",
             Convert.ToBase64String(Encoding.UTF8.GetBytes($"anybody:{ApiFactory.AdminToken}"))
         );
-        using var workbook = await browser.GetAsync(
-            $"{PermitApi.WorkInFrancePrefix}/alerts/download".ToUri(),
-            TestContext.Current.CancellationToken
-        );
+        using var workbook = await browser.GetAsync(path.ToUri(), TestContext.Current.CancellationToken);
 
         Assert.Equal(HttpStatusCode.OK, workbook.StatusCode);
         Assert.Equal(
@@ -252,6 +315,35 @@ public sealed class PermitStaffTests(PermitApi api)
     }
 
     [Fact]
+    public async Task MonthlyReports_AreFilteredAndPaged_AndLinkToTheirWorkbooks()
+    {
+        const string Quarter = "/api/permits/reports?from=2019-01&to=2019-03";
+        await api.PutDossierAsync(new SampleDossier().WithNumber(400_302));
+        foreach (var month in (string[])["2019-01", "2019-03", "2019-04"])
+        {
+            using var computed = await api.SendAsync(HttpMethod.Get, $"/api/permits/reports/75/{month}/report.xlsx");
+            computed.EnsureSuccessStatusCode();
+        }
+
+        var page = await api.GetJsonAsync($"{Quarter}&group=75&offset=1&limit=1");
+
+        Assert.Equal(2, (int)page["total"]!);
+        using var workbook = await api.SendAsync(HttpMethod.Get, (string)page["items"]![0]!["url"]!);
+        Assert.Equal("WIF_2019-03_ud75.xlsx", workbook.Content.Headers.ContentDisposition?.FileNameStar);
+        Assert.Equal(0, (int)(await api.GetJsonAsync($"{Quarter}&group=13"))["total"]!);
+    }
+
+    [Fact]
+    public async Task Overview_ListsTheDepartments()
+    {
+        await api.PutDossierAsync(new SampleDossier().WithNumber(400_303));
+
+        var overview = await api.GetJsonAsync("/api/permits/overview");
+
+        Assert.Contains("75", overview["groups"]!.AsArray().Select(row => (string?)row!["group"]!["id"]));
+    }
+
+    [Fact]
     public async Task Schedule_CanBeRunOnDemand()
     {
         using var unknown = await api.SendAsync(HttpMethod.Post, "/api/schedules/nothing/run");
@@ -260,12 +352,15 @@ public sealed class PermitStaffTests(PermitApi api)
         using var started = await api.SendAsync(HttpMethod.Post, "/api/schedules/validity-cleaning/run");
 
         Assert.Equal(HttpStatusCode.Accepted, started.StatusCode);
-        var run = (string?)(await started.ReadJsonAsync())["run"];
-        await api.StaffClient.GetUntilAsync("/api/schedules", schedules =>
-        {
-            var cleaning = schedules.AsArray().Single(schedule => (string?)schedule!["name"] == "validity-cleaning")!;
-            return cleaning["runs"]!.AsArray().Any(one => (string?)one!["id"] == run && one["ended"] is not null);
-        });
+        var runId = (string?)(await started.ReadJsonAsync())["id"];
+        var status = started.Headers.Location!.ToString();
+        Assert.Equal(runId, (string?)(await api.GetJsonAsync(status))["id"]);
+        await api.StaffClient.GetUntilAsync(status, run => run["ended"] is not null);
+        var schedules = (await api.GetJsonAsync("/api/schedules"))["items"]!.AsArray();
+        var cleaning = schedules.Single(schedule => (string?)schedule!["id"] == "validity-cleaning")!;
+        Assert.Contains(runId, cleaning["runs"]!.AsArray().Select(run => (string?)run!["id"]));
+        using var elsewhere = await api.SendAsync(HttpMethod.Get, $"/api/schedules/alerts/runs/{runId}");
+        await elsewhere.ShouldBeProblemAsync(HttpStatusCode.NotFound, "run_unknown");
     }
 
     [Theory]
@@ -278,13 +373,13 @@ public sealed class PermitStaffTests(PermitApi api)
     [InlineData(
         "POST",
         "/api/dossiers/123-999999/certificate",
-        """{"campaign":"x"}""",
+        """{"campaignId":"x"}""",
         HttpStatusCode.NotFound,
         "dossier_unknown"
     )]
     [InlineData("GET", "/api/alerts?code=7", null, HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("GET", "/api/alerts?after=%00", null, HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("GET", "/api/alerts?after=AAAA", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/permits/checks?cursor=%00", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/permits/checks?cursor=AAAA", null, HttpStatusCode.BadRequest, "invalid")]
     [InlineData(
         "PATCH",
         "/api/alerts/123-999999/100",
@@ -294,7 +389,8 @@ public sealed class PermitStaffTests(PermitApi api)
     )]
     [InlineData("PATCH", "/api/alerts/123-999999/7", """{"handled":true}""", HttpStatusCode.NotFound, "alert_unknown")]
     [InlineData("GET", "/api/permits/reports?from=2026-13", null, HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("GET", "/api/permits/reports?from=2000-01&until=2026-01", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/permits/reports?from=2000-01&to=2026-01", null, HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("GET", "/api/permits/reports/75/2020-13/report.xlsx", null, HttpStatusCode.NotFound, "report_unknown")]
     public async Task InvalidRequest_ReturnsAProblemCode(
         string method,
         string path,

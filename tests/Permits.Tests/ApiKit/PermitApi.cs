@@ -21,7 +21,7 @@ public sealed class PermitApi : AdjustableClockApi
     public async Task<JsonNode> PutDossierAsync(SampleDossier dossier)
     {
         using var response = await SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        response.EnsureSuccessStatusCode();
         return await response.ReadJsonAsync();
     }
 

@@ -46,7 +46,7 @@ public sealed class DossierSourceConsoleTests(ConsoleHost host) : IClassFixture<
             (string?)(await host.GetAsync($"/api/dossiers/{dossier.Key}"))["url"]
         );
         var mail = await host.AdminClient.GetStringAsync(
-            new Uri("/api/mails/alert-100/preview?format=text&language=en", UriKind.Relative),
+            new Uri("/api/mails/alert-100/preview.txt?language=en", UriKind.Relative),
             TestContext.Current.CancellationToken
         );
         Assert.StartsWith("Subject: Error in your permit no.", mail, StringComparison.Ordinal);

@@ -18,7 +18,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         await page.FillAsync("Internal comment", "Seen on <b>Monday</b>");
         await page.SubmitAsync();
         page.ShouldHaveRow(key, "Seen on <b>Monday</b>", "Mark as unhandled");
-        var alert = Assert.Single(await host.ListItemsAsync($"/api/alerts/search?search={key}"));
+        var alert = Assert.Single(await host.ListItemsAsync($"/api/alerts?search={key}"));
         Assert.Equal(("admin", "Seen on <b>Monday</b>"), ((string?)alert["handledBy"], (string?)alert["comment"]));
 
         await page.ClickAsync("Snooze", within: key);
@@ -66,9 +66,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     {
         var dossier = new SampleDossier().WithNumber(number).WithDates(starts: null, new DateOnly(2026, 7, 14));
         await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
-        await host.AdminClient.GetUntilAsync($"/api/alerts/search?search={dossier.Key}", alerts =>
-            (int?)alerts["total"] == 1
-        );
+        await host.AdminClient.GetUntilAsync($"/api/alerts?search={dossier.Key}", alerts => (int?)alerts["total"] == 1);
         return dossier.Key;
     }
 }

@@ -6,11 +6,11 @@ public sealed class MailPreviewTests(SharedApiFactory api)
 
     [Theory]
     [InlineData("", "text/html", "<p>Votre autorisation provisoire de travail nº 567890")]
-    [InlineData("?format=text", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
-    public async Task Preview_FillsTheTemplateWithExampleData(string query, string type, string expected)
+    [InlineData(".txt", "text/plain", "Subject: Erreur sur votre APT Work In France nº 567890")]
+    public async Task Preview_FillsTheTemplateWithExampleData(string suffix, string type, string expected)
     {
         using var client = api.CreateClientWithToken(await CreateTokenAsync("permits.read"));
-        using var response = await client.GetAsync($"/api/mails/alert-103/preview{query}".ToUri(), Cancellation);
+        using var response = await client.GetAsync($"/api/mails/alert-103/preview{suffix}".ToUri(), Cancellation);
 
         Assert.Equal((HttpStatusCode.OK, type), (response.StatusCode, response.Content.Headers.ContentType?.MediaType));
         Assert.Contains(expected, await response.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
@@ -23,16 +23,13 @@ public sealed class MailPreviewTests(SharedApiFactory api)
 
     [Theory]
     [InlineData("", "Subject: Erreur sur votre")]
-    [InlineData("&language=en", "Subject: Error in your")]
+    [InlineData("?language=en", "Subject: Error in your")]
     public async Task Preview_FollowsTheQuery_ButNotTheBrowsersLanguage(string query, string expected)
     {
         using var client = api.CreateClientWithToken();
         client.DefaultRequestHeaders.AcceptLanguage.ParseAdd("de");
 
-        var mail = await client.GetStringAsync(
-            $"/api/mails/alert-103/preview?format=text{query}".ToUri(),
-            Cancellation
-        );
+        var mail = await client.GetStringAsync($"/api/mails/alert-103/preview.txt{query}".ToUri(), Cancellation);
 
         Assert.StartsWith(expected, mail, StringComparison.Ordinal);
     }
@@ -40,12 +37,8 @@ public sealed class MailPreviewTests(SharedApiFactory api)
     [Theory]
     [InlineData("alert-104/preview", HttpStatusCode.NotFound, "alert-103")]
     [InlineData("..%2Falert-103/preview", HttpStatusCode.NotFound, "alert-103")]
-    [InlineData("alert-103/preview?format=pdf", HttpStatusCode.BadRequest, "html or text")]
-    public async Task Get_UnknownTemplateOrFormat_ListsTheValidValues(
-        string path,
-        HttpStatusCode status,
-        string expected
-    )
+    [InlineData("alert-104/preview.txt", HttpStatusCode.NotFound, "alert-103")]
+    public async Task Get_UnknownTemplate_ListsTheValidValues(string path, HttpStatusCode status, string expected)
     {
         using var client = api.CreateClientWithToken();
         using var response = await client.GetAsync($"/api/mails/{path}".ToUri(), Cancellation);

@@ -44,6 +44,8 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "month",
             "group",
             "template",
+            "dossierId",
+            "runId",
             "documentName",
             "reference",
             "name",
@@ -63,10 +65,12 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     /// <summary>Routes in which a parameter named in <see cref="s_secretParameters"/> is not secret.</summary>
     private static readonly HashSet<string> s_exemptRoutes = new(
         [
-            // Here, key identifies a dossier and code identifies an alert rule.
-            "/api/alerts/{key}/{code:int}",
-            "/api/dossiers/{key}",
-            "/api/dossiers/{key}/certificate",
+            // Here, id identifies a dossier or a schedule, and code identifies an alert rule.
+            "/api/alerts/{dossierId}/{code:int}",
+            "/api/dossiers/{id}",
+            "/api/dossiers/{id}/certificate",
+            "/api/schedules/{id}/run",
+            "/api/schedules/{id}/runs/{runId}",
             // These IDs are public.
             "/api/sessions/{id}",
             "/api/tokens/{id}",

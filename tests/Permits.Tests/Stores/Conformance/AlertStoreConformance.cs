@@ -55,16 +55,11 @@ public abstract class AlertStoreConformance<THarness> : StorageConformance<THarn
             )
         );
 
-        Assert.Equal(["b 100", "b 103"], await ListKeysAsync(new AlertFilter(Group: "01")));
-        Assert.Equal(["b 100", "a 100"], await ListKeysAsync(new AlertFilter(Code: AlertCode.StartMissing)));
         Assert.Equal(["b 100", "a 103", "a 100"], await ListKeysAsync(new AlertFilter(IsOpen: true)));
         Assert.Equal(["b 103", "a 101"], await ListKeysAsync(new AlertFilter(IsOpen: false)));
         Assert.Equal(["b 100", "a 103", "a 101"], await ListKeysAsync(new AlertFilter(Mail: AlertMail.ToSend)));
-        Assert.Equal(
-            ["a 103"],
-            await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: true, AlertMail.ToSend))
-        );
-        Assert.Empty(await ListKeysAsync(new AlertFilter("75", AlertCode.TooLong, IsOpen: false, AlertMail.ToSend)));
+        Assert.Equal(["b 100", "a 103"], await ListKeysAsync(new AlertFilter(IsOpen: true, AlertMail.ToSend)));
+        Assert.Empty(await ListKeysAsync(new AlertFilter(IsOpen: false, AlertMail.Sent)));
         var last = PermitSample.CreateAlert("a", AlertCode.TooLong, opened: 1);
         Assert.Equal(
             ["a 100"],

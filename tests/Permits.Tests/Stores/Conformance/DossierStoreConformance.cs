@@ -22,7 +22,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             await store.WriteAsync(dossier, Cancellation);
         }
 
-        var page = await store.SearchFaultyAsync(new("paris", "dossier", Descending: true, Limit: 1), Cancellation);
+        var page = await store.SearchFaultyAsync(new("paris", "id", Descending: true, Limit: 1), Cancellation);
 
         Assert.Equal(("b", 2), (Assert.Single(page.Items).Key, page.Total));
     }
@@ -352,11 +352,14 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         );
         Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
         Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
-        Assert.Equal([text], Assert.Single(await Dossiers.ListFaultyAsync(after: null, 1, Cancellation)).Faults);
+        Assert.Equal(
+            [text],
+            Assert.Single((await Dossiers.SearchFaultyAsync(new(Limit: 1), Cancellation)).Items).Faults
+        );
     }
 
     [Fact]
-    public async Task ListFaulty_ReturnsOnlyDossiersWithDataErrors()
+    public async Task SearchFaulty_ReturnsOnlyDossiersWithDataErrors()
     {
         await AddAsync(
             PermitSample.CreateMinimalDossier("c", faults: ["Third."]),
@@ -365,16 +368,19 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             PermitSample.CreateMinimalDossier("d", faults: ["Fourth."])
         );
 
-        var listed = await Dossiers.ListFaultyAsync(after: null, 2, Cancellation);
+        var listed = (await Dossiers.SearchFaultyAsync(new(Limit: 2), Cancellation)).Items;
 
         Assert.Equal(["a", "c"], listed.Select(faulty => faulty.Key));
         Assert.Equal((PermitSample.ParisDepartment, PermitSample.Noon), (listed[0].Group, listed[0].SavedAt));
         Assert.Equal(["First.", "Second, “with” marks."], listed[0].Faults);
-        Assert.Equal(["d"], (await Dossiers.ListFaultyAsync("c", 10, Cancellation)).Select(faulty => faulty.Key));
+        Assert.Equal(
+            ["d"],
+            (await Dossiers.SearchFaultyAsync(new(Offset: 2), Cancellation)).Items.Select(faulty => faulty.Key)
+        );
         await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("a", version: 2), Cancellation);
         Assert.Equal(
             ["c", "d"],
-            (await Dossiers.ListFaultyAsync(after: null, 10, Cancellation)).Select(faulty => faulty.Key)
+            (await Dossiers.SearchFaultyAsync(new(), Cancellation)).Items.Select(faulty => faulty.Key)
         );
     }
 

@@ -97,6 +97,8 @@ public abstract class ReportStoreConformance<THarness> : StorageConformance<THar
             [(3, "01"), (3, "75"), (4, "75")],
             listed.Select(report => (report.Report.Month.Month, report.Report.Group.Id))
         );
+        var page = await Reports.SearchAsync(s_march, s_march.AddMonths(1), "75", new(Offset: 1), Cancellation);
+        Assert.Equal((2, 4), (page.Total, Assert.Single(page.Items).Report.Month.Month));
     }
 
     private static StoredReport CreateReport(DateOnly month, DossierGroup group, int revision, params string[] keys)

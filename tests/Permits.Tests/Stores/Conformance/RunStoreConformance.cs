@@ -21,6 +21,7 @@ public abstract class RunStoreConformance<THarness> : StorageConformance<THarnes
         };
         await Runs.WriteAsync(ended, Cancellation);
 
+        Assert.Equal(ended, await Runs.FindAsync(run.Id, Cancellation));
         Assert.Equal([ended], await Runs.ListAsync("alerts", 10, Cancellation));
     }
 

@@ -38,7 +38,7 @@ internal sealed partial class MarkerScenario
         form.Add(birthplace);
 
         await PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
-        await PostAsync($"/api/dossiers/{dossier.Key}/certificate", new { campaign = Concert });
+        await PostAsync($"/api/dossiers/{dossier.Key}/certificate", new { campaignId = Concert });
         var handled = new { handled = true, comment = person.Mark("comment") };
         await SendAsync(_admin, HttpMethod.Patch, $"/api/alerts/{dossier.Key}/{(int)AlertCode.TooLong}", handled);
         await SendAsync(_visitor, HttpMethod.Get, $"/api/v1/apt_validity_check/{number}/1990-12-10", body: null);

@@ -11,22 +11,30 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.admin             POST   /api/20190501/alerts/sync-all
             permits.admin             POST   /api/20190501/monthly-reports/sync-all
             permits.read              GET    /api/20190501/monthly-reports/{year}/{month}/{group}/download
+            permits.admin             DELETE /api/alerts
             permits.read              GET    /api/alerts
-            permits.read              GET    /api/alerts/search
-            permits.write             PATCH  /api/alerts/{key}/{code:int}
-            permits.read              GET    /api/dossiers/
+            permits.read              GET    /api/alerts.xlsx
+            permits.write             PATCH  /api/alerts/{dossierId}/{code:int}
             permits.write             POST   /api/dossiers/import
             permits.read              GET    /api/dossiers/problems
-            permits.write             DELETE /api/dossiers/{key}
-            permits.read              GET    /api/dossiers/{key}
-            permits.write             PUT    /api/dossiers/{key}
-            permits.write+tally.write POST   /api/dossiers/{key}/certificate
+            permits.write             DELETE /api/dossiers/{id}
+            permits.read              GET    /api/dossiers/{id}
+            permits.write             PUT    /api/dossiers/{id}
+            permits.write+tally.write POST   /api/dossiers/{id}/certificate
             permits.read              GET    /api/mails/{template}/preview
+            permits.read              GET    /api/mails/{template}/preview.txt
             permits.admin             GET    /api/permits/checks
             permits.read              GET    /api/permits/overview
             permits.read              GET    /api/permits/reports
+            permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
+            admin                     GET    /api/permits/source/
+            admin                     PUT    /api/permits/source/
+            admin                     GET    /api/permits/source/earlier-dossiers
+            admin                     POST   /api/permits/source/earlier-dossiers/purge
+            admin                     POST   /api/permits/source/test
             permits.read              GET    /api/schedules
-            permits.admin             POST   /api/schedules/{name}/run
+            permits.admin             POST   /api/schedules/{id}/run
+            permits.read              GET    /api/schedules/{id}/runs/{runId}
             anyone                    GET    /api/v1/apt_validity_check/{ds_id}/{date}
             permits.read              GET    /console/permits
             permits.read              GET    /console/permits/departments
@@ -37,6 +45,12 @@ internal sealed class PermitsFacts : ModuleFacts
             anyone                    GET    /permit
             anyone                    GET    /permits
             """;
+
+    public override (string Route, string Body)[] LastingChanges =>
+        [("PUT /api/permits/source/", """{"mapping":{}}""")];
+
+    public override string[] TemporaryChanges =>
+        ["POST /api/permits/source/earlier-dossiers/purge", "POST /api/permits/source/test"];
 
     public override string[] CacheableRoutes => ["GET /permit"];
 

@@ -11,7 +11,7 @@ public sealed partial class TemporaryAdministratorTests
     {
         var invited = await InviteAsync(_permanent, _expiresAt);
         var caller = new Caller((string)invited["accountId"]!, "Mallory", [Scopes.Admin]);
-        var request = new DossierSourceRequest("http://127.0.0.1:1", 1, "token", new DossierMapping());
+        var request = new DossierSourceRequest(new DossierMapping(), "http://127.0.0.1:1", 1, "token");
         var sources = api.Services.GetRequiredService<DossierSourceService>();
 
         var error = await Assert.ThrowsAsync<ProblemException>(() => sources.SaveDossierSourceAsync(caller, request));
