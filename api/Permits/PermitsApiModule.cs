@@ -57,4 +57,7 @@ public sealed class PermitsApiModule : IApiModule
         routes.MapWorkInFranceRoutes(app.ServiceProvider.GetRequiredService<IOptions<PermitOptions>>().Value.Prefix);
         routes.MapMailPreview();
     }
+
+    /// <summary>Maps the probes. If they failed with the module, switching it off would restart the process.</summary>
+    public void MapPermanentEndpoints(IEndpointRouteBuilder app) => app.MapWorkInFranceProbes();
 }

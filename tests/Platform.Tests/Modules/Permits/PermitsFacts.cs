@@ -21,6 +21,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/dossiers/{id}
             permits.write             PUT    /api/dossiers/{id}
             permits.write+tally.write POST   /api/dossiers/{id}/certificate
+            anyone                    GET    /api/liveness
             permits.read              GET    /api/mails/{template}/preview
             permits.read              GET    /api/mails/{template}/preview.txt
             permits.admin             GET    /api/permits/checks
@@ -32,6 +33,7 @@ internal sealed class PermitsFacts : ModuleFacts
             admin                     GET    /api/permits/source/earlier-dossiers
             admin                     POST   /api/permits/source/earlier-dossiers/purge
             admin                     POST   /api/permits/source/test
+            anyone                    GET    /api/readiness
             permits.read              GET    /api/schedules
             permits.admin             POST   /api/schedules/{id}/run
             permits.read              GET    /api/schedules/{id}/runs/{runId}
