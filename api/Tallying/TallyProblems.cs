@@ -186,6 +186,19 @@ public static class TallyProblems
     public static Problem? FromOutcome(SaveCertificateOutcome outcome) =>
         outcome.IsErased ? CertificateErased : FromStatus(outcome.Status);
 
+    /// <exception cref="ProblemException">The certificate was not saved.</exception>
+    public static void ThrowIfRejected(SaveCertificateOutcome outcome)
+    {
+        if (FromOutcome(outcome) is not { } problem)
+        {
+            return;
+        }
+
+        throw problem == CertificateTooLarge
+            ? ProblemException.ForField(ProblemException.WholeBody, problem.Title, problem)
+            : new ProblemException(problem);
+    }
+
     public static Problem? FromStatus(SaveReaderStatus status) =>
         status switch
         {

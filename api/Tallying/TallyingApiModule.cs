@@ -44,6 +44,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketPage>();
         services.AddSingleton<TicketPdf>();
         services.AddSingleton<TicketFileLimiter>();
+        services.AddSingleton<TicketFileService>();
         services.AddSingleton<WalletPass>();
         services.AddHostedService<CodeMailer>();
         services.AddSingleton<EntryRulesLookup>();
@@ -104,6 +105,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapBadges();
         app.MapCodes();
         app.MapTickets();
+        app.MapTicketFiles();
         app.MapReaders();
         app.MapCampaigns();
         app.MapCampaignLifecycle();
@@ -113,6 +115,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapAttendeeErasure();
         app.MapDesk();
         app.MapStatistics();
+        app.MapCampaignCertificates();
         app.MapCertificateBatch();
         ReadersHub.Map(app);
     }

@@ -96,8 +96,8 @@ internal static class GossipBench
 
         var certificates = Enumerable.Range(0, CertificateCount).Select(_ => Guid.NewGuid()).ToArray();
         using var saved = await client.PostAsJsonAsync(
-            $"/api/campaigns/{TallyBenchFixture.CampaignSlug}/certificates",
-            certificates.Select(uuid => new { uuid, data = new { name = "Ada" } })
+            $"/api/campaigns/{TallyBenchFixture.CampaignSlug}/certificates/batch",
+            certificates.Select(id => new { id, data = new { name = "Ada" } })
         );
         saved.EnsureSuccessStatusCode();
         return (readers, certificates);

@@ -18,7 +18,7 @@ internal abstract class Door(string name, string zone, TimeSpan pause)
     {
         while (!closing.IsCancellationRequested)
         {
-            _shownAnswers.Add(await ScanAsync(festival, festival.NextVisitor().Uuid));
+            _shownAnswers.Add(await ScanAsync(festival, festival.NextVisitor().Id));
             await Task.Delay(pause, TimeProvider.System, CancellationToken.None);
         }
     }

@@ -100,7 +100,7 @@ internal sealed class DressRehearsal(ComposeStack stack, RetryingClient admin, F
         Record("The console", checker.CheckConsole(await Organisers.ReadZoneReportAsync(coordinator)));
 
         var privacy = new PrivacyRequests(admin, stack);
-        var ticket = festival.Attendees[0].Uuid;
+        var ticket = festival.Attendees[0].Id;
         var visited = doors.Where(door => door.ShownAnswers.Any(shown => shown.Ticket == ticket)).ToList();
         await Timeline.RunAsync("One attendee is exported and erased", () => privacy.ExportAndEraseAsync(visited));
         await Timeline.RunAsync("The event is anonymised", privacy.AnonymiseEventAsync);

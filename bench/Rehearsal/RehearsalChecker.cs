@@ -23,7 +23,7 @@ internal sealed class RehearsalChecker
     {
         _festival = festival;
         _doors = doors;
-        var types = festival.Attendees.ToDictionary(attendee => attendee.Uuid, attendee => attendee.Type);
+        var types = festival.Attendees.ToDictionary(attendee => attendee.Id, attendee => attendee.Type);
         var rows = log.Where(row => row.Type != "reorder").ToList();
         _scans = rows.ToDictionary(row => row.EventId, row => ToScan(row, types[row.CertificateId]));
         _admissions = new AdmissionChecker(

@@ -75,13 +75,13 @@ internal static class AttendeeLists
     {
         foreach (var batch in certificates.Chunk(ImportBatchSize))
         {
-            var rows = batch.Select(uuid => new
+            var rows = batch.Select(id => new
             {
-                uuid,
+                id,
                 data = new { name = $"Ada {Random.Shared.Next():x8}" },
                 metadata = new { email = $"{Random.Shared.Next():x8}@example.org" },
             });
-            using var response = await door.Client.PostAsJsonAsync($"{CampaignPath}/certificates", rows);
+            using var response = await door.Client.PostAsJsonAsync($"{CampaignPath}/certificates/batch", rows);
             response.EnsureSuccessStatusCode();
         }
     }

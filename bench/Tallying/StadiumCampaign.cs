@@ -84,11 +84,14 @@ internal sealed class StadiumCampaign : IAsyncDisposable
         {
             var rows = batch.Select(ticket => new
             {
-                uuid = ticket.Id,
+                id = ticket.Id,
                 data = new { name = ticket.Name },
                 metadata = new { email = ticket.Email, reference = ticket.Reference },
             });
-            using var response = await _fixture.Client.PostAsJsonAsync($"/api/campaigns/{Slug}/certificates", rows);
+            using var response = await _fixture.Client.PostAsJsonAsync(
+                $"/api/campaigns/{Slug}/certificates/batch",
+                rows
+            );
             response.EnsureSuccessStatusCode();
         }
     }

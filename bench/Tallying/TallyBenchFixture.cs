@@ -126,23 +126,30 @@ internal sealed class TallyBenchFixture(
     public async Task<Guid[]> CreateCertificatesAsync(int count)
     {
         const int Batch = 10_000;
+
+        // The program under test can be 1.0.0, which has another batch route.
+        using var probe = await client.PostAsJsonAsync(
+            $"/api/campaigns/{campaigns[0]}/certificates/batch",
+            Array.Empty<object>()
+        );
+        var (route, idName) = probe.IsSuccessStatusCode ? ("certificates/batch", "id") : ("certificates", "uuid");
         var created = new List<Guid>(count);
         for (var done = 0; done < count; done += Batch)
         {
-            var rows = Enumerable
-                .Range(0, Math.Min(Batch, count - done))
-                .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Ada Lovelace" } })
-                .ToArray();
+            var ids = Enumerable.Range(0, Math.Min(Batch, count - done)).Select(_ => Guid.NewGuid()).ToArray();
             for (var i = 0; i < campaigns.Length; i++)
             {
-                using var response = await client.PostAsJsonAsync(
-                    $"/api/campaigns/{campaigns[i]}/certificates",
-                    rows.Where((_, row) => row % campaigns.Length == i)
-                );
+                var rows = ids.Where((_, row) => row % campaigns.Length == i)
+                    .Select(id => new Dictionary<string, object>
+                    {
+                        [idName] = id,
+                        ["data"] = new { name = "Ada Lovelace" },
+                    });
+                using var response = await client.PostAsJsonAsync($"/api/campaigns/{campaigns[i]}/{route}", rows);
                 response.EnsureSuccessStatusCode();
             }
 
-            created.AddRange(rows.Select(row => row.uuid));
+            created.AddRange(ids);
         }
 
         return [.. created];

@@ -13,9 +13,7 @@ public static class ImportEndpoints
         route
             .WithMetadata(new RequestSizeLimitAttribute(ImportFile.MaxBytes))
             .DisableBodyTimeout()
-            .Produces<ImportResponse>()
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status413PayloadTooLarge);
+            .ReadsFile("application/octet-stream", "text/csv", Workbook.ContentType, "application/vnd.ms-excel");
 
     public static async Task<ImportTable> ReadTableAsync(
         HttpContext http,
@@ -43,7 +41,7 @@ public static class ImportEndpoints
         return table with
         {
             Columns = detected.SetItems(Split(query.Columns).Select(ParseMapping)),
-            MetadataColumns = [.. Split(query.Keep).Select(ParseColumn)],
+            MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
             Answers = table.Answers.SetItems(Split(query.Answers).Select(ParseAnswer)),
             AcceptsSuggestions = query.Suggestions is true,
@@ -56,8 +54,8 @@ public static class ImportEndpoints
         static KeyValuePair<string, string> ParseAnswer(string pair) =>
             pair.Split(':', 2) is [not (ImportQuestion.SheetId or ImportQuestion.HeaderLineId) and var id, var answer]
                 ? KeyValuePair.Create(id, answer)
-                : throw new ProblemException(
-                    Problem.Invalid,
+                : throw ProblemException.ForField(
+                    "answers",
                     Translatable(
                         "'answers' must be a list of id:answer pairs. 'sheet' and 'headerLine' are separate parameters."
                     )
@@ -70,21 +68,21 @@ public static class ImportEndpoints
             if (field is null)
             {
                 var names = string.Join(", ", fields.Select(candidate => candidate.Name));
-                throw new ProblemException(
-                    Problem.Invalid,
+                throw ProblemException.ForField(
+                    "columns",
                     Translatable("'columns' must be a list of field:number pairs. The fields are {names}.", names)
                 );
             }
 
-            return KeyValuePair.Create(field, parts[1] == "0" ? 0 : ParseColumn(parts[1]));
+            return KeyValuePair.Create(field, parts[1] == "0" ? 0 : ParseColumn("columns", parts[1]));
         }
 
-        int ParseColumn(string text)
+        int ParseColumn(string parameter, string text)
         {
             if (!int.TryParse(text, out var column) || column < 1 || column > table.Headers.Length)
             {
-                throw new ProblemException(
-                    Problem.Invalid,
+                throw ProblemException.ForField(
+                    parameter,
                     Translatable(
                         "Column numbers in 'columns' and 'keep' must be between 1 and {max}.",
                         table.Headers.Length
@@ -96,15 +94,16 @@ public static class ImportEndpoints
         }
     }
 
-    public static async Task<IResult> CreateResponseAsync(HttpContext http, ImportQuery query, ImportResult result)
+    /// <summary>Returns the rejected rows as a workbook that can be corrected and imported.</summary>
+    public static async Task<IResult> ExportRefusedAsync(HttpContext http, ImportResult result)
     {
-        var language = http.FindRequestedLanguage(area: null) ?? Language.English;
-        if (query.Format == "xlsx")
-        {
-            var file = await result.ExportRejectedRowsAsync(language, http.RequestAborted);
-            return Results.File(file, Workbook.ContentType, "refused.xlsx");
-        }
+        var file = await result.ExportRejectedRowsAsync(GetLanguage(http), http.RequestAborted);
+        return Results.File(file, Workbook.ContentType, "refused.xlsx");
+    }
 
+    public static ImportResponse CreateResponse(HttpContext http, ImportResult result)
+    {
+        var language = GetLanguage(http);
         var table = result.Table;
         var columns = table
             .Columns.Where(column => column.Value > 0)
@@ -121,21 +120,21 @@ public static class ImportEndpoints
             )
             .Take(MaxReportedRows)
             .ToList();
-        return Results.Ok(
-            new ImportResponse(
-                table.Sheet,
-                table.HeaderLine,
-                table.Headers,
-                columns,
-                result.Counts,
-                refused,
-                warnings,
-                result.GuessableBarcodes,
-                [.. result.Questions.Select(question => QuestionResponse.From(question, language))],
-                table.Rows.Count
-            )
+        return new ImportResponse(
+            table.Sheet,
+            table.HeaderLine,
+            table.Headers,
+            columns,
+            result.Counts,
+            refused,
+            warnings,
+            result.GuessableBarcodes,
+            [.. result.Questions.Select(question => QuestionResponse.From(question, language))],
+            table.Rows.Count
         );
     }
+
+    private static Language GetLanguage(HttpContext http) => http.FindRequestedLanguage(area: null) ?? Language.English;
 }
 
 /// <summary>The result of an import or of its preview.</summary>

@@ -54,7 +54,9 @@ internal static class ImportFile
                 SheetError.CharsetUnknown => CharsetUnknown,
                 _ => s_fileUnreadable,
             };
-            throw new ProblemException(problem, exception.Detail);
+            throw problem == TooLarge
+                ? new ProblemException(problem, exception.Detail)
+                : ProblemException.ForField(ProblemException.WholeBody, exception.Detail ?? problem.Title, problem);
         }
     }
 }

@@ -3,9 +3,6 @@ namespace Actors.Api.Importing;
 /// <summary>The options of an import. The sheet, header row and columns are detected if they are omitted.</summary>
 public sealed class ImportQuery
 {
-    /// <summary>Whether to report the outcome without storing anything.</summary>
-    public bool? Preview { get; set; }
-
     /// <summary>The name of the worksheet to import.</summary>
     public string? Sheet { get; set; }
 
@@ -49,8 +46,4 @@ public sealed class ImportQuery
     /// </summary>
     [RegularExpression("online|offline")]
     public string? Guessable { get; set; }
-
-    /// <summary>The response format: <c>json</c> (default), or <c>xlsx</c> for a file of the rejected rows.</summary>
-    [RegularExpression("json|xlsx")]
-    public string? Format { get; set; }
 }

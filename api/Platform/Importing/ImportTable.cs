@@ -81,17 +81,16 @@ public sealed partial record ImportTable(
         int? headerLine = null
     )
     {
+        var isHeaderLineValid = headerLine is null or (>= 0 and <= MaxHeaderLine);
         var tables = sheets
-            .Where(candidate =>
-                (sheet is null || candidate.Name == sheet) && headerLine is null or (>= 0 and <= MaxHeaderLine)
-            )
+            .Where(candidate => (sheet is null || candidate.Name == sheet) && isHeaderLineValid)
             .Select(candidate => Create(candidate, fields, headerLine))
             .OrderByDescending(table => (table.HeaderLine > 0, table.MappedCount))
             .ToList();
         if (tables.Count == 0)
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                isHeaderLineValid ? "sheet" : "headerLine",
                 Translatable(
                     "'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {max}.",
                     MaxHeaderLine

@@ -69,17 +69,20 @@ public sealed class QuestionList(ImportTable table)
         }
 
         var first = open[0];
+        var detail = Translatable(
+            "The file raises questions, so nothing has been saved. The first is: {question} ({topic}). Answer it "
+                + "with '{parameter}' followed by one of: {choices}. 'preview=true' lists all questions, and "
+                + "'suggestions=true' accepts the suggested answers.",
+            first.Text,
+            first.Topic,
+            first.Parameter,
+            string.Join(", ", first.Choices.Select(choice => choice.Value))
+        );
+        var parameter = first.Id is ImportQuestion.SheetId or ImportQuestion.HeaderLineId ? first.Id : "answers";
         throw new ProblemException(
             Open,
-            Translatable(
-                "The file raises questions, so nothing has been saved. The first is: {question} ({topic}). Answer it "
-                    + "with '{parameter}' followed by one of: {choices}. 'preview=true' lists all questions, and "
-                    + "'suggestions=true' accepts the suggested answers.",
-                first.Text,
-                first.Topic,
-                first.Parameter,
-                string.Join(", ", first.Choices.Select(choice => choice.Value))
-            ),
+            detail,
+            ("errors", new Dictionary<string, LocalizableText[]> { [parameter] = [detail] }),
             ("questions", open.ConvertAll(question => question.Id))
         );
     }

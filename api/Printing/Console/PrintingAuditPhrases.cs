@@ -17,6 +17,7 @@ internal static class PrintingAuditPhrases
             "GET /api/print/members/*"
         ),
         new(Translatable("Added a member"), "AddMember", "POST /api/print/members"),
+        new(Translatable("Previewed an import"), "POST /api/print/members/import/refused.xlsx"),
         new(Translatable("Imported members"), "PutMembers", "POST /print/is_union_member", "POST /api/print/members/*"),
         new(
             Translatable("Removed a member"),

@@ -1,29 +1,50 @@
 using Actors.Api.Importing;
+using Actors.Spreadsheets;
 
 namespace Actors.Api.Printing;
 
-/// <summary>The endpoint that imports print members from a CSV or Excel file.</summary>
+/// <summary>The endpoints that import print members from a CSV or Excel file.</summary>
 internal static class MemberImportEndpoints
 {
-    public static void MapMemberImport(this IEndpointRouteBuilder api) =>
-        api.MapPost("/members/import", ImportMembersAsync)
-            .AcceptsImportFile()
+    public static void MapMemberImport(this IEndpointRouteBuilder api)
+    {
+        var members = api.MapGroup("/members")
             .RequireScope(PrintScopes.UserCreate)
             .RequireScope(PrintScopes.UserUpdate)
-            .RequireScope(PrintScopes.UserDelete)
+            .RequireScope(PrintScopes.UserDelete);
+        members
+            .MapPost("import", ImportMembersAsync)
+            .AcceptsImportFile()
             .WithName("importMembers")
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
-            .WithDescription("A row replaces the existing member with the same union or student number.");
+            .WithDescription(
+                "A row replaces the existing member with the same union or student number. "
+                    + "With `preview=true`, nothing is stored."
+            );
+        members
+            .MapPost("import/refused.xlsx", ExportRefusedAsync)
+            .AcceptsImportFile()
+            .ProducesFile(Workbook.ContentType)
+            .WithName("exportRefusedMembers")
+            .WithSummary("Returns the rows that an import of the file would refuse, as a workbook. Nothing is stored.");
+    }
 
-    private static async Task<IResult> ImportMembersAsync(
+    private static async Task<ImportResponse> ImportMembersAsync(
         HttpContext http,
         Caller caller,
         MemberImport members,
-        [AsParameters] ImportQuery query
+        [AsParameters] ImportQuery query,
+        bool preview = false
     )
     {
         var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
-        var result = query.Preview is true ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
-        return await ImportEndpoints.CreateResponseAsync(http, query, result);
+        var result = preview ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
+        return ImportEndpoints.CreateResponse(http, result);
+    }
+
+    private static async Task<IResult> ExportRefusedAsync(HttpContext http, [AsParameters] ImportQuery query)
+    {
+        var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
+        return await ImportEndpoints.ExportRefusedAsync(http, MemberImport.Preview(table));
     }
 }

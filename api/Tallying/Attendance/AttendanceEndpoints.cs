@@ -15,13 +15,8 @@ internal static class AttendanceEndpoints
 
     public static void MapAttendance(this IEndpointRouteBuilder app)
     {
-        var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .WithTags("Campaigns")
-            .ProducesProblem(StatusCodes.Status404NotFound);
-        var read = campaign
-            .MapGroup("")
-            .RequireCampaignScope(TallyScopes.Read)
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+        var campaign = app.MapGroup("/api/campaigns/{slug}").WithTags("Certificates");
+        var read = campaign.MapGroup("").RequireCampaignScope(TallyScopes.Read);
         read.MapGet("certificates", ListCertificatesAsync)
             .WithName("listCertificates")
             .WithSummary("Searches the campaign's attendees.")
@@ -32,24 +27,22 @@ internal static class AttendanceEndpoints
                     + FiltersDescription
             );
         read.MapGet(
-                "certificates/{uuid}/scans",
+                "certificates/{certificateId}/scans",
                 (
                     Caller caller,
                     AttendeeService people,
                     string slug,
-                    string uuid,
+                    string certificateId,
                     [AsParameters] ListQuery query,
                     HttpContext http
-                ) => people.ListScansAsync(caller, slug, uuid, query, http.RequestAborted)
+                ) => people.ListScansAsync(caller, slug, certificateId, query, http.RequestAborted)
             )
             .WithName("listScans")
             .WithSummary("Lists an attendee's scans, newest first, including scans of their earlier certificates.");
         read.MapGet("conflicts/open", ListOpenConflictsAsync)
             .WithName("listOpenConflicts")
             .WithSummary("Lists unresolved conflicts (entries that should have been refused), newest first.");
-        read.MapGet("metadata-names", (Caller caller, AttendanceService people, string slug, HttpContext http) =>
-                people.ListMetadataNamesAsync(caller, slug, http.RequestAborted)
-            )
+        read.MapGet("metadata-names", ListMetadataNamesAsync)
             .WithName("listMetadataNames")
             .WithSummary("Lists the metadata keys used by the 1,000 most recently changed certificates.");
         read.MapGet("attendance", GetAttendanceAsync)
@@ -57,7 +50,7 @@ internal static class AttendanceEndpoints
             .WithSummary("Returns attendance totals, arrivals per 15 minutes, and counts by zone, day and ticket type.")
             .WithDescription(FiltersDescription);
         read.MapGet("attendance.csv", ExportCsvAsync)
-            .Produces(StatusCodes.Status200OK, contentType: "text/csv")
+            .ProducesFile("text/csv")
             .WithName("exportAttendanceCsv")
             .WithSummary("Exports the attendance list as CSV.")
             .WithDescription(
@@ -67,7 +60,7 @@ internal static class AttendanceEndpoints
                     + FiltersDescription
             );
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
-            .Produces(StatusCodes.Status200OK, contentType: Workbook.ContentType)
+            .ProducesFile(Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
             .WithSummary("Exports the attendance list as an Excel workbook.")
             .WithDescription(
@@ -76,29 +69,13 @@ internal static class AttendanceEndpoints
                     + FiltersDescription
             );
 
-        var write = campaign.MapGroup("certificates/{uuid}").RequireCampaignScope(TallyScopes.Write);
+        var write = campaign.MapGroup("certificates/{certificateId}").RequireCampaignScope(TallyScopes.Write);
         write
             .MapPost("scans/{eventId}/undo", UndoAsync)
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("undoScan")
             .WithSummary("Undoes one of an attendee's entries or exits.");
-        write
-            .MapPost("replace", ReplaceAsync)
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("replaceCertificate")
-            .WithSummary("Revokes a lost certificate and returns a replacement with the same content.");
-        write
-            .MapPost("transfer", TransferAsync)
-            .WithExample("""{"data":{"name":"Bo Kern"},"metadata":{"email":"bo@example.org"}}""")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .WithName("transferCertificate")
-            .WithSummary("Revokes a certificate and returns a replacement for another person.")
-            .WithDescription(
-                "The replacement keeps the used entries, the validity, the type and the block. Of the fields, "
-                    + "it keeps only `category` and `reference`. Barcodes stop working. The request is safe to retry."
-            );
     }
 
     private static Task<ListPage<AttendeeLine>> ListCertificatesAsync(
@@ -205,47 +182,21 @@ internal static class AttendanceEndpoints
         Caller caller,
         AttendeeService people,
         string slug,
-        string uuid,
+        string certificateId,
         string eventId
     )
     {
-        await people.UndoScanAsync(caller, slug, uuid, eventId);
+        await people.UndoScanAsync(caller, slug, certificateId, eventId);
         return Results.NoContent();
     }
 
-    private static async Task<CertificateView> ReplaceAsync(
+    private static async Task<ListPage<string>> ListMetadataNamesAsync(
         Caller caller,
-        ReplacementService replacements,
-        CertificateService certificates,
+        AttendanceService people,
         string slug,
-        string uuid
-    )
-    {
-        var replacement = await replacements.ReplaceCertificateAsync(caller, slug, uuid);
-        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, replacement.ToString()));
-    }
-
-    private static async Task<CertificateView> TransferAsync(
-        Caller caller,
-        ReplacementService replacements,
-        CertificateService certificates,
-        string slug,
-        string uuid,
-        TransferRequest body
-    )
-    {
-        var replacement = await replacements.TransferAsync(
-            caller,
-            slug,
-            uuid,
-            ToPairs(body.Data),
-            ToPairs(body.Metadata)
-        );
-        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, replacement.ToString()));
-
-        static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
-            fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];
-    }
+        [AsParameters] PageQuery query,
+        CancellationToken cancellationToken
+    ) => (await people.ListMetadataNamesAsync(caller, slug, cancellationToken)).Page(query);
 
     private static Language ParseLanguage(string? tag)
     {
@@ -253,7 +204,7 @@ internal static class AttendanceEndpoints
         if (language is null)
         {
             var codes = string.Join(", ", Languages.All.Select(available => available.Code));
-            throw new ProblemException(Problem.Invalid, Translatable("'language' must be one of: {codes}.", codes));
+            throw ProblemException.ForField("language", Translatable("'language' must be one of: {codes}.", codes));
         }
 
         return language;

@@ -39,7 +39,7 @@ internal sealed class AttendeeBulkService(
         var query = new ListQuery(Limit: MaxAttendees) { Search = search };
         var page = await attendance.ListCertificatesAsync(caller, slug, query, filters, cancellationToken);
         EnsureWithinLimit(page.Total);
-        return [.. page.Items.Select(line => line.Uuid)];
+        return [.. page.Items.Select(line => line.Id)];
     }
 
     /// <summary>Returns those of the tickets that can have a badge.</summary>

@@ -32,8 +32,6 @@ internal sealed record AttendeeQuery(
     public AttendeeFilter ToFilter(EntryRules rules, DateTimeOffset now, string defaultStatus = AttendeeStatuses.All) =>
         new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(), ParseType());
 
-    private static ProblemException CreateProblem(LocalizableText text) => new(Problem.Invalid, text);
-
     private string? ParseStatus()
     {
         if (string.IsNullOrEmpty(Status))
@@ -44,7 +42,10 @@ internal sealed record AttendeeQuery(
         string[] allowed = [.. StatusFilters, AttendeeStatuses.All];
         return allowed.Contains(Status)
             ? Status
-            : throw CreateProblem(Translatable("'status' must be one of: {values}.", string.Join(", ", allowed)));
+            : throw ProblemException.ForField(
+                "status",
+                Translatable("'status' must be one of: {values}.", string.Join(", ", allowed))
+            );
     }
 
     private string? ParseZone(EntryRules rules)
@@ -57,7 +58,10 @@ internal sealed record AttendeeQuery(
         var allowed = rules.Zones.Select(zone => zone.Id).ToList();
         return allowed.Contains(Zone)
             ? Zone
-            : throw CreateProblem(Translatable("'zone' must be one of: {values}.", string.Join(", ", allowed)));
+            : throw ProblemException.ForField(
+                "zone",
+                Translatable("'zone' must be one of: {values}.", string.Join(", ", allowed))
+            );
     }
 
     private DateOnly? ParseDay()
@@ -76,7 +80,7 @@ internal sealed record AttendeeQuery(
         );
         return isDate && day.Year is >= MinYear and <= MaxYear
             ? day
-            : throw CreateProblem(Translatable("'day' must be a date such as 2026-06-12."));
+            : throw ProblemException.ForField("day", Translatable("'day' must be a date such as 2026-06-12."));
     }
 
     private string? ParseType()
@@ -88,6 +92,9 @@ internal sealed record AttendeeQuery(
 
         return TextRules.IsSlug(Type)
             ? Type
-            : throw CreateProblem(Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _."));
+            : throw ProblemException.ForField(
+                "type",
+                Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.")
+            );
     }
 }

@@ -116,7 +116,7 @@ internal sealed class AttendeeService(
             scan.Time,
             scan.ReceivedAt,
             isCopy ? "moved" : WireNames.Format(scan.Type),
-            ScanOutcomes.Format(row.Summary),
+            row.Decision.Effect,
             isCopy ? "" : scan.ReaderName,
             scan.Gate,
             scan.Offline,
@@ -125,10 +125,7 @@ internal sealed class AttendeeService(
             scan.ZoneId,
             scan.Answer is { } answer ? WireNames.Format(answer) : null,
             scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
-        )
-        {
-            Effect = row.Decision.Effect,
-        };
+        );
     }
 
     /// <remarks>The certificate grain rejects the undo of a scan that retention may already have affected.</remarks>

@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying;
 /// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c>, <c>refused</c>, <c>revoked</c> or
 /// <c>moved</c> (an entry or exit transferred to a replacement certificate).
 /// </param>
+/// <param name="Effect">What the event changed when it was received.</param>
 /// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
 /// <param name="CanUndo">Whether staff can undo this scan. Any check-in or check-out can be undone.</param>
 /// <param name="Zone">The ID of the zone.</param>
@@ -19,7 +20,7 @@ public sealed record ScanLine(
     DateTimeOffset Time,
     DateTimeOffset ReceivedTime,
     string Type,
-    string Outcome,
+    ScanEffect Effect,
     string ReaderName,
     string? Gate,
     bool Offline,
@@ -28,8 +29,4 @@ public sealed record ScanLine(
     string Zone,
     string? Answer,
     IReadOnlyList<string>? Override
-)
-{
-    /// <summary>What the event changed when it was received. Only the console reads it.</summary>
-    internal ScanEffect Effect { get; init; }
-}
+);

@@ -9,13 +9,13 @@ internal static class BadgeEndpoints
         app.MapGet("/api/campaigns/{slug}/codes.pdf", PrintAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithTags("Certificates")
-            .Produces(StatusCodes.Status200OK, contentType: "application/pdf")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesFile("application/pdf")
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("printCodes")
             .WithSummary("Returns a PDF of badges or labels, sorted by surname, each with a QR code and short code.")
             .WithDescription(
-                "Filter with `type` and `since`, or select up to 100 certificates by repeating `certificate`. "
+                "Filter with `type` and `from` (created or changed since then), or select up to 100 certificates "
+                    + "by repeating `certificateIds`. "
                     + "A PDF has at most 2,000 labels, so a large campaign is split into parts. Select one with "
                     + "`part`. The `Total-Parts` response header gives the number of parts."
             );
@@ -26,18 +26,18 @@ internal static class BadgeEndpoints
         BadgeService badges,
         string slug,
         string? format,
-        [FromQuery] string[]? certificate,
+        [FromQuery] string[]? certificateIds,
         string? type,
-        string? since,
+        string? from,
         int skip = 0,
         int part = 1
     )
     {
-        if (!Times.TryParse(since, http.GetTimeZone(), out var time))
+        if (!Times.TryParse(from, http.GetTimeZone(), out var time))
         {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable("'since' must be an ISO 8601 time, such as 2027-07-01T10:00:00+02:00.")
+            throw ProblemException.ForField(
+                "from",
+                Translatable("'from' must be an ISO 8601 time, such as 2027-07-01T10:00:00+02:00.")
             );
         }
 
@@ -45,7 +45,7 @@ internal static class BadgeEndpoints
             format ?? LabelFormat.ApiDefault,
             string.IsNullOrEmpty(type) ? null : type,
             time,
-            ParseCertificates(certificate ?? []),
+            ParseCertificates(certificateIds ?? []),
             skip,
             part
         );
@@ -64,5 +64,8 @@ internal static class BadgeEndpoints
     private static Guid ParseCertificate(string value) =>
         Guid.TryParse(value, out var uuid)
             ? uuid
-            : throw new ProblemException(Problem.Invalid, Translatable("Each 'certificate' must be a UUID."));
+            : throw ProblemException.ForField(
+                "certificateIds",
+                Translatable("Each value of 'certificateIds' must be a UUID.")
+            );
 }

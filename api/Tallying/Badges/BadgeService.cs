@@ -101,14 +101,11 @@ internal sealed class BadgeService(
     private static LabelFormat Validate(PrintBadgesRequest request)
     {
         var format = LabelFormat.GetByName(request.Format);
-        if (
-            request.Part is < 1 or > 100_000
-            || request.LabelsToSkip < 0
-            || request.LabelsToSkip >= format.LabelsPerSheet
-        )
+        var isPartValid = request.Part is >= 1 and <= 100_000;
+        if (!isPartValid || request.LabelsToSkip < 0 || request.LabelsToSkip >= format.LabelsPerSheet)
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                isPartValid ? "skip" : "part",
                 Translatable(
                     "'part' must be between 1 and 100000, and 'skip' between 0 and {max}.",
                     format.LabelsPerSheet - 1
@@ -118,8 +115,8 @@ internal sealed class BadgeService(
 
         if (request.Certificates is { Count: > PrintBadgesRequest.MaxCertificates })
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "certificateIds",
                 Translatable(
                     "Select at most {max} tickets, or print all the badges of the event.",
                     PrintBadgesRequest.MaxCertificates

@@ -56,8 +56,8 @@ public sealed record LabelFormat(
     /// <exception cref="ProblemException">The format does not exist.</exception>
     public static LabelFormat GetByName(string name) =>
         All.FirstOrDefault(format => format.Name == name)
-        ?? throw new ProblemException(
-            Problem.Invalid,
+        ?? throw ProblemException.ForField(
+            "format",
             Translatable("'format' must be one of: {values}.", string.Join(", ", All.Select(format => format.Name)))
         );
 

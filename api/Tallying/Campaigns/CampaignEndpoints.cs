@@ -84,22 +84,6 @@ internal static class CampaignEndpoints
             .WithSummary("Marks a conflict as resolved for all readers.")
             .Produces<ConflictView>()
             .ProducesProblem(StatusCodes.Status404NotFound);
-        campaigns
-            .MapGet("certificates/{uuid}", GetCertificateAsync)
-            .RequireCampaignScope(TallyScopes.Read)
-            .WithName("viewCertificate")
-            .WithSummary("Returns a certificate.")
-            .Produces<CertificateView>()
-            .ProducesProblem(StatusCodes.Status404NotFound);
-        campaigns
-            .MapPost("certificates/{uuid}/revoke", RevokeAsync)
-            .RequireCampaignScope(TallyScopes.Write)
-            .WithName("revokeCertificate")
-            .WithSummary("Revokes a certificate permanently.")
-            .WithDescription("If it was replaced as lost, the replacement is revoked too.")
-            .Produces<CertificateView>()
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> CreateAsync(
@@ -196,20 +180,6 @@ internal static class CampaignEndpoints
                 Translatable("'limit' must be between 1 and {max}.", MaxPageSize)
             )
             : limit ?? DefaultPageSize;
-
-    private static async Task<CertificateView> GetCertificateAsync(
-        Caller caller,
-        CertificateService certificates,
-        string slug,
-        string uuid
-    ) => CertificateView.From(await certificates.GetCertificateAsync(caller, slug, uuid));
-
-    private static async Task<CertificateView> RevokeAsync(
-        Caller caller,
-        CertificateService certificates,
-        string slug,
-        string uuid
-    ) => CertificateView.From(await certificates.RevokeAsync(caller, slug, uuid));
 
     /// <summary>
     /// Returns a function that converts a reader's UUID to the ID to put in a response. Callers with the

@@ -8,9 +8,6 @@ internal sealed class CertificateBody : ValidityBody
 {
     private const int MaxKeyLength = 100;
 
-    /// <summary>The CSV columns that <see cref="ReadTextColumns"/> reads.</summary>
-    public static readonly ImmutableArray<string> TextColumns = ["type", "note"];
-
     [JsonConverter(typeof(TextPairsConverter))]
     public ImmutableArray<TextPair> Data { get; set; } = [];
 
@@ -51,11 +48,15 @@ internal sealed class CertificateBody : ValidityBody
         return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }
 
-    /// <summary>Sets the fields that a CSV row gives as plain text.</summary>
-    public void ReadTextColumns(Func<string, string?> getCell)
+    /// <summary>Validates everything but the validity period.</summary>
+    /// <exception cref="ProblemException">A property is not valid.</exception>
+    public void EnsureFieldsAreValid()
     {
-        Type = getCell("type")?.Trim();
-        Note = getCell("note");
+        var (field, error) = GetFieldErrors().FirstOrDefault();
+        if (error is not null)
+        {
+            throw ProblemException.ForField(field, error);
+        }
     }
 
     /// <summary>Identifies a row of a batch. UUIDs are derived from this text, so its format must not change.</summary>
@@ -76,50 +77,63 @@ internal sealed class CertificateBody : ValidityBody
             }
         );
 
-    protected override IEnumerable<LocalizableText> GetErrors()
+    protected override IEnumerable<LocalizableText> GetErrors() => GetFieldErrors().Select(found => found.Error);
+
+    private IEnumerable<(string Field, LocalizableText Error)> GetFieldErrors()
     {
         if (!string.IsNullOrEmpty(Type) && !TextRules.IsSlug(Type))
         {
-            yield return Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.");
+            yield return ("type", Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _."));
         }
 
         if (Note is not null && (Note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(Note)))
         {
-            yield return Translatable(
-                "'{field}' must be a single line of 1 to {max} characters.",
+            yield return (
                 "note",
-                TicketChange.MaxNoteLength
+                Translatable(
+                    "'{field}' must be a single line of 1 to {max} characters.",
+                    "note",
+                    TicketChange.MaxNoteLength
+                )
             );
         }
 
         if (Barcodes is { } barcodes && !AreValid(barcodes))
         {
-            yield return Translatable(
-                "'barcodes' must be an array of at most {count} strings of {min} to {max} characters.",
-                BarcodeRules.MaxPerCertificate,
-                BarcodeRules.MinLength,
-                BarcodeRules.MaxLength
+            yield return (
+                "barcodes",
+                Translatable(
+                    "'barcodes' must be an array of at most {count} strings of {min} to {max} characters.",
+                    BarcodeRules.MaxPerCertificate,
+                    BarcodeRules.MinLength,
+                    BarcodeRules.MaxLength
+                )
             );
         }
         else if (Barcodes is not null && Array.Exists(Barcodes, BarcodeRules.HasReservedPrefix))
         {
-            yield return Translatable(
-                "A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes."
+            yield return (
+                "barcodes",
+                Translatable("A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes.")
             );
         }
 
-        foreach (var pair in Data.Concat(Metadata))
+        var pairs = Data.Select(pair => ("data", pair)).Concat(Metadata.Select(pair => ("metadata", pair)));
+        foreach (var (field, pair) in pairs)
         {
             if (pair.Key.Length is 0 or > MaxKeyLength || !TextRules.IsSingleLine(pair.Key))
             {
-                yield return Translatable(
-                    "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
-                    MaxKeyLength
+                yield return (
+                    field,
+                    Translatable(
+                        "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
+                        MaxKeyLength
+                    )
                 );
             }
             else if (!TextRules.IsMultilineText(pair.Value))
             {
-                yield return Translatable("{field} must not contain control characters.", $"'{pair.Key}'");
+                yield return (field, Translatable("{field} must not contain control characters.", $"'{pair.Key}'"));
             }
         }
     }

@@ -36,11 +36,7 @@ internal sealed class CertificateService(
                 var command = await certificate.ToCommandAsync(campaign, secrets, expected);
                 var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
                 cache.Invalidate(caller);
-                if (TallyProblems.FromOutcome(outcome) is { } problem)
-                {
-                    throw new ProblemException(problem);
-                }
-
+                TallyProblems.ThrowIfRejected(outcome);
                 return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
             }
         );
@@ -68,6 +64,13 @@ internal sealed class CertificateService(
 
         await audit.AddAccessAsync(caller, campaign, $"{id}");
         return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
+    }
+
+    public async Task<bool> ExistsAsync(Caller caller, string campaign, string uuid)
+    {
+        caller.EnsureScope(TallyScopes.Write, campaign);
+        return Uuids.TryParse(uuid, out var id)
+            && (await grains.GetCertificateGrain(id).GetAsync())?.Campaign == campaign;
     }
 
     /// <summary>Revokes a certificate permanently, with any replacement that its holder has.</summary>

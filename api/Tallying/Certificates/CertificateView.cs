@@ -12,13 +12,19 @@ namespace Actors.Api.Tallying;
 /// The short code, to type instead of scanning. Null unless the caller has the tally.write scope.
 /// </param>
 /// <param name="QrcodeUrl">The URL of the QR code image. Null unless the caller has the tally.write scope.</param>
+/// <param name="QrcodeText">The text in the QR code. Null unless the caller has the tally.write scope.</param>
+/// <param name="TicketUrl">The attendee's ticket page. Null unless the caller has the tally.write scope.</param>
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether the certificate is blocked. Unlike a revocation, a block can be lifted.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="BarcodeCount">The number of barcodes of other ticket shops. They cannot be read back.</param>
+/// <param name="GuessableBarcodeCount">
+/// How many of the barcodes are short enough to be guessed. Readers check those online only, unless the campaign has
+/// <c>offlineGuessableBarcodes</c>.
+/// </param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 public sealed record CertificateView(
-    Guid Uuid,
+    Guid Id,
     IReadOnlyDictionary<string, string> Data,
     IReadOnlyDictionary<string, string> Metadata,
     DateTimeOffset? ValidityStart,
@@ -27,10 +33,13 @@ public sealed record CertificateView(
     bool Revoked,
     string? Code,
     string? QrcodeUrl,
+    string? QrcodeText,
+    string? TicketUrl,
     string? Type,
     bool Blocked,
     string? Note,
     int BarcodeCount,
+    int GuessableBarcodeCount,
     bool Erased
 )
 {
@@ -45,10 +54,13 @@ public sealed record CertificateView(
             found.Certificate.Revoked,
             found.Link?.ShortCode,
             found.Link?.QrCodeUrl,
+            found.Link is null ? null : found.Certificate.QrText,
+            found.Link?.TicketUrl,
             found.Certificate.Type,
             found.Certificate.Blocked,
             found.Certificate.Note,
             found.Certificate.Barcodes?.Length ?? 0,
+            found.Certificate.Barcodes?.Count(barcode => barcode.IsGuessable) ?? 0,
             found.Certificate.Erased
         );
 }

@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>Endpoints that email a campaign's tickets.</summary>
@@ -7,9 +9,7 @@ internal static class CodeEndpoints
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
             .RequireCampaignScope(TallyScopes.Write)
-            .WithTags("Certificates")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithTags("Certificates");
         campaign
             .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
                 codes.GetMailingAsync(caller, slug, cancellationToken)
@@ -17,9 +17,7 @@ internal static class CodeEndpoints
             .WithName("getMailing")
             .WithSummary("Returns the progress of emailing tickets to the attendees.");
         campaign
-            .MapPost("mailing", (Caller caller, CodeService codes, string slug, SendCodes body) =>
-                codes.SendCodesAsync(caller, slug, body)
-            )
+            .MapPost("mailing", SendAsync)
             .WithName("sendCodes")
             .WithSummary("Emails each attendee's ticket to the address in their `email` metadata.")
             .WithDescription(
@@ -50,12 +48,15 @@ internal static class CodeEndpoints
             .WithName("sendTestTicket")
             .WithSummary("Emails a sample ticket, which no reader accepts, to one address.")
             .WithDescription("A token or user can send ten tests in ten minutes.")
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapDelete("mailing", (Caller caller, CodeService codes, string slug) =>
-                codes.StopMailingAsync(caller, slug)
-            )
+            .MapPost("mailing/resend", ResendManyAsync)
+            .WithName("resendCodes")
+            .WithSummary("Emails the tickets of some attendees with the saved message, even if they were sent before.")
+            .WithDescription("Tickets that are unknown, revoked, blocked, still queued or have no address are skipped.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapDelete("mailing", StopAsync)
             .WithName("stopMailing")
             .WithSummary("Cancels the ticket emails that have not been sent yet.")
             .WithDescription("Call `sendCodes` to queue them again.");
@@ -79,13 +80,46 @@ internal static class CodeEndpoints
                     + "`failed` emails instead. Sort by `name` or `state`."
             );
         campaign
-            .MapPost("mails/{uuid}", (Caller caller, CodeService codes, string slug, Guid uuid, ResendCode body) =>
-                codes.ResendCodeAsync(caller, slug, uuid, body)
-            )
+            .MapPost("mails/{certificateId}", ResendAsync)
             .WithName("resendCode")
             .WithSummary("Emails one attendee's ticket again, optionally to a corrected address.")
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
+
+    private static async Task<Accepted<MailCountResponse>> SendAsync(
+        Caller caller,
+        CodeService codes,
+        string slug,
+        SendCodes body
+    ) => ToAccepted(slug, await codes.SendCodesAsync(caller, slug, body));
+
+    private static async Task<Accepted<MailCountResponse>> ResendManyAsync(
+        Caller caller,
+        CodeService codes,
+        string slug,
+        ResendCodes body
+    ) => ToAccepted(slug, await codes.ResendCodesAsync(caller, slug, body.CertificateIds));
+
+    private static async Task<Accepted<MailCountResponse>> ResendAsync(
+        Caller caller,
+        CodeService codes,
+        string slug,
+        string certificateId,
+        ResendCode body
+    )
+    {
+        var id = RouteValues.ParseUuid(certificateId, TallyProblems.CertificateUnknown);
+        return ToAccepted(slug, await codes.ResendCodeAsync(caller, slug, id, body));
+    }
+
+    private static async Task<NoContent> StopAsync(Caller caller, CodeService codes, string slug)
+    {
+        await codes.StopMailingAsync(caller, slug);
+        return TypedResults.NoContent();
+    }
+
+    private static Accepted<MailCountResponse> ToAccepted(string slug, MailCountResponse queued) =>
+        TypedResults.Accepted($"/api/campaigns/{slug}/mailing", queued);
 
     private static MailState? ParseState(string? state) =>
         state switch
@@ -94,6 +128,6 @@ internal static class CodeEndpoints
             "queued" => MailState.Queued,
             "sent" => MailState.Sent,
             "failed" => MailState.Failed,
-            _ => throw new ProblemException(Problem.Invalid, Translatable("'state' must be queued, sent or failed.")),
+            _ => throw ProblemException.ForField("state", Translatable("'state' must be queued, sent or failed.")),
         };
 }

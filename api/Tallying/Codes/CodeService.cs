@@ -113,21 +113,14 @@ internal sealed class CodeService(
             };
             if (!MailAddresses.IsValid(holder.Email))
             {
-                throw new ProblemException(
-                    Problem.Invalid,
-                    Translatable("The email address is not valid. Correct it.")
-                );
+                throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
             }
 
             await EnsureSavedMessageIsValidAsync(context);
             var saved = await grains
                 .GetCertificateGrain(uuid)
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
-            if (TallyProblems.FromOutcome(saved) is { } problem)
-            {
-                throw new ProblemException(problem);
-            }
-
+            TallyProblems.ThrowIfRejected(saved);
             return new MailCountResponse(
                 await mails.RequestEmailsAsync(
                     slug,

@@ -34,6 +34,7 @@ internal static class TallyingAuditPhrases
             Translatable("Viewed an attendee"),
             "GetAttendee",
             "GetCertificate",
+            "GetValidTicket",
             "CheckAdmission",
             "GET /api/campaigns/*/certificates/*",
             "GET /api/campaigns/*/certificates/*/*",
@@ -46,17 +47,19 @@ internal static class TallyingAuditPhrases
             "GET /api/campaigns/*/attendance.csv",
             "GET /api/campaigns/*/attendance.xlsx"
         ),
-        new(Translatable("Previewed an import"), "Preview"),
+        new(Translatable("Previewed an import"), "Preview", "POST /api/campaigns/*/import/refused.xlsx"),
         new(
             Translatable("Imported attendees"),
             "ImportPeople",
             "Import /console/campaigns",
             "POST /api/campaigns/*/import",
-            "POST /api/campaigns/*/certificates"
+            "POST /api/campaigns/*/certificates/batch"
         ),
         new(
             Translatable("Saved a ticket"),
             "SaveCertificate",
+            "POST /api/campaigns/*/certificates",
+            "PUT /api/campaigns/*/certificates/*",
             "POST /qrcode/*/save-certificate",
             "POST /qrcode/*/save-certificate/*"
         ),
@@ -75,7 +78,14 @@ internal static class TallyingAuditPhrases
             "Revoke /console/campaigns",
             "POST /api/campaigns/*/certificates/*/revoke"
         ),
-        new(Translatable("Sent tickets"), "SendCodes", "ResendCodes", "ResendTickets", "POST /api/campaigns/*/mailing"),
+        new(
+            Translatable("Sent tickets"),
+            "SendCodes",
+            "ResendCodes",
+            "ResendTickets",
+            "POST /api/campaigns/*/mailing",
+            "POST /api/campaigns/*/mailing/resend"
+        ),
         new(Translatable("Resent a ticket"), "ResendCode", "POST /api/campaigns/*/mails/*"),
         new(Translatable("Stopped sending tickets"), "StopMailing", "DELETE /api/campaigns/*/mailing"),
         new(Translatable("Changed the ticket email"), "SaveTicketMessage", "PUT /api/campaigns/*/mailing/message"),

@@ -82,15 +82,15 @@ internal sealed class TallyingDemo : IModuleDemo
         {
             data = new { name = certificate.Name },
             metadata = new { seat = $"{(char)('A' + (certificate.Name.Length % 6))}{certificate.Name.Length}" },
-            validity_start = certificate.Start,
-            validity_end = certificate.End,
+            validityStart = certificate.Start,
+            validityEnd = certificate.End,
         };
         var isRevoked = certificate.State == "revoked";
         // On later runs the certificate is already revoked, so saving it returns 409.
         HttpStatusCode? expectedError = isRevoked ? HttpStatusCode.Conflict : null;
         var saved = await server.SendAsync(
-            HttpMethod.Post,
-            $"/qrcode/{Campaign}/save-certificate/{uuid}",
+            HttpMethod.Put,
+            $"/api/campaigns/{Campaign}/certificates/{uuid}",
             body,
             expectedError: expectedError
         );

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>What the check-in desk needs to know about an attendee. It contains no codes.</summary>
-/// <param name="Uuid">The UUID with which to check the attendee in or out.</param>
+/// <param name="Id">The UUID with which to check the attendee in or out.</param>
 /// <param name="EmailHint">The initial and the domain of the email address, to tell namesakes apart, or null.</param>
 /// <param name="Status">
 /// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
@@ -15,7 +15,7 @@ namespace Actors.Api.Tallying;
 /// Whether this ticket replaces a lost or transferred one. The bearer of that one can read its name and ticket number.
 /// </param>
 public sealed record DeskAttendee(
-    Guid Uuid,
+    Guid Id,
     string Name,
     string? EmailHint,
     string Status,
@@ -30,9 +30,9 @@ public sealed record DeskAttendee(
     internal static DeskAttendee From(AttendeeLine line, List<Attendee> found)
     {
         // The store returns the replacement in place of a replaced certificate.
-        var current = found.Find(attendee => attendee.Certificate.Id == line.Uuid);
+        var current = found.Find(attendee => attendee.Certificate.Id == line.Id);
         return new(
-            line.Uuid,
+            line.Id,
             line.Name,
             MaskEmail(line.Email),
             line.Status,
@@ -41,7 +41,7 @@ public sealed record DeskAttendee(
             current?.Certificate.Note,
             line.Erased,
             Replaced: current is null,
-            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Uuid) is true
+            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Id) is true
         );
     }
 

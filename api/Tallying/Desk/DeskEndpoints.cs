@@ -1,21 +1,55 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The search endpoint of the check-in desk.</summary>
+/// <summary>The endpoints of the check-in desk.</summary>
 internal static class DeskEndpoints
 {
-    public static void MapDesk(this IEndpointRouteBuilder app) =>
+    public static void MapDesk(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/desks", ListAsync)
+            .RequireScopeForAnyCampaign(TallyScopes.Desk)
+            .WithTags("Campaigns")
+            .WithName("listDesks")
+            .WithSummary("Lists the open campaigns at whose check-in desk the token can work, newest first.");
+        app.MapGet("/api/campaigns/{slug}/desk", GetAsync)
+            .RequireCampaignScope(TallyScopes.Desk)
+            .WithTags("Campaigns")
+            .WithName("getDesk")
+            .WithSummary("Returns the names of a campaign, its zones and its ticket types, for the check-in desk.");
         app.MapPost("/api/campaigns/{slug}/desk/search", SearchAsync)
             .RequireCampaignScope(TallyScopes.Desk)
             .WithTags("Campaigns")
             .WithName("searchAtDesk")
             .WithSummary("Finds up to 10 attendees for checking them in or out.")
-            .WithDescription($"Each token can search {DeskService.MaxSearches} times in ten minutes.")
-            .WithExample("""{"search":"Lovelace"}""")
-            .ProducesValidationProblem()
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .WithDescription(
+                "There is no paging: if `total` is higher, use a more specific search. "
+                    + $"Each token can search {DeskService.MaxSearches} times in ten minutes."
+            )
+            .WithExample("""{"search":"Lovelace"}""");
+    }
 
-    private static Task<DeskSearchResponse> SearchAsync(
+    private static async Task<ListPage<DeskLine>> ListAsync(
+        Caller caller,
+        DeskService desk,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var campaigns = await desk.ListCampaignsAsync(caller, query, cancellationToken);
+        return campaigns.Select(campaign => new DeskLine(campaign.Slug, campaign.Name));
+    }
+
+    private static async Task<DeskView> GetAsync(Caller caller, DeskService desk, string slug)
+    {
+        var (name, rules) = await desk.GetCampaignAsync(caller, slug);
+        return new DeskView(
+            slug,
+            name,
+            [.. rules.Zones.Select(zone => new DeskLabel(zone.Id, zone.Name))],
+            [.. rules.Types.Select(type => new DeskLabel(type.Id, type.Name))]
+        );
+    }
+
+    private static Task<ListPage<DeskAttendee>> SearchAsync(
         Caller caller,
         DeskService desk,
         string slug,

@@ -52,7 +52,7 @@ internal sealed class DeskService(
         return (campaign.Name, await rules.GetCurrentAsync(slug));
     }
 
-    public async Task<DeskSearchResponse> SearchAtDeskAsync(
+    public async Task<ListPage<DeskAttendee>> SearchAtDeskAsync(
         Caller caller,
         string slug,
         string search,
@@ -62,20 +62,17 @@ internal sealed class DeskService(
         caller.EnsureScope(TallyScopes.Desk, slug);
         if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !IsSpecific(search))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "search",
                 Translatable("Enter at least three letters of the name, or a whole email address or ticket number.")
             );
         }
 
         await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
         var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
-        var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Uuid), cancellationToken);
+        var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
         await audit.AddAccessAsync(caller, slug);
-        return new DeskSearchResponse(
-            [.. page.Items.Select(line => DeskAttendee.From(line, found))],
-            More: page.Total > MaxResults
-        );
+        return new ListPage<DeskAttendee>([.. page.Items.Select(line => DeskAttendee.From(line, found))], page.Total);
     }
 
     /// <summary>

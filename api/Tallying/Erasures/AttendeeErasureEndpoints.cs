@@ -11,10 +11,9 @@ internal static class AttendeeErasureEndpoints
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
             .RequireCampaignScope(TallyScopes.Admin)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithTags("Campaigns");
+            .WithTags("Certificates");
         campaign
-            .MapPost("certificates/{uuid}/erasure", EraseAsync)
+            .MapPost("certificates/{certificateId}/erasure", EraseAsync)
             .Produces<AttendeeErasureStatus>(StatusCodes.Status202Accepted)
             .WithName("eraseAttendee")
             .WithSummary("Erases an attendee's personal data and revokes the certificate.")
@@ -24,7 +23,7 @@ internal static class AttendeeErasureEndpoints
                     + "progress."
             );
         campaign
-            .MapGet("certificates/{uuid}/erasure", GetAsync)
+            .MapGet("certificates/{certificateId}/erasure", GetAsync)
             .WithExample(response: CompletedExample)
             .WithName("getAttendeeErasure")
             .WithSummary("Returns the progress of an attendee's erasure.");
@@ -35,16 +34,20 @@ internal static class AttendeeErasureEndpoints
         Caller caller,
         AttendeeErasureService erasures,
         string slug,
-        string uuid
-    ) => Results.Accepted(http.Request.Path.ToUriComponent(), await erasures.EraseAttendeeAsync(caller, slug, uuid));
+        string certificateId
+    ) =>
+        Results.Accepted(
+            http.Request.Path.ToUriComponent(),
+            await erasures.EraseAttendeeAsync(caller, slug, certificateId)
+        );
 
     private static async Task<AttendeeErasureStatus> GetAsync(
         Caller caller,
         AttendeeErasureService erasures,
         string slug,
-        string uuid,
+        string certificateId,
         CancellationToken cancellationToken
     ) =>
-        await erasures.FindErasureAsync(caller, slug, uuid, cancellationToken)
+        await erasures.FindErasureAsync(caller, slug, certificateId, cancellationToken)
         ?? throw new ProblemException(TallyProblems.OperationUnknown);
 }

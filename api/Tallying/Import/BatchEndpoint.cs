@@ -11,25 +11,25 @@ internal static class BatchEndpoint
     private static readonly TimeSpan s_timeout = BodyTimeouts.MaxTimeout;
 
     public static void MapCertificateBatch(this IEndpointRouteBuilder app) =>
-        app.MapPost("/api/campaigns/{slug}/certificates", CreateAsync)
+        app.MapPost("/api/campaigns/{slug}/certificates/batch", CreateAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(MaxBodyBytes))
             .WithStreamedBody()
+            .ReadsBody(typeof(BatchCertificate[]), "application/json")
+            .ReadsFile("application/x-ndjson", "text/csv")
             .WithExample(
-                """[{"uuid":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]"""
+                """[{"id":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},"metadata":{"seat":"A2"}}]"""
             )
             .WithTags("Certificates")
             .WithName("createCertificates")
             .WithSummary("Creates up to 100,000 certificates from a JSON array, newline-delimited JSON or CSV.")
             .WithDescription(
-                "A row that includes a `uuid` creates or updates that certificate, so it is safe to send again. "
+                "A row that includes an `id` creates or updates that certificate, so it is safe to send again. "
                     + "The other rows are safe to send again with the same `Idempotency-Key` header. In "
                     + "CSV, a cell in the column `barcodes` holds one barcode or a JSON array of barcodes. An update "
-                    + "replaces `data`, `metadata` and the validity, even if the row omits them. A JSON row that has "
-                    + "an unknown property and no `data` is refused."
+                    + "replaces `data`, `metadata` and the validity, even if the row omits them. A row that has "
+                    + "an unknown property is refused."
             )
-            .Produces<BatchReport>()
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
 
     private static async Task<BatchReport> CreateAsync(
@@ -76,9 +76,10 @@ internal static class BatchEndpoint
             );
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
-                throw new ProblemException(
-                    Problem.Malformed,
-                    Translatable("Line {line}: {reason}", malformed.Line, malformed.Reason)
+                throw ProblemException.ForField(
+                    ProblemException.WholeBody,
+                    Translatable("Line {line}: {reason}", malformed.Line, malformed.Reason),
+                    Problem.Malformed
                 );
             }
 

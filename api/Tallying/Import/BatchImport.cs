@@ -54,18 +54,18 @@ internal sealed class BatchImport(
             cancellationToken
         );
         var lastLines = _savedRows
-            .GroupBy(line => line.Uuid)
+            .GroupBy(line => line.Id)
             .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
         var ordered = _savedRows.OrderBy(line => line.Line).ToList();
-        var current = ordered.Where(line => line.Line == lastLines[line.Uuid]);
-        var replaced = ordered.Where(line => line.Line != lastLines[line.Uuid]);
+        var current = ordered.Where(line => line.Line == lastLines[line.Id]);
+        var replaced = ordered.Where(line => line.Line != lastLines[line.Id]);
         return new BatchReport(
             lastLines.Count,
             _rejectedCount,
             _wasWholeBodyRead,
             [.. current],
             [.. _rejectedRows.OrderBy(line => line.Line)],
-            [.. replaced.Select(line => new ReplacedLine(line.Line, line.Uuid, lastLines[line.Uuid]))]
+            [.. replaced.Select(line => new ReplacedLine(line.Line, line.Id, lastLines[line.Id]))]
         );
     }
 

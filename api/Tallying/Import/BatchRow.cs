@@ -22,6 +22,8 @@ internal sealed record BatchRow(
 
     public static readonly LocalizableText TooLongError = Translatable("The row is longer than {max} bytes.", MaxBytes);
 
+    public static readonly LocalizableText InvalidIdError = Translatable("'id' must be a UUID.");
+
     /// <summary>Whether the row has no UUID of its own.</summary>
     public bool HasRandomId { get; init; }
 
@@ -35,6 +37,27 @@ internal sealed record BatchRow(
         string campaign,
         CertificateContent? expected = null
     ) => new(line, id, new BatchRowRequest(campaign, body, expected), RequestBodies.GetValidationError(body));
+
+    public static BatchRow From(int line, BatchCertificate certificate, string campaign, TimeZoneInfo timeZone)
+    {
+        if (certificate.Id == Guid.Empty)
+        {
+            return Invalid(line, InvalidIdError);
+        }
+
+        try
+        {
+            var request = new BatchRowRequest(campaign, certificate.ToBody(timeZone), Expected: null);
+            return new(line, certificate.Id ?? Guid.NewGuid(), request, Error: null)
+            {
+                HasRandomId = certificate.Id is null,
+            };
+        }
+        catch (ProblemException exception)
+        {
+            return Invalid(line, exception.Text);
+        }
+    }
 }
 
 /// <summary>The certificate in a row of a batch.</summary>

@@ -5,8 +5,8 @@ using CsvHelper.Configuration;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Reads a batch of certificates from CSV. The header names the columns: <c>uuid</c>, <c>validity_start</c>,
-/// <c>validity_end</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
+/// Reads a batch of certificates from CSV. The header names the columns: <c>id</c>, <c>validityStart</c>,
+/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
 /// <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
@@ -17,10 +17,11 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
 
     private static readonly string[] s_standardColumns =
     [
-        "uuid",
-        "validity_start",
-        "validity_end",
-        .. CertificateBody.TextColumns,
+        "id",
+        "validityStart",
+        "validityEnd",
+        "type",
+        "note",
         "blocked",
         "barcodes",
     ];
@@ -109,7 +110,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
     }
 
     /// <summary>
-    /// Normalises a column name. For example, <c>Validity end</c> becomes <c>validity_end</c>, and <c>Data.name</c>
+    /// Normalises a column name. For example, <c>Validity end</c> becomes <c>validityEnd</c>, and <c>Data.name</c>
     /// becomes <c>data.name</c>.
     /// </summary>
     private static string NormalizeColumn(string name) =>
@@ -206,20 +207,10 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             .Zip(fields, (name, value) => new TextPair(name, value))
             .Where(field => field.Value.Length > 0)
             .ToList();
-        var id = Guid.NewGuid();
-        if (Value("uuid") is { } uuid && !Uuids.TryParse(uuid.Trim(), out id))
+        var hasId = Uuids.TryParse(Value("id")?.Trim(), out var id);
+        if (!hasId && Value("id") is not null)
         {
-            return BatchRow.Invalid(line, Translatable("'uuid' must be a UUID."));
-        }
-
-        if (!Times.TryParse(Value("validity_start"), zone, out var start))
-        {
-            return BatchRow.Invalid(line, Translatable("'validity_start' must be an ISO 8601 time."));
-        }
-
-        if (!Times.TryParseEnd(Value("validity_end"), zone, out var end))
-        {
-            return BatchRow.Invalid(line, Translatable("'validity_end' must be an ISO 8601 time."));
+            return BatchRow.Invalid(line, BatchRow.InvalidIdError);
         }
 
         bool? blocked = bool.TryParse(Value("blocked"), out var isBlocked) ? isBlocked : null;
@@ -233,25 +224,29 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             return BatchRow.Invalid(line, Translatable("'barcodes' must be one barcode or a JSON array of strings."));
         }
 
-        var body = new CertificateBody
+        var certificate = new BatchCertificate
         {
+            Id = hasId ? id : null,
             Data = Entries(DataPrefix),
             Metadata = Entries(MetadataPrefix),
-            ValidityStart = start,
-            ValidityEnd = end,
+            ValidityStart = Value("validityStart"),
+            ValidityEnd = Value("validityEnd"),
+            Type = Value("type")?.Trim(),
+            Note = Value("note"),
             Blocked = blocked,
             Barcodes = barcodes,
         };
-        body.ReadTextColumns(Value);
-        return BatchRow.Create(line, id, body, campaign) with { HasRandomId = Value("uuid") is null };
+        return BatchRow.From(line, certificate, campaign, zone);
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 
-        ImmutableArray<TextPair> Entries(string prefix) =>
-            [
-                .. given
-                    .Where(field => HasKeyAfterPrefix(field.Key, prefix))
-                    .Select(field => field with { Key = field.Key[prefix.Length..] }),
-            ];
+        Dictionary<string, string?> Entries(string prefix) =>
+            given
+                .Where(field => HasKeyAfterPrefix(field.Key, prefix))
+                .ToDictionary(
+                    field => field.Key[prefix.Length..],
+                    string? (field) => field.Value,
+                    StringComparer.Ordinal
+                );
     }
 }

@@ -22,10 +22,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
 
     private static readonly string[] s_knownProperties =
     [
-        "uuid",
-        .. RequestBodies
-            .SnakeCaseOptions.GetTypeInfo(typeof(CertificateBody))
-            .Properties.Select(property => property.Name),
+        .. JsonSerializerOptions.Web.GetTypeInfo(typeof(BatchCertificate)).Properties.Select(property => property.Name),
     ];
 
     public async IAsyncEnumerable<BatchRow> ReadArrayAsync(
@@ -82,17 +79,8 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
     }
 
-    /// <summary>
-    /// Returns an error if a row's data seems to be misspelt or misplaced, because saving the row would empty the
-    /// certificate. Unknown properties beside <c>data</c> are ignored.
-    /// </summary>
-    private static LocalizableText? GetMisplacedDataError(JsonElement item)
+    private static LocalizableText? GetUnknownPropertyError(JsonElement item)
     {
-        if (item.TryGetProperty("data", out var data) && data.ValueKind != JsonValueKind.Null)
-        {
-            return null;
-        }
-
         var unknown = item.EnumerateObject()
             .Select(property => property.Name)
             .FirstOrDefault(name => !s_knownProperties.Contains(name));
@@ -102,7 +90,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
         }
 
         return Translatable(
-            "The row has no 'data', and '{field}' is not a known property. Use: {known}.",
+            "'{field}' is not a known property. Use: {known}.",
             string.Concat(unknown.EnumerateRunes().Take(MaxReportedNameLength)),
             string.Join(", ", s_knownProperties)
         );
@@ -140,20 +128,12 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
 
         try
         {
-            var id = Guid.NewGuid();
-            var hasUuid = item.TryGetProperty("uuid", out var uuid) && uuid.ValueKind != JsonValueKind.Null;
-            if (hasUuid && (uuid.ValueKind != JsonValueKind.String || !Uuids.TryParse(uuid.GetString(), out id)))
-            {
-                return BatchRow.Invalid(line, Translatable("'uuid' must be a UUID."));
-            }
-
-            if (GetMisplacedDataError(item) is { } error)
+            if (GetUnknownPropertyError(item) is { } error)
             {
                 return BatchRow.Invalid(line, error);
             }
 
-            var body = item.Deserialize<CertificateBody>(RequestBodies.SnakeCaseOptions.WithTimeZone(zone))!;
-            return BatchRow.Create(line, id, body, campaign) with { HasRandomId = !hasUuid };
+            return BatchRow.From(line, item.Deserialize<BatchCertificate>(JsonSerializerOptions.Web)!, campaign, zone);
         }
         catch (JsonException exception)
         {

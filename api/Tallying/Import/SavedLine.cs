@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying;
 /// <param name="BarcodeCount">The number of the certificate's barcodes. Omitted if it has none.</param>
 public sealed record SavedLine(
     int Line,
-    Guid Uuid,
+    Guid Id,
     string QrcodeUrl,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? BarcodeCount = null
 );

@@ -74,7 +74,7 @@ internal static class EntryRulesEndpoints
             .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapGet("certificates/{uuid}/admission", CheckAdmissionAsync)
+            .MapGet("certificates/{certificateId}/admission", CheckAdmissionAsync)
             .RequireCampaignScope(TallyScopes.Read)
             .WithName("checkAdmission")
             .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
@@ -201,10 +201,19 @@ internal static class EntryRulesEndpoints
         Caller caller,
         AdmissionCheckService service,
         string slug,
-        string uuid,
+        string certificateId,
         string? zone,
         string? at
-    ) => service.CheckAdmissionAsync(caller, slug, uuid, zone, at, GetResponseLanguage(http), http.RequestAborted);
+    ) =>
+        service.CheckAdmissionAsync(
+            caller,
+            slug,
+            certificateId,
+            zone,
+            at,
+            GetResponseLanguage(http),
+            http.RequestAborted
+        );
 
     private static Language GetResponseLanguage(HttpContext http) =>
         http.FindRequestedLanguage(area: "console") ?? Language.English;

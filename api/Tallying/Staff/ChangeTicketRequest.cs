@@ -25,16 +25,16 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
     {
         if (this == new ChangeTicketRequest())
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                ProblemException.WholeBody,
                 Translatable("Set 'type', 'blocked' or 'note'. To remove the type or the note, send an empty string.")
             );
         }
 
         if (!string.IsNullOrEmpty(Type) && !TextRules.IsSlug(Type))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "type",
                 Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.")
             );
         }
@@ -42,8 +42,8 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
         var note = Note?.Trim();
         if (note is not null && (note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(note)))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "note",
                 Translatable("The note must be one line of at most {max} characters.", TicketChange.MaxNoteLength)
             );
         }

@@ -33,10 +33,10 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
         caller.EnsureScope(TallyScopes.Write, slug);
         await grains.GetCampaignOrThrowAsync(slug);
         var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
-        ProblemException.ThrowIfInvalid(new CertificateBody { Data = data, Metadata = metadata });
+        new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
         if (Attendee.FindName(data) is null)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("Enter the name of the new attendee."));
+            throw ProblemException.ForField("data", Translatable("Enter the name of the new attendee."));
         }
 
         var newHolder = new SaveCertificate(
@@ -56,11 +56,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
             await grains.EnsureCampaignIsEditableAsync(newHolder.Campaign);
             var outcome = await grains.GetAttendeeGrain(certificate).TransferAsync(newHolder);
             cache.Invalidate(caller);
-            if (TallyProblems.FromOutcome(outcome) is { } problem)
-            {
-                throw new ProblemException(problem);
-            }
-
+            TallyProblems.ThrowIfRejected(outcome);
             return outcome.Certificate!.Id;
         });
 

@@ -12,21 +12,21 @@ internal static class StaffEndpoints
         var campaign = app.MapGroup("/api/campaigns/{slug}")
             .RequireCampaignScope(TallyScopes.Write)
             .ProducesProblem(StatusCodes.Status404NotFound);
-        MapTicketActions(campaign.MapGroup("").WithTags("Campaigns"));
+        MapTicketActions(campaign.MapGroup("").WithTags("Certificates"));
         MapCheckOut(campaign.MapGroup("").WithTags("Campaigns"));
         MapReaderActions(campaign.MapGroup("readers/{readerId}").WithTags("Readers"));
 
         var desk = app.MapGroup("/api/campaigns/{slug}")
             .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithTags("Campaigns");
+            .WithTags("Certificates");
         MapSingleScans(desk);
     }
 
     private static void MapTicketActions(RouteGroupBuilder campaign)
     {
         campaign
-            .MapPatch("certificates/{uuid}", ChangeTicketAsync)
+            .MapPatch("certificates/{certificateId}", ChangeTicketAsync)
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("changeCertificate")
@@ -38,9 +38,9 @@ internal static class StaffEndpoints
     {
         campaign
             .MapPost(
-                "certificates/{uuid}/check-in",
-                (Caller caller, TicketService tickets, string slug, string uuid, StaffScanRequest? body) =>
-                    tickets.CheckInAsync(caller, slug, uuid, body ?? new StaffScanRequest())
+                "certificates/{certificateId}/check-in",
+                (Caller caller, TicketService tickets, string slug, string certificateId, StaffScanRequest? body) =>
+                    tickets.CheckInAsync(caller, slug, certificateId, body ?? new StaffScanRequest())
             )
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -53,9 +53,9 @@ internal static class StaffEndpoints
             );
         campaign
             .MapPost(
-                "certificates/{uuid}/check-out",
-                (Caller caller, TicketService tickets, string slug, string uuid, StaffScanRequest? body) =>
-                    tickets.CheckOutAsync(caller, slug, uuid, body ?? new StaffScanRequest())
+                "certificates/{certificateId}/check-out",
+                (Caller caller, TicketService tickets, string slug, string certificateId, StaffScanRequest? body) =>
+                    tickets.CheckOutAsync(caller, slug, certificateId, body ?? new StaffScanRequest())
             )
             .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -110,11 +110,11 @@ internal static class StaffEndpoints
         TicketService tickets,
         CertificateService certificates,
         string slug,
-        string uuid,
+        string certificateId,
         ChangeTicketRequest body
     )
     {
-        var id = await tickets.ChangeTicketAsync(caller, slug, uuid, body);
+        var id = await tickets.ChangeTicketAsync(caller, slug, certificateId, body);
         return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, id.ToString()));
     }
 

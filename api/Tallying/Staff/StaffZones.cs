@@ -17,7 +17,7 @@ internal sealed class StaffZones(IGrainFactory grains)
         if (rules.FindZone(zone) is null)
         {
             var known = string.Join(", ", rules.Zones.Select(other => other.Id));
-            throw new ProblemException(Problem.Invalid, Translatable("'zone' must be one of: {values}.", known));
+            throw ProblemException.ForField("zone", Translatable("'zone' must be one of: {values}.", known));
         }
     }
 }

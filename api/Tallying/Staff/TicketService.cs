@@ -37,11 +37,7 @@ internal sealed class TicketService(
             var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
             var outcome = await grains.GetCertificateGrain(id).ChangeAsync(slug, change);
             cache.Invalidate(caller);
-            if (TallyProblems.FromOutcome(outcome) is { } problem)
-            {
-                throw new ProblemException(problem);
-            }
-
+            TallyProblems.ThrowIfRejected(outcome);
             return id;
         });
 
@@ -60,8 +56,8 @@ internal sealed class TicketService(
         var allowedNames = Array.ConvertAll(allowed, answer => WireNames.Format(answer));
         if (type != TallyEventType.Seen || names.Except(allowedNames).Any())
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "override",
                 Translatable(
                     "'override' applies only to a check-in, and can contain: {values}.",
                     string.Join(", ", allowedNames)
@@ -85,7 +81,7 @@ internal sealed class TicketService(
     {
         if (request.EventId == Guid.Empty)
         {
-            throw new ProblemException(Problem.Invalid, Translatable("'eventId' must not be all zeros."));
+            throw ProblemException.ForField("eventId", Translatable("'eventId' must not be all zeros."));
         }
 
         var waived = ParseOverride(request.Override, type);

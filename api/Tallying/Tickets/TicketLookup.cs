@@ -49,13 +49,25 @@ internal sealed class TicketLookup(
             return context.CreateSample(language, site: "");
         }
 
-        if (await holders.FindAsync(slug, id, cancellationToken) is not { } holder)
+        return await FindAsync(context, id, site: "", cancellationToken);
+    }
+
+    /// <summary>Returns a ticket in any status, or null if it does not exist.</summary>
+    /// <param name="site">See <see cref="TicketLinks.Site"/>.</param>
+    public async Task<IssuedTicket?> FindAsync(
+        TicketContext context,
+        Guid id,
+        string site,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await holders.FindAsync(context.Campaign.Slug, id, cancellationToken) is not { } holder)
         {
             return null;
         }
 
         var status = await GetStatusAsync(context, holder, cancellationToken);
-        return context.CreateTicket(holder, site: "") with { Status = status };
+        return context.CreateTicket(holder, site) with { Status = status };
     }
 
     private async Task<TicketStatus> GetStatusAsync(

@@ -20,27 +20,33 @@ public sealed record TicketMessage(
     [property: StringLength(20)] string? Language = null
 )
 {
+    internal static LocalizableText DescribeLanguages() =>
+        Translatable(
+            "Tickets are available in these languages: {list}.",
+            string.Join(", ", DefaultCodeMail.OfferedLanguages)
+        );
+
     /// <summary>Checks the message, and returns it in the form in which it is stored.</summary>
+    /// <param name="fieldPrefix">The path of the message in the request, for the names in errors.</param>
     /// <exception cref="ProblemException">The message cannot be sent.</exception>
-    internal CodeMailTemplate ToTemplate(TicketContext context, string site)
+    internal CodeMailTemplate ToTemplate(TicketContext context, string site, string fieldPrefix = "")
     {
         ProblemException.ThrowIfInvalid(this);
         var errors = new Dictionary<string, LocalizableText[]>();
         if (TicketPlaceholders.FindProblem(Subject, context.Rules.Event) is { } subjectProblem)
         {
-            errors["subject"] = [subjectProblem];
+            errors[$"{fieldPrefix}subject"] = [subjectProblem];
         }
 
         if (TicketPlaceholders.FindProblem(Text, context.Rules.Event) is { } textProblem)
         {
-            errors["text"] = [textProblem];
+            errors[$"{fieldPrefix}text"] = [textProblem];
         }
 
         var language = Languages.Find(Language, IssuedTicket.LanguageArea);
         if (Language is not null && language is null)
         {
-            var codes = string.Join(", ", DefaultCodeMail.OfferedLanguages);
-            errors["language"] = [Translatable("Tickets are available in these languages: {list}.", codes)];
+            errors[$"{fieldPrefix}language"] = [DescribeLanguages()];
         }
 
         if (errors.Count > 0)

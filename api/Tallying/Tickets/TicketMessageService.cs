@@ -41,13 +41,10 @@ internal sealed class TicketMessageService(
         {
             var context = await GetContextAsync(slug);
             ProblemException.ThrowIfInvalid(request);
-            var template = request.Message.ToTemplate(context, caller.BaseUrl);
+            var template = request.Message.ToTemplate(context, caller.BaseUrl, fieldPrefix: "message.");
             if (!MailAddresses.IsValid(request.To))
             {
-                throw new ProblemException(
-                    Problem.Invalid,
-                    Translatable("The email address is not valid. Correct it.")
-                );
+                throw ProblemException.ForField("to", Translatable("The email address is not valid. Correct it."));
             }
 
             if (mailServer.Current.Host is null)

@@ -153,7 +153,7 @@ public sealed class AttendanceStore(Tables tables)
         }
 
         var columns = $"""
-            a.certificate AS uuid, a.name, a.email, a.reference, {sql.Status} AS status,
+            a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {WalkInStore.ReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased
@@ -183,10 +183,10 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var details = await ReadDetailsAsync(page.Items.Select(line => line.Uuid), cancellationToken);
+        var details = await ReadDetailsAsync(page.Items.Select(line => line.Id), cancellationToken);
         var detailsByCertificate = details.ToDictionary(row => row.Certificate);
         return page.Select(line =>
-            detailsByCertificate.TryGetValue(line.Uuid, out var found)
+            detailsByCertificate.TryGetValue(line.Id, out var found)
                 ? new AttendeeListItem(line, FindCompany(found.Metadata), found.IsEmailUndelivered)
                 : new AttendeeListItem(line, Company: null, IsEmailUndelivered: false)
         );

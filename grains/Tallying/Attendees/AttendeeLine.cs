@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// An item in the list of a campaign's attendees. If the list is filtered by zone or day, the status, the first entry
 /// and the gate refer to that zone and day.
 /// </summary>
-/// <param name="Uuid">The UUID of the attendee's certificate.</param>
+/// <param name="Id">The UUID of the attendee's certificate.</param>
 /// <param name="Status">
 /// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
 /// </param>
@@ -15,7 +15,7 @@ namespace Actors.Tallying;
 /// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 public sealed record AttendeeLine(
-    Guid Uuid,
+    Guid Id,
     string Name,
     string? Email,
     string? Reference,

@@ -1,9 +1,9 @@
 namespace Actors.Tallying;
 
 /// <summary>The status of the latest QR code email to an attendee.</summary>
-/// <param name="Uuid">The UUID of the attendee's certificate.</param>
+/// <param name="CertificateId">The UUID of the attendee's certificate.</param>
 /// <param name="Error">Why the email failed or, while it is queued, why the last attempt failed.</param>
-public sealed record CodeMail(Guid Uuid, string Name, string Email, MailState State, string? Error)
+public sealed record CodeMail(Guid CertificateId, string Name, string Email, MailState State, string? Error)
 {
     /// <summary>
     /// The <see cref="Error"/> of an attendee without a valid address. It is stored, so it must not be reworded.

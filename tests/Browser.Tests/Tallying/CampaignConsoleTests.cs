@@ -56,7 +56,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.DetailValue("Email")).ToHaveTextAsync("ada@example.org");
         using var client = _api.CreateClient();
         var attendees = await client.GetFromJsonAsync<JsonNode>("/api/campaigns/fete-d-ete/certificates", Cancellation);
-        var ada = (string)attendees!["items"]![0]!["uuid"]!;
+        var ada = (string)attendees!["items"]![0]!["id"]!;
         await desk.ClickAsync("Scanners");
         await desk.ClickAsync("Add scanner");
         await desk.Field("Name").FillAsync("Marie");

@@ -285,7 +285,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
                 "code" when route.Pattern.StartsWith("/pointage", StringComparison.Ordinal) => known.Code,
                 "reader" => reader,
                 "uuid" when isReaderRoute => reader,
-                "uuid" or "guid" => Guid.NewGuid().ToString(),
+                "uuid" or "certificateId" or "guid" => Guid.NewGuid().ToString(),
                 _ => "1",
             }
         );

@@ -9,6 +9,9 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/campaigns/{slug}/certificates?search=Lovelace")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/scans")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}/qrcode.png")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}/qrcode.svg")]
+    [InlineData("/api/campaigns/{slug}/certificates/{ticket}/ticket.pdf")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/admission")]
     [InlineData("/api/campaigns/{slug}/conflicts/open")]
     [InlineData("/api/campaigns/{slug}/conflicts")]
@@ -54,7 +57,8 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
 
     [Theory]
     [InlineData("/qrcode/{slug}/save-certificate/", """{"data":{"name":"Lovelace"}}""")]
-    [InlineData("/api/campaigns/{slug}/certificates", """[{"data":{"name":"Lovelace"}}]""")]
+    [InlineData("/api/campaigns/{slug}/certificates", """{"data":{"name":"Lovelace"}}""")]
+    [InlineData("/api/campaigns/{slug}/certificates/batch", """[{"data":{"name":"Lovelace"}}]""")]
     [InlineData("/api/users/Lovelace/tokens", "")]
     public async Task IssueTicket_WithAnApiToken_IsAuditedWithoutPersonalData(string route, string body)
     {

@@ -145,7 +145,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
         foreach (var search in new[] { "lovel", "ADA@example.org", code })
         {
             var found = Assert.Single((await SearchAsync(desk, own, search)).Body["items"]!.AsArray())!;
-            Assert.Equal($"{ticket} a…@example.org", $"{found["uuid"]} {found["emailHint"]}");
+            Assert.Equal($"{ticket} a…@example.org", $"{found["id"]} {found["emailHint"]}");
             Assert.DoesNotContain(code, found.ToJsonString(), StringComparison.Ordinal);
         }
 
@@ -169,7 +169,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
         }
 
         var (status, page) = await SearchAsync(desk, own, "ada");
-        Assert.Equal((10, true), (page["items"]!.AsArray().Count, (bool)page["more"]!));
+        Assert.Equal((10, 11), (page["items"]!.AsArray().Count, (int)page["total"]!));
         for (var count = 1; status == 200 && count < 2 * DeskService.MaxSearches; count++)
         {
             status = (await SearchAsync(desk, own, "ada")).Status;

@@ -34,7 +34,7 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
                     "campaign" or "slug" => campaign.Slug,
                     "reader" => reader,
                     "uuid" when route.Pattern.Contains("reader", StringComparison.Ordinal) => reader,
-                    "uuid" => certificate,
+                    "uuid" or "certificateId" => certificate,
                     _ => "1",
                 }
             );

@@ -44,8 +44,8 @@ public sealed class TimeZoneTests
         }
 
         await SendAsync(
-            "POST /api/campaigns/fair/certificates",
-            $"uuid,validity_end\n{certificate},2128-07-01 10:00",
+            "POST /api/campaigns/fair/certificates/batch",
+            $"id,validityEnd\n{certificate},2128-07-01 10:00",
             "text/csv"
         );
         Assert.Contains("2128-07-01T01:00:00", await SendAsync(saved), StringComparison.Ordinal);

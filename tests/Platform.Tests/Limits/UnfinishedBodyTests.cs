@@ -160,7 +160,11 @@ public sealed partial class UnfinishedBodyTests(BodyBudgetFixture server) : IAsy
             type
         );
 
-        using var response = await staff.PostAsync("/api/campaigns/fair/certificates".ToUri(), body, Cancellation);
+        using var response = await staff.PostAsync(
+            "/api/campaigns/fair/certificates/batch".ToUri(),
+            body,
+            Cancellation
+        );
 
         var report = await response.ReadJsonAsync();
         Assert.True((bool)report["complete"]!);

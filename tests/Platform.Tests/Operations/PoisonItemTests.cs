@@ -103,7 +103,7 @@ public sealed class PoisonItemTests
             Cancellation
         );
         // The damaged ticket is listed too if the index happened to read it before it was damaged.
-        Assert.Contains(list!["items"]!.AsArray(), item => (string?)item!["uuid"] == good);
+        Assert.Contains(list!["items"]!.AsArray(), item => (string?)item!["id"] == good);
         await campaign.StaffClient.WaitForStatusProblemAsync("TallyEvents");
         await campaign.StaffClient.WaitForStatusProblemAsync("AttendanceIndex");
     }

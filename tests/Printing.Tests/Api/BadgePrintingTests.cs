@@ -73,7 +73,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
     {
         var lost = await CheckInNewAttendeeAsync(_door);
         await WaitForBadgeAsync(_terminal.Id, lost);
-        var replacement = (string)(await PostAsync($"certificates/{lost}/replace", new { }))["uuid"]!;
+        var replacement = (string)(await PostAsync($"certificates/{lost}/replace", new { }))["id"]!;
 
         await _door.SendAsync(new DoorEvent(replacement, "left", "exit"));
         Assert.Equal("admitted", await _door.AskAsync(replacement));
@@ -87,7 +87,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
         var former = await CheckInNewAttendeeAsync(_door);
         await WaitForBadgeAsync(_terminal.Id, former);
         var transferred = await PostAsync($"certificates/{former}/transfer", new { data = new { name = "Bo" } });
-        var current = (string)transferred["uuid"]!;
+        var current = (string)transferred["id"]!;
 
         await _door.SendAsync(new DoorEvent(current, "left", "exit"));
         Assert.Equal("admitted", await _door.AskAsync(current));
@@ -475,7 +475,6 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
     private async Task<JsonNode> PostAsync(string path, object body)
     {
         using var response = await _campaign.StaffClient.PostAsJsonAsync($"{CampaignPath}/{path}", body, Cancellation);
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-        return await response.ReadJsonAsync();
+        return await response.EnsureSuccessStatusCode().ReadJsonAsync();
     }
 }

@@ -62,7 +62,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
             [zoe, $"The fair Élise Nguyễn {people[2].Code} The fair Пётр Чайковский {people[3].Code} "],
             await (await PrintAsync("skip=9")).ReadPageTextsAsync()
         );
-        Assert.Equal([zoe], await (await PrintAsync($"certificate={people[1].Id}")).ReadPageTextsAsync());
+        Assert.Equal([zoe], await (await PrintAsync($"certificateIds={people[1].Id}")).ReadPageTextsAsync());
     }
 
     [Theory]
@@ -78,7 +78,7 @@ public sealed class CodeSheetTests(TallyApi api) : IClassFixture<TallyApi>, IAsy
         var scanned = new List<string>();
         foreach (var sheet in attendees.Chunk(LabelFormat.GetByName(format).LabelsPerSheet))
         {
-            var selection = string.Join('&', sheet.Select(attendee => $"certificate={attendee.Id}"));
+            var selection = string.Join('&', sheet.Select(attendee => $"certificateIds={attendee.Id}"));
             var printout = await PrintAsync($"format={format}&{selection}");
             scanned.AddRange(await printout.ReadQrCodesAsync($"names-{format}-{scanned.Count}"));
         }

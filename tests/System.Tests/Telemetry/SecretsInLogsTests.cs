@@ -12,6 +12,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
     private static readonly Dictionary<string, string> s_secretParameters = new(StringComparer.Ordinal)
     {
         ["uuid"] = "6a1f0c7e-52c4-4d8e-9a57-0f3f6d2b8c11",
+        ["certificateId"] = "9d4c3fab-85f7-40b1-8d8a-3c6c9a5ebf44",
         ["reader"] = "7b2a1d8f-63d5-4e9f-8b68-1a4a7e3c9d22",
         ["guid"] = "8c3b2e9a-74e6-4fa0-9c79-2b5b8f4dae33",
         ["pin"] = "QZ7K4X",

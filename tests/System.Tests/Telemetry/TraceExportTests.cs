@@ -30,10 +30,10 @@ public sealed class TraceExportTests
         ).EnsureSuccessStatusCode();
         var people = Enumerable
             .Range(0, RequestSampler.MaxChildSpans + 20)
-            .Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Lovelace" } })
+            .Select(_ => new { id = Guid.NewGuid(), data = new { name = "Lovelace" } })
             .ToList();
         (
-            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates", people, Cancellation)
+            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates/batch", people, Cancellation)
         ).EnsureSuccessStatusCode();
 
         await Task.WhenAll(
@@ -51,7 +51,7 @@ public sealed class TraceExportTests
                     ).EnsureSuccessStatusCode();
                     var scan = new
                     {
-                        certificate = person.uuid,
+                        certificate = person.id,
                         @event = Guid.NewGuid(),
                         timestamp = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(),
                     };

@@ -119,7 +119,7 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
             $"/api/campaigns/{campaign}/certificates?search={Uri.EscapeDataString(search)}",
             cancellationToken
         );
-        var id = page.GetProperty("items").EnumerateArray().Single().GetProperty("uuid").GetString()!;
+        var id = page.GetProperty("items").EnumerateArray().Single().GetProperty("id").GetString()!;
         return (id, await ReadQrTextAsync(id, cancellationToken));
     }
 

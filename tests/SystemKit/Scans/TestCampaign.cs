@@ -235,7 +235,10 @@ internal sealed class TestCampaign
     private async Task CreateCertificateBatchAsync(Func<string, object, Task<JsonElement?>> post)
     {
         var batch = CreateIds(BatchSize);
-        var response = await post($"api/campaigns/{Slug}/certificates", batch.Select(CreateCertificateBody).ToList());
+        var response = await post(
+            $"api/campaigns/{Slug}/certificates/batch",
+            batch.Select(CreateCertificateBody).ToList()
+        );
         if (response?.GetProperty("saved").GetInt32() == BatchSize)
         {
             lock (_certificates)
@@ -247,7 +250,7 @@ internal sealed class TestCampaign
 
     private Dictionary<string, object> CreateCertificateBody(Guid certificate)
     {
-        var body = new Dictionary<string, object> { ["uuid"] = certificate, ["data"] = new { name = "Ada" } };
+        var body = new Dictionary<string, object> { ["id"] = certificate, ["data"] = new { name = "Ada" } };
         if (Rules is not null)
         {
             body["type"] = GetTicketType(certificate);

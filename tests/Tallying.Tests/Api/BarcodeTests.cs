@@ -197,7 +197,7 @@ public sealed class BarcodeTests(SharedApiFactory api)
         var reader = await campaign.NewReaderAsync();
 
         using var response = await campaign.StaffClient.PostAsync(
-            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            $"/api/campaigns/{campaign.Slug}/certificates/batch".ToUri(),
             TallyCampaign.CreateJsonContent(body, type),
             Cancellation
         );
@@ -207,7 +207,7 @@ public sealed class BarcodeTests(SharedApiFactory api)
         Assert.Equal([1, 2], rows.Select(row => (int)row!["barcodeCount"]!));
         Assert.Equal(1, (int)report["refusedCount"]!);
         Assert.NotNull(report["barcodeHint"]);
-        Assert.Equal((string?)rows[0]!["uuid"], await LookUpAsync(campaign, reader, "[)>06-1"));
+        Assert.Equal((string?)rows[0]!["id"], await LookUpAsync(campaign, reader, "[)>06-1"));
     }
 
     private static object WithBarcodes(params string[] barcodes) => new { barcodes };

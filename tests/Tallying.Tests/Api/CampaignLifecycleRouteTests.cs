@@ -63,8 +63,8 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
     {
         using var campaign = await api.NewCampaignAsync();
         using var other = await api.NewCampaignAsync();
-        var rows = Enumerable.Range(0, 600).Select(_ => new { uuid = Guid.NewGuid(), data = new { name = "Ada" } });
-        Assert.Equal(HttpStatusCode.OK, await PostAsync(campaign, "certificates", rows.ToList()));
+        var rows = Enumerable.Range(0, 600).Select(_ => new { id = Guid.NewGuid(), data = new { name = "Ada" } });
+        Assert.Equal(HttpStatusCode.OK, await PostAsync(campaign, "certificates/batch", rows.ToList()));
         var reader = await other.NewReaderAsync();
         var ticket = await other.NewCertificateAsync();
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(campaign, "delete", new { confirm = other.Slug }));

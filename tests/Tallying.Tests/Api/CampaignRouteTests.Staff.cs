@@ -110,14 +110,14 @@ public sealed partial class CampaignRouteTests
             await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => PostAsync(campaign, $"certificates/{lost}/replace")))
         )[0];
         Assert.Equal(second.ToJsonString(), (await PostAsync(campaign, $"certificates/{lost}/replace")).ToJsonString());
-        var third = await PostAsync(campaign, $"certificates/{second["uuid"]}/replace");
+        var third = await PostAsync(campaign, $"certificates/{second["id"]}/replace");
 
         Assert.Equal("12", (string?)third["metadata"]!["seat"]);
         Assert.Equal(entered, GetPropertyOfEachItem(await GetAsync(campaign, "certificates"), "firstEntry"));
-        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync($"{third["uuid"]}");
+        var (code, _) = await campaign.GetShortCodeAndQrUrlAsync($"{third["id"]}");
         Assert.Equal(
-            [$"{third["uuid"]}"],
-            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "uuid")
+            [$"{third["id"]}"],
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates?status=inside&search={code}"), "id")
         );
         var counts = await GetAsync(campaign, "statistics");
         JsonNode?[] figures =
@@ -138,7 +138,7 @@ public sealed partial class CampaignRouteTests
             $"/api/campaigns/{campaign.Slug}/certificates?search={code}",
             Cancellation
         );
-        Assert.Empty(GetPropertyOfEachItem(found!, "uuid"));
+        Assert.Empty(GetPropertyOfEachItem(found!, "id"));
     }
 
     [Fact]
@@ -179,8 +179,8 @@ public sealed partial class CampaignRouteTests
         }
 
         Assert.Equal(
-            ["unchanged", "unchanged", "left", "first"],
-            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{certificate}/scans"), "outcome")
+            ["none", "none", "checkedOut", "checkedIn"],
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{certificate}/scans"), "effect")
         );
         var counts = await GetAsync(campaign, "statistics");
         Assert.Equal((0, 0, 0), ((int)counts["inside"]!, (int)counts["entries"]!, (int)counts["exits"]!));
@@ -205,7 +205,7 @@ public sealed partial class CampaignRouteTests
             },
         };
         await campaign.SyncAsync(reader, new { events });
-        var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["uuid"]!;
+        var replacement = (string)(await PostAsync(campaign, $"certificates/{certificate}/replace"))["id"]!;
 
         using var response = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{exit}/undo".ToUri(),
@@ -216,7 +216,7 @@ public sealed partial class CampaignRouteTests
 
         Assert.Equal(
             "duplicate",
-            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{replacement}/scans"), "outcome")[0]
+            GetPropertyOfEachItem(await GetAsync(campaign, $"certificates/{replacement}/scans"), "answer")[0]
         );
         Assert.Equal(1, (int)(await GetAsync(campaign, "statistics"))["inside"]!);
     }
@@ -232,7 +232,7 @@ public sealed partial class CampaignRouteTests
         var events = Enumerable.Range(0, Entries).Select(_ => TallyCampaign.CreateScan(lost));
         await campaign.SyncAsync(reader, new { events });
 
-        var replacement = (string)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
+        var replacement = (string)(await PostAsync(campaign, $"certificates/{lost}/replace"))["id"]!;
         await campaign.StaffClient.GetUntilAsync($"/api/campaigns/{campaign.Slug}/statistics", counts =>
             (int)counts["entries"]! == Entries && (int)counts["inside"]! == 1
         );
@@ -257,7 +257,7 @@ public sealed partial class CampaignRouteTests
         var grains = api.Services.GetRequiredService<IGrainFactory>();
         await grains.GetCertificateGrain(lost).ChangeAsync(campaign.Slug, new("vip", Blocked: true, "Check ID"));
 
-        var replacement = (Guid)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
+        var replacement = (Guid)(await PostAsync(campaign, $"certificates/{lost}/replace"))["id"]!;
 
         Assert.True(
             await grains.GetCertificateGrain(replacement).GetAsync() is { Type: "vip", Blocked: true, Note: "Check ID" }

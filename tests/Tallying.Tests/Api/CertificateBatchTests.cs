@@ -15,14 +15,14 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
             campaign,
             "application/json; charset=utf-8",
             $$$"""
-            [{"uuid":"{{{own}}}","data":{"name":"Ada"},"validity_end":"2200-01-01"},
-             {"data":{"name":7}}, {"uuid":"x"}, 5, {"data":[]}, {"validity_start":"soon"}]
+            [{"id":"{{{own}}}","data":{"name":"Ada"},"validityEnd":"2200-01-01"},
+             {"data":{"name":"7"}}, {"id":"x"}, 5, {"data":[]}, {"validityStart":"soon"}]
             """
         );
 
         Assert.Equal((2, 4, true), ((int)report["saved"]!, (int)report["refusedCount"]!, (bool)report["complete"]!));
         Assert.Equal([1, 2], report["certificates"]!.AsArray().Select(line => (int)line!["line"]!));
-        Assert.Equal(own, (string?)report["certificates"]![0]!["uuid"]);
+        Assert.Equal(own, (string?)report["certificates"]![0]!["id"]);
         Assert.Equal([3, 4, 5, 6], report["refused"]!.AsArray().Select(line => (int)line!["line"]!));
         Assert.All(report["refused"]!.AsArray(), line => Assert.False(string.IsNullOrEmpty((string?)line!["reason"])));
         using var saved = await campaign.StaffClient.GetAsync(
@@ -33,9 +33,15 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     }
 
     [Theory]
-    [InlineData("application/json", """[{"uuid":"@","name":"Bob"}]""", "'name'")]
-    [InlineData("application/x-ndjson", """{"uuid":"@","type":"vip","Data":{"name":"Bob"}}""", "'Data'")]
-    public async Task JsonRow_WithMisplacedData_IsRefusedAndKeepsTheAttendee(string type, string template, string named)
+    [InlineData("application/json", """[{"id":"@","name":"Bob"}]""", "'name'")]
+    [InlineData("application/json", """[{"id":"@","data":{"name":"Bob"},"source":"shop"}]""", "'source'")]
+    [InlineData("application/json", """[{"uuid":"@","data":{"name":"Bob"}}]""", "'uuid'")]
+    [InlineData("application/x-ndjson", """{"id":"@","type":"vip","Data":{"name":"Bob"}}""", "'Data'")]
+    public async Task JsonRow_WithAnUnknownProperty_IsRefusedAndKeepsTheAttendee(
+        string type,
+        string template,
+        string named
+    )
     {
         using var campaign = await api.NewCampaignAsync();
         var id = await campaign.NewCertificateAsync(new { data = new { name = "Ada" } });
@@ -49,9 +55,9 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     }
 
     [Theory]
-    [InlineData("""[{"data":{"name":"Ada"},"source":"shop"}]""")]
+    [InlineData("""[{"data":{"name":"Ada"}}]""")]
     [InlineData("""[{"validityEnd":"2200-01-01"}]""")]
-    public async Task JsonRow_WithDataOrOnlyKnownProperties_IsSaved(string body)
+    public async Task JsonRow_WithOnlyKnownProperties_IsSaved(string body)
     {
         using var campaign = await api.NewCampaignAsync();
 
@@ -105,7 +111,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var csv =
-            "\uFEFFuuid,data.name,data.note,metadata.seat,validity_end\r\n"
+            "\uFEFFid,data.name,data.note,metadata.seat,validityEnd\r\n"
             + $"{CertificateUuid},\"Lovelace, Ada\",\"two\r\nlines \"\"quoted\"\"\",12,2200-01-01\r\n"
             + ",Grace,,,\r\n"
             + "\r\n"
@@ -136,7 +142,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var id = Guid.NewGuid();
-        var csv = $"uuid,type,note,blocked,validity_end\n{id},vip,Check ID,TRUE,2030-01-01\n,vip,,maybe,";
+        var csv = $"id,type,note,blocked,validityEnd\n{id},vip,Check ID,TRUE,2030-01-01\n,vip,,maybe,";
 
         var report = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
 
@@ -153,7 +159,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var csv =
-            "uuid;data.name\n" + string.Join('\n', Enumerable.Range(0, 500).Select(i => $"{Guid.NewGuid()};Guest {i}"));
+            "id;data.name\n" + string.Join('\n', Enumerable.Range(0, 500).Select(i => $"{Guid.NewGuid()};Guest {i}"));
 
         var first = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
         var again = await PostBatchAndReadReportAsync(campaign, "text/csv", csv);
@@ -171,7 +177,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
         var report = await PostBatchAndReadReportAsync(
             campaign,
             "text/csv",
-            "uuid,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}"))
+            "id,data.name\n" + string.Join('\n', Enumerable.Range(2, 99).Select(line => $"{id},Line {line}"))
         );
 
         Assert.Equal((1, "Line 100"), ((int)report["saved"]!, await GetAttendeeNameAsync(campaign, id)));
@@ -196,7 +202,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         var id = Guid.NewGuid();
-        var row = $$$"""{"uuid":"{{{id}}}","data":{"name":"{{{name}}}"}}""";
+        var row = $$$"""{"id":"{{{id}}}","data":{"name":"{{{name}}}"}}""";
 
         await PostBatchAndReadReportAsync(
             campaign,
@@ -205,7 +211,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
             {
                 "application/json" => $"[{row}]",
                 "application/x-ndjson" => row,
-                _ => $"UUID \tData.name\r\n{id}\t{name}",
+                _ => $"ID \tData.name\r\n{id}\t{name}",
             },
             charset
         );
@@ -239,10 +245,10 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     [InlineData("application/json", "{", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("application/json", "", HttpStatusCode.BadRequest, "malformed")]
     [InlineData("text/csv", "", HttpStatusCode.BadRequest, "malformed")]
-    [InlineData("text/csv", "name,uuid\n", HttpStatusCode.BadRequest, "malformed")]
-    [InlineData("text/csv", "uuid,uuid\n", HttpStatusCode.BadRequest, "malformed")]
-    [InlineData("text/csv", "uuid\n\"open", HttpStatusCode.BadRequest, "malformed")]
-    [InlineData("text/plain", "uuid\n", HttpStatusCode.UnsupportedMediaType, "unsupported_type")]
+    [InlineData("text/csv", "name,id\n", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "id,id\n", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/csv", "id\n\"open", HttpStatusCode.BadRequest, "malformed")]
+    [InlineData("text/plain", "id\n", HttpStatusCode.UnsupportedMediaType, "unsupported_type")]
     public async Task Body_MalformedOrUnsupported_ReturnsAProblem(
         string type,
         string body,
@@ -260,7 +266,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var client = api.CreateClientWithToken();
         using var response = await client.PostAsync(
-            "/api/campaigns/none/certificates".ToUri(),
+            "/api/campaigns/none/certificates/batch".ToUri(),
             TallyCampaign.CreateJsonContent("[]"),
             TestContext.Current.CancellationToken
         );
@@ -276,7 +282,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
 
     private static Task<HttpResponseMessage> PostBatchAsync(TallyCampaign campaign, string type, string body) =>
         campaign.StaffClient.PostAsync(
-            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            $"/api/campaigns/{campaign.Slug}/certificates/batch".ToUri(),
             TallyCampaign.CreateJsonContent(body, type),
             TestContext.Current.CancellationToken
         );
@@ -290,7 +296,7 @@ public sealed class CertificateBatchTests(SharedApiFactory api)
     {
         using var content = HttpTestExtensions.CreateEncodedContent(body, type, charset);
         using var response = await campaign.StaffClient.PostAsync(
-            $"/api/campaigns/{campaign.Slug}/certificates".ToUri(),
+            $"/api/campaigns/{campaign.Slug}/certificates/batch".ToUri(),
             content,
             TestContext.Current.CancellationToken
         );

@@ -23,12 +23,12 @@ public sealed partial class ImportTests
     [Theory]
     [InlineData("format=poster", HttpStatusCode.BadRequest, "invalid")]
     [InlineData("skip=10", HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("since=soon", HttpStatusCode.BadRequest, "invalid")]
-    [InlineData("since=2200-01-01&skip=1", HttpStatusCode.NotFound, "no_codes")]
+    [InlineData("from=soon", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("from=2200-01-01&skip=1", HttpStatusCode.NotFound, "no_codes")]
     [InlineData("type=unknown", HttpStatusCode.NotFound, "no_codes")]
-    [InlineData("certificate=12", HttpStatusCode.BadRequest, "invalid")]
+    [InlineData("certificateIds=12", HttpStatusCode.BadRequest, "invalid")]
     [InlineData("part=2", HttpStatusCode.NotFound, "no_codes")]
-    [InlineData("certificate=6f9619ff-8b86-d011-b42d-00c04fc964ff", HttpStatusCode.NotFound, "certificate_unknown")]
+    [InlineData("certificateIds=6f9619ff-8b86-d011-b42d-00c04fc964ff", HttpStatusCode.NotFound, "certificate_unknown")]
     public async Task PrintQrCodes_WithAnInvalidQuery_IsRefused(string query, HttpStatusCode status, string code)
     {
         await _campaign.NewCertificateAsync();

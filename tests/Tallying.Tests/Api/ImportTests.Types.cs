@@ -62,7 +62,7 @@ public sealed partial class ImportTests
         using var content = TallyCampaign.CreateJsonContent(body, mediaType);
 
         using var response = await _campaign.StaffClient.PostAsync(
-            GetCampaignUri("certificates"),
+            GetCampaignUri("certificates/batch"),
             content,
             Cancellation
         );

@@ -119,10 +119,13 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         using var file = new MemoryStream();
         book.SaveAs(file);
 
-        using var response = await PostImportFileAsync(
+        using var response = await _campaign.StaffClient.PostAsync(
+            GetCampaignUri("import/refused.xlsx?sheet=Tickets&keep=5"),
             new ByteArrayContent(file.ToArray()),
-            "sheet=Tickets&keep=5&format=xlsx"
+            Cancellation
         );
+        Assert.Empty(await ListAttendeesAsync());
+        using var imported = await PostImportFileAsync(new ByteArrayContent(file.ToArray()), "sheet=Tickets&keep=5");
 
         var ada = Assert.Single(await ListAttendeesAsync());
         Assert.Equal(
@@ -207,7 +210,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
             content: null,
             Cancellation
         );
-        var replacement = (await replaced.ReadJsonAsync())["uuid"];
+        var replacement = (await replaced.ReadJsonAsync())["id"];
 
         Assert.Equal(
             "1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked, line 2 renamed",

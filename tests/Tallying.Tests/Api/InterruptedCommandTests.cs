@@ -80,7 +80,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
 
         var attendee = Assert.Single((await GetAsync(campaign, certificates))["items"]!.AsArray())!;
         Assert.Equal("expected", (string?)attendee["status"]);
-        Assert.NotEqual(lost, (string?)attendee["uuid"]);
+        Assert.NotEqual(lost, (string?)attendee["id"]);
     }
 
     [Fact]

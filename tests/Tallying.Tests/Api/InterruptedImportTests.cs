@@ -80,11 +80,17 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
         var file = string.Join('\n', Enumerable.Repeat("Guest", 100).Prepend("data.name"));
 
         Outage.Start(campaign.Slug, afterSaves: 80);
-        var problem = await PostAsync(campaign, "certificates", file, HttpStatusCode.ServiceUnavailable, key: "a");
+        var problem = await PostAsync(
+            campaign,
+            "certificates/batch",
+            file,
+            HttpStatusCode.ServiceUnavailable,
+            key: "a"
+        );
         Assert.InRange((int)problem["saved"]!, 1, await CountCertificatesAsync(campaign));
 
         Outage.End(campaign.Slug);
-        var resumed = await PostAsync(campaign, "certificates", file, key: "a");
+        var resumed = await PostAsync(campaign, "certificates/batch", file, key: "a");
         Assert.Equal(100, resumed["certificates"]!.AsArray().Count);
         Assert.Equal(100, await CountCertificatesAsync(campaign));
     }
@@ -97,8 +103,8 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     {
         using var campaign = await api.NewCampaignAsync();
 
-        await PostAsync(campaign, "certificates", "data.name\nAda", key: firstKey);
-        await PostAsync(campaign, "certificates", $"data.name\n{name}", key: secondKey);
+        await PostAsync(campaign, "certificates/batch", "data.name\nAda", key: firstKey);
+        await PostAsync(campaign, "certificates/batch", $"data.name\n{name}", key: secondKey);
 
         Assert.Equal(2, await CountCertificatesAsync(campaign));
     }

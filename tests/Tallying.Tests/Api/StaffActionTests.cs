@@ -9,7 +9,7 @@ public sealed class StaffActionTests(SharedApiFactory api)
     public async Task Void_AfterOneLinkMarkedEveryTicketAsUsed_RestoresThemAndClearsTheWarning()
     {
         using var campaign = await api.NewCampaignAsync();
-        await PostAsync(campaign, "certificates", Enumerable.Repeat(new { data = new { name = "Ada" } }, 150));
+        await PostAsync(campaign, "certificates/batch", Enumerable.Repeat(new { data = new { name = "Ada" } }, 150));
         var rogue = await campaign.NewReaderAsync();
         var readers = $"/api/campaigns/{campaign.Slug}/readers";
 
@@ -76,7 +76,7 @@ public sealed class StaffActionTests(SharedApiFactory api)
         var reader = await campaign.NewReaderAsync();
         var lost = await campaign.NewCertificateAsync();
         await ScanAsync(campaign, reader, lost);
-        var replacement = (string)(await PostAsync(campaign, $"certificates/{lost}/replace"))["uuid"]!;
+        var replacement = (string)(await PostAsync(campaign, $"certificates/{lost}/replace"))["id"]!;
 
         var result = await PostAsync(campaign, $"readers/{reader}/void");
 
@@ -177,10 +177,10 @@ public sealed class StaffActionTests(SharedApiFactory api)
         using var campaign = await api.NewCampaignAsync();
         var reader = await campaign.NewReaderAsync();
         var lost = $"certificates/{await campaign.NewCertificateAsync()}";
-        var current = (string)(await PostAsync(campaign, $"{lost}/replace"))["uuid"]!;
+        var current = (string)(await PostAsync(campaign, $"{lost}/replace"))["id"]!;
 
         var blocked = await ReadAsync(campaign, HttpMethod.Patch, lost, new { blocked = true, note = "Check ID" });
-        Assert.Equal(current, (string?)blocked["uuid"]);
+        Assert.Equal(current, (string?)blocked["id"]);
         Assert.Equal("blocked", await ScanAsync(campaign, reader, current));
 
         var unblocked = await ReadAsync(campaign, HttpMethod.Patch, lost, new { blocked = false, type = "vip" });
@@ -237,7 +237,8 @@ public sealed class StaffActionTests(SharedApiFactory api)
     {
         using var response = await SendAsync(campaign, method, path, body);
         var text = await response.Content.ReadAsStringAsync(Cancellation);
-        Assert.True(response.StatusCode == HttpStatusCode.OK, $"{path} returned {response.StatusCode}: {text}");
+        var expected = path.EndsWith("/replace", StringComparison.Ordinal) ? HttpStatusCode.Created : HttpStatusCode.OK;
+        Assert.True(response.StatusCode == expected, $"{path} returned {response.StatusCode}: {text}");
         return JsonNode.Parse(text)!;
     }
 

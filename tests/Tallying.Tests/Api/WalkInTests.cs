@@ -202,6 +202,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
             $"/api/campaigns/{_campaign.Slug}/mailing".ToUri(),
             Cancellation
         );
+        Assert.Equal(HttpStatusCode.NoContent, stopped.StatusCode);
         Assert.Equal("issued", await IssueAsync(item));
         Assert.Empty(await ListAsync("mails"));
 

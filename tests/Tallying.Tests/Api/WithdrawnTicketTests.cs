@@ -42,8 +42,8 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         var atDesk = await PostAsync("desk/search", new { search });
         var inList = await _campaign.GetAsync($"/certificates?search={search}");
 
-        Assert.Equal([$"{lost.Uuid} revoked"], Describe(atDesk, "uuid", "status"));
-        Assert.Equal([$"{lost.Uuid} revoked"], Describe(inList, "uuid", "status"));
+        Assert.Equal([$"{lost.Uuid} revoked"], Describe(atDesk, "id", "status"));
+        Assert.Equal([$"{lost.Uuid} revoked"], Describe(inList, "id", "status"));
     }
 
     [Fact]
@@ -200,7 +200,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
 
         Assert.Equal("1 updated, renamed", await ImportAsync($"{Header}\nT-1,Ada Velt,ada@example.org"));
 
-        Assert.Equal([$"{ada.Uuid} Ada Velt"], await ListAsync("uuid", "name"));
+        Assert.Equal([$"{ada.Uuid} Ada Velt"], await ListAsync("id", "name"));
     }
 
     [Theory]
@@ -254,7 +254,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         await second.ShouldBeProblemAsync(HttpStatusCode.Conflict, "certificate_revoked");
 
         await ImportAsync($"{Header}\nT-1,Ada Veld,ada@example.net,{Barcode}", "suggestions=true");
-        Assert.Equal([$"{bo} Bo Kern  T-1"], await ListAsync("uuid", "name", "email", "reference"));
+        Assert.Equal([$"{bo} Bo Kern  T-1"], await ListAsync("id", "name", "email", "reference"));
         Assert.Equal("revoked", await _door.AskAsync(ada.Uuid));
     }
 
@@ -304,7 +304,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         await PostAsync($"readers/{reader}/void");
 
         var buyer = Assert.Single((await _campaign.GetAsync("/certificates?status=expected"))["items"]!.AsArray())!;
-        Assert.Equal("admitted", await _door.AskAsync((string)buyer["uuid"]!));
+        Assert.Equal("admitted", await _door.AskAsync((string)buyer["id"]!));
     }
 
     [Fact]
@@ -366,7 +366,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         var mailing = await PostAsync("mailing", new { subject = "Your ticket", text = "Hello" });
         using var resent = await SendAsync($"mails/{ada.Uuid}");
         using var sheet = await GetAsync("codes.pdf");
-        using var badge = await GetAsync($"codes.pdf?certificate={ada.Uuid}");
+        using var badge = await GetAsync($"codes.pdf?certificateIds={ada.Uuid}");
 
         Assert.Equal(0, (int)mailing["count"]!);
         Assert.Equal(0, (int)(await _campaign.GetAsync("/mailing"))["counts"]!["people"]!);
@@ -402,7 +402,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         Describe(await _campaign.GetAsync("/certificates"), properties);
 
     private async Task<TestTicket> GetOnlyTicketAsync() =>
-        await TestTicket.LoadAsync(_campaign, Assert.Single(await ListAsync("uuid")));
+        await TestTicket.LoadAsync(_campaign, Assert.Single(await ListAsync("id")));
 
     private async Task<TestTicket> ImportAdaAsync(string barcode = "")
     {
@@ -451,10 +451,10 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     }
 
     private async Task<string> ReplaceAsync(string uuid) =>
-        (string)(await PostAsync($"certificates/{uuid}/replace"))["uuid"]!;
+        (string)(await PostAsync($"certificates/{uuid}/replace"))["id"]!;
 
     private async Task<string> TransferAsync(string uuid, string name) =>
-        (string)(await PostAsync($"certificates/{uuid}/transfer", new { data = new { name } }))["uuid"]!;
+        (string)(await PostAsync($"certificates/{uuid}/transfer", new { data = new { name } }))["id"]!;
 
     private async Task BlockAsync(string uuid)
     {

@@ -210,7 +210,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
 
         await page.ClickAsync("Attendees");
         await page.RefreshUntilAsync(() => page.ShowsText("No name ("));
-        var uuid = (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/shop/certificates"))["uuid"];
+        var uuid = (string?)Assert.Single(await host.ListItemsAsync("/api/campaigns/shop/certificates"))["id"];
         await using var attendee = await host.OpenPageAsync($"/console/campaigns/shop/people/{uuid}");
         attendee.ShouldShow("This ticket has a barcode from another ticket shop.");
 

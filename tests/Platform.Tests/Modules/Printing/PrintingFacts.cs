@@ -30,6 +30,7 @@ internal sealed class PrintingFacts : ModuleFacts
             print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
             print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
             print.user.create+print.user.update+print.user.delete POST /api/print/members/import
+            print.user.create+print.user.update+print.user.delete POST /api/print/members/import/refused.xlsx
             print.user.update         GET    /api/print/members/search
             print.user.delete         DELETE /api/print/members/{number}
             anyone                    POST   /api/print/pairings

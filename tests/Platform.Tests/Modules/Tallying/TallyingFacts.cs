@@ -13,18 +13,23 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/attendance.xlsx
             tally.read                GET    /api/campaigns/{slug}/certificates
             tally.write               POST   /api/campaigns/{slug}/certificates
-            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}
-            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/admission
-            tally.write               PATCH  /api/campaigns/{slug}/certificates/{uuid}
-            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-in
-            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/check-out
-            tally.admin               GET    /api/campaigns/{slug}/certificates/{uuid}/erasure
-            tally.admin               POST   /api/campaigns/{slug}/certificates/{uuid}/erasure
-            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/replace
-            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/transfer
-            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/revoke
-            tally.read                GET    /api/campaigns/{slug}/certificates/{uuid}/scans
-            tally.write               POST   /api/campaigns/{slug}/certificates/{uuid}/scans/{eventId}/undo
+            tally.write               POST   /api/campaigns/{slug}/certificates/batch
+            tally.write               PUT    /api/campaigns/{slug}/certificates/{certificateId}
+            tally.read                GET    /api/campaigns/{slug}/certificates/{certificateId}
+            tally.read                GET    /api/campaigns/{slug}/certificates/{certificateId}/admission
+            tally.write               GET    /api/campaigns/{slug}/certificates/{certificateId}/qrcode.png
+            tally.write               GET    /api/campaigns/{slug}/certificates/{certificateId}/qrcode.svg
+            tally.write               GET    /api/campaigns/{slug}/certificates/{certificateId}/ticket.pdf
+            tally.write               PATCH  /api/campaigns/{slug}/certificates/{certificateId}
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-in
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-out
+            tally.admin               GET    /api/campaigns/{slug}/certificates/{certificateId}/erasure
+            tally.admin               POST   /api/campaigns/{slug}/certificates/{certificateId}/erasure
+            tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/replace
+            tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/transfer
+            tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/revoke
+            tally.read                GET    /api/campaigns/{slug}/certificates/{certificateId}/scans
+            tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/scans/{eventId}/undo
             tally.write               GET    /api/campaigns/{slug}/check-out
             tally.write               POST   /api/campaigns/{slug}/check-out
             tally.write               GET    /api/campaigns/{slug}/codes.pdf
@@ -32,9 +37,12 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/conflicts/open
             tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
             tally.desk                POST   /api/campaigns/{slug}/desk/search
+            tally.desk                GET    /api/campaigns/{slug}/desk
+            tally.desk@any            GET    /api/desks
             tally.read                GET    /api/campaigns/{slug}/events
             tally.write               GET    /api/campaigns/{slug}/import
             tally.write               POST   /api/campaigns/{slug}/import
+            tally.write               POST   /api/campaigns/{slug}/import/refused.xlsx
             tally.admin               POST   /api/campaigns/{slug}/anonymise
             tally.admin               PUT    /api/campaigns/{slug}/archive
             tally.admin@all           POST   /api/campaigns/{slug}/copy
@@ -48,9 +56,10 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/mailing
             tally.write               PUT    /api/campaigns/{slug}/mailing/message
             tally.write               POST   /api/campaigns/{slug}/mailing/preview
+            tally.write               POST   /api/campaigns/{slug}/mailing/resend
             tally.write               POST   /api/campaigns/{slug}/mailing/test
             tally.write               GET    /api/campaigns/{slug}/mails
-            tally.write               POST   /api/campaigns/{slug}/mails/{uuid}
+            tally.write               POST   /api/campaigns/{slug}/mails/{certificateId}
             tally.read                GET    /api/campaigns/{slug}/metadata-names
             tally.read                GET    /api/campaigns/{slug}/presets
             tally.admin               POST   /api/campaigns/{slug}/presets/{preset}

@@ -29,7 +29,7 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         var ticket = await TestTicket.IssueAsync(_campaign, "Ada <i>", "ada@example.org");
         var message = new TicketMessage("{event} by {organisation}", "Hallo {name}", "de");
 
-        Assert.Equal(HttpStatusCode.OK, (await PostAsync("mailing", message)).Status);
+        Assert.Equal(HttpStatusCode.Accepted, (await PostAsync("mailing", message)).Status);
 
         var mail = await _smtp.WaitForNextMailAsync();
         var html = (string)mail["html"]!;
@@ -49,7 +49,10 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
     {
         await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
 
-        Assert.Equal(HttpStatusCode.OK, (await PostAsync("mailing", new TicketMessage("{company}", "Hello"))).Status);
+        Assert.Equal(
+            HttpStatusCode.Accepted,
+            (await PostAsync("mailing", new TicketMessage("{company}", "Hello"))).Status
+        );
 
         Assert.Equal("The fair", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
     }
@@ -99,6 +102,21 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Contains(sampleUrl, (string)mail["text"]!, StringComparison.Ordinal);
         var page = await _campaign.AnonymousClient.GetStringAsync($"{sampleUrl}&language=en", Cancellation);
         Assert.Contains("not valid for entry", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Resend_ToSomeAttendees_EmailsOnlyThem()
+    {
+        var ada = await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
+        await TestTicket.IssueAsync(_campaign, "Bo", "bo@example.org");
+        await _campaign.PutAsync("/mailing/message", new TicketMessage("For {name}", "Hello"));
+
+        var (status, queued) = await PostAsync("mailing/resend", new { certificateIds = new[] { ada.Uuid } });
+
+        Assert.Equal((HttpStatusCode.Accepted, 1), (status, (int)queued["count"]!));
+        Assert.Equal("For Ada", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
+        var listed = Assert.Single((await _campaign.GetAsync("/mails"))["items"]!.AsArray())!;
+        Assert.Equal(ada.Uuid, (string?)listed["certificateId"]);
     }
 
     private string GetPath(string path) => $"/api/campaigns/{_campaign.Slug}/{path}";
