@@ -1,12 +1,12 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The routes that the print page uses to upload documents and to track and cancel jobs.</summary>
+/// <summary>The routes that upload documents in any format, and track and cancel their jobs.</summary>
 internal static class JobEndpoints
 {
     public static void MapJobs(this IEndpointRouteBuilder api)
     {
         api.MapGet("/configuration", GetConfigurationAsync)
-            .WithName("printConfiguration")
+            .WithName("getPrintConfiguration")
             .WithSummary("Returns the route prefix, limits and supported formats of the print service.")
             .Produces<PrintConfiguration>();
         api.MapPost("/claims", (NewTerminalClaim body, HttpContext http, TerminalQrCodes codes) =>
@@ -18,7 +18,6 @@ internal static class JobEndpoints
                     + "The claim can be used once in place of the QR token, within ten minutes."
             )
             .Produces<TerminalClaim>()
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         // This is a POST so that the QR token, which allows printing, stays out of URLs and logs.
         api.MapPost("/terminal-printer", (TerminalPrinterRequest body, HttpContext http, TerminalQrCodes codes) =>
@@ -27,12 +26,8 @@ internal static class JobEndpoints
             .WithName("getTerminalPrinter")
             .WithSummary("Returns the abilities and the fault of the printer at the terminal of a QR token or claim.")
             .Produces<TerminalPrinter>()
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        var files = api.MapGroup("/files/{pin}")
-            .AddEndpointFilter<PinGuessFilter>()
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        var files = api.MapGroup("/files/{pin}").RequireKnownPin();
         files
             .MapGet("", GetAsync)
             .WithName("getPrintFile")
@@ -45,17 +40,19 @@ internal static class JobEndpoints
                 "Uploads the file's content in any supported format and converts it to an A4 PDF. "
                     + "The content cannot be replaced afterwards. With fill=true, a photo is cropped to fill the page."
             )
+            .ReadsFile("application/octet-stream")
             .WithStreamedBody()
             .WithMetadata(new Microsoft.AspNetCore.Mvc.DisableRequestSizeLimitAttribute())
             .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
-            .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable);
         files
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
             .WithSummary("Cancels the job that contains this file, unless the terminal has already received it.")
             .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -203,7 +200,7 @@ public sealed record PrintFileResponse(
 );
 
 /// <summary>The progress of a file's print job. The numbers count only the sheets of this file.</summary>
-/// <param name="Terminal">The terminal's name, or null.</param>
+/// <param name="TerminalName">The terminal's name, or null.</param>
 /// <param name="Sheet">The number of the sheet being printed, or null if the terminal has not reported it.</param>
 /// <param name="Of">The total number of sheets, if the terminal reported it.</param>
 /// <param name="Reason">Why the job is waiting, has stopped or has failed, if the terminal reported a reason.</param>
@@ -211,7 +208,7 @@ public sealed record PrintFileResponse(
 /// <param name="Refunded">For a failed job, the sheets that did not come out. Otherwise null.</param>
 public sealed record PrintJobProgressResponse(
     Guid Id,
-    string? Terminal,
+    string? TerminalName,
     PrintState State,
     int? Sheet,
     int? Of,

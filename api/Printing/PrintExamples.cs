@@ -17,7 +17,4 @@ internal static class PrintExamples
     public const string TerminalCommandRequest = """{"terminal_token":"act_…"}""";
     public const string MeResponse = """{"id":"D3DEfna3FIW6","name":"Hall"}""";
     public const string OkResponse = """{"status":"ok"}""";
-    public const string ReprintBadgeRequest =
-        """{"certificate":"6f1c2a9e-4b7d-4e35-9a80-2d5c8e1f3b47","requestId":"0b9e7d54-1c3a-4f68-b2d0-7a4e9c6f5138"}""";
-    public const string ReprintBadgeResponse = """{"err":0,"data":{"jobId":"c41d8f27-93ab-8e05-a6f2-5b7e0d19c384"}}""";
 }

@@ -12,10 +12,6 @@ public sealed record BadgePrinter(
     BadgePrinterStatus Status
 );
 
-/// <summary>The badge printers of a campaign.</summary>
-/// <param name="Printers">One item for each paired reader, oldest first.</param>
-public sealed record BadgePrinterList(ImmutableArray<BadgePrinter> Printers);
-
 /// <summary>Whether a terminal can print a badge now.</summary>
 public enum BadgePrinterStatus
 {

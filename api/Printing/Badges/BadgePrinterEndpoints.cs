@@ -12,22 +12,25 @@ internal static class BadgePrinterEndpoints
     {
         // These are routes of an event. While Printing is switched off, they remain and say so.
         var events = app.MapModule(TallyingGrainModule.Product);
-        var campaign = events
-            .MapGroup("/api/campaigns/{slug}")
-            .WithTags("Readers")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+        var campaign = events.MapGroup("/api/campaigns/{slug}").WithTags("Readers");
         campaign
             .MapGet("badge-printers", ListAsync)
             .RequireCampaignScope(TallyScopes.Read, alternative: TallyScopes.Desk)
             .WithName("listBadgePrinters")
             .WithSummary("Lists the readers that are paired with a print terminal, and whether it can print.");
         campaign
+            .MapGet("readers/{readerId}/badge-printer", GetAsync)
+            .RequireCampaignScope(TallyScopes.Read, alternative: TallyScopes.Desk)
+            .WithName("getBadgePrinter")
+            .WithSummary("Returns the print terminal that a reader is paired with, and whether it can print.");
+        campaign
             .MapPut("readers/{readerId}/badge-printer", PairAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .RequireScope(PrintScopes.TerminalService)
             .WithName("pairBadgePrinter")
             .WithSummary("Pairs a reader with a print terminal. Its check-ins then print one badge per attendee.")
-            .ProducesValidationProblem()
+            .Produces<BadgePrinter>()
+            .Produces<BadgePrinter>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("readers/{readerId}/badge-printer", UnpairAsync)
@@ -36,43 +39,50 @@ internal static class BadgePrinterEndpoints
             .WithSummary("Stops a reader's check-ins from printing badges.")
             .Produces(StatusCodes.Status204NoContent);
         campaign
-            .MapPost("certificates/{uuid}/badge", PrintAsync)
+            .MapPost("certificates/{certificateId}/badge", PrintAsync)
             .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
             .WithName("printBadge")
             .WithSummary("Prints an attendee's badge at a terminal that is paired with one of the campaign's readers.")
-            .ProducesValidationProblem()
-            .ProducesProblem(StatusCodes.Status409Conflict)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .WithDescription($"A caller can request {BadgeRequestQueue.MaxRequests} badges in ten minutes.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
         events
             .MapPost("/pointage/badge", ReprintAsync)
             .WithMetadata(Envelope.Instance, new RequestSizeLimitAttribute(MaxBodyBytes))
             .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
             .DisableBodyTimeout()
-            .WithTags("Readers' pages")
-            .WithName("reprintBadge")
-            .WithSummary("Prints the badge of a checked-in attendee at the terminal that the reader is paired with.")
-            .WithDescription($"A reader can request {BadgeRequestQueue.MaxRequests} badges in ten minutes.")
-            .WithExample(PrintExamples.ReprintBadgeRequest, PrintExamples.ReprintBadgeResponse)
-            .ProducesProblem(StatusCodes.Status403Forbidden)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status409Conflict);
+            .ExcludeFromDescription();
     }
 
-    private static Task<BadgePrinterList> ListAsync(
+    private static async Task<ListPage<BadgePrinter>> ListAsync(
         Caller caller,
         BadgePrinterService printers,
         string slug,
+        [AsParameters] PageQuery query,
         CancellationToken cancellationToken
-    ) => printers.ListBadgePrintersAsync(caller, slug, cancellationToken);
+    ) => (await printers.ListBadgePrintersAsync(caller, slug, cancellationToken)).Page(query);
 
-    private static Task<BadgePrinter> PairAsync(
+    private static Task<BadgePrinter> GetAsync(
+        Caller caller,
+        BadgePrinterService printers,
+        string slug,
+        string readerId,
+        CancellationToken cancellationToken
+    ) => printers.GetBadgePrinterAsync(caller, slug, readerId, cancellationToken);
+
+    private static async Task<IResult> PairAsync(
         Caller caller,
         BadgePrinterService printers,
         string slug,
         string readerId,
         PairBadgePrinterRequest body,
         CancellationToken cancellationToken
-    ) => printers.PairBadgePrinterAsync(caller, slug, readerId, body, cancellationToken);
+    )
+    {
+        var (printer, isNew) = await printers.PairBadgePrinterAsync(caller, slug, readerId, body, cancellationToken);
+        return isNew
+            ? Results.Created($"/api/campaigns/{slug}/readers/{printer.ReaderId}/badge-printer", printer)
+            : Results.Ok(printer);
+    }
 
     private static async Task<IResult> UnpairAsync(
         Caller caller,
@@ -90,10 +100,10 @@ internal static class BadgePrinterEndpoints
         Caller caller,
         BadgePrinterService printers,
         string slug,
-        string uuid,
+        string certificateId,
         PrintBadgeRequest body,
         CancellationToken cancellationToken
-    ) => printers.PrintBadgeAsync(caller, slug, uuid, body, cancellationToken);
+    ) => printers.PrintBadgeAsync(caller, slug, certificateId, body, cancellationToken);
 
     private static async Task<IResult> ReprintAsync(
         HttpContext http,

@@ -20,7 +20,7 @@ internal sealed class BadgePrinterService(
 )
 {
     /// <summary>Lists the campaign's paired readers. The list is empty while the Printing module is off.</summary>
-    public async Task<BadgePrinterList> ListBadgePrintersAsync(
+    public async Task<IReadOnlyList<BadgePrinter>> ListBadgePrintersAsync(
         Caller caller,
         string slug,
         CancellationToken cancellationToken
@@ -30,7 +30,7 @@ internal sealed class BadgePrinterService(
         await grains.GetCampaignOrThrowAsync(slug);
         if (!organisation.Current.IsEnabled(PrintingGrainModule.Product))
         {
-            return new BadgePrinterList([]);
+            return [];
         }
 
         var printers = new List<BadgePrinter>();
@@ -39,12 +39,31 @@ internal sealed class BadgePrinterService(
             printers.Add(await DescribeAsync(pairing, cancellationToken));
         }
 
-        return new BadgePrinterList([.. printers]);
+        return printers;
+    }
+
+    /// <summary>Returns a reader's badge printer. A reader has none while the Printing module is off.</summary>
+    public async Task<BadgePrinter> GetBadgePrinterAsync(
+        Caller caller,
+        string slug,
+        string readerId,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(GetScope(caller, slug, TallyScopes.Read), slug);
+        var reader = await GetReaderUuidAsync(slug, readerId);
+        var pairing = await pairings.FindAsync(reader, cancellationToken);
+        if (pairing is null || !organisation.Current.IsEnabled(PrintingGrainModule.Product))
+        {
+            throw new ProblemException(Problem.NotFound, BadgeProblems.NotPaired.Title);
+        }
+
+        return await DescribeAsync(pairing, cancellationToken);
     }
 
     /// <summary>Makes a reader's check-ins print badges at a terminal, from now on.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
-    public Task<BadgePrinter> PairBadgePrinterAsync(
+    public Task<(BadgePrinter Printer, bool IsNew)> PairBadgePrinterAsync(
         Caller caller,
         string slug,
         string readerId,
@@ -65,19 +84,22 @@ internal sealed class BadgePrinterService(
                 var terminals = await names.LoadAllAsync(cancellationToken);
                 if (!terminals.ContainsKey(request.TerminalId))
                 {
-                    throw new ProblemException(
-                        Problem.Invalid,
+                    throw ProblemException.ForField(
+                        "terminalId",
                         Translatable("This print terminal does not exist. Check the list of terminals.")
                     );
                 }
 
                 var pairing = new BadgePairing(reader, slug, request.TerminalId, ParseFormat(request.Format));
+                var isNew = await pairings.FindAsync(reader, cancellationToken) is null;
                 await pairings.SaveAsync(pairing, cancellationToken);
                 queue.WakeDispatcher();
                 await grains.GetReaderGrain(reader).OnConfigurationChangedAsync();
-                return await DescribeAsync(pairing, cancellationToken);
+                return (Printer: await DescribeAsync(pairing, cancellationToken), IsNew: isNew);
             },
-            printer => $"{slug} reader {printer.ReaderId} terminal {printer.TerminalId} {printer.TerminalName}"
+            paired =>
+                $"{slug} reader {paired.Printer.ReaderId} "
+                + $"terminal {paired.Printer.TerminalId} {paired.Printer.TerminalName}"
         );
 
     /// <summary>Stops a reader's check-ins from printing badges, and returns the reader's public ID.</summary>
@@ -106,14 +128,14 @@ internal sealed class BadgePrinterService(
     public Task<QueuedBadge> PrintBadgeAsync(
         Caller caller,
         string slug,
-        string uuid,
+        string certificateId,
         PrintBadgeRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoForCampaignAsync(caller, GetScope(caller, slug, TallyScopes.Write), slug, uuid, async () =>
+    ) => audit.DoForCampaignAsync(caller, GetScope(caller, slug, TallyScopes.Write), slug, certificateId, async () =>
         {
             EnsurePrintingIsOn();
             await grains.GetCampaignOrThrowAsync(slug);
-            var certificate = await GetValidTicketAsync(slug, uuid, cancellationToken);
+            var certificate = await GetValidTicketAsync(slug, certificateId, cancellationToken);
             var pairing = await ChoosePairingAsync(slug, request.TerminalId, cancellationToken);
             var requestId = request.RequestId ?? Guid.NewGuid();
             return await queue.AddAsync(caller, pairing, certificate, requestId, cancellationToken);
@@ -152,8 +174,8 @@ internal sealed class BadgePrinterService(
         var known = LabelFormat.SingleFormats;
         if (format is not null && !known.Contains(format, StringComparer.Ordinal))
         {
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "format",
                 Translatable("'format' must be one of: {values}.", string.Join(", ", known))
             );
         }
@@ -173,10 +195,10 @@ internal sealed class BadgePrinterService(
         await readers.FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
 
     /// <summary>Refuses a replaced ticket too. Otherwise, its finder would get a badge with the new QR code.</summary>
-    private async Task<Guid> GetValidTicketAsync(string slug, string uuid, CancellationToken cancellationToken)
+    private async Task<Guid> GetValidTicketAsync(string slug, string certificateId, CancellationToken cancellationToken)
     {
         if (
-            !Uuids.TryParse(uuid, out var id)
+            !Uuids.TryParse(certificateId, out var id)
             || await attendees.FindAsync(slug, [id], cancellationToken) is not [var found]
         )
         {
@@ -205,8 +227,8 @@ internal sealed class BadgePrinterService(
         {
             [] => throw new ProblemException(BadgeProblems.NotPaired),
             [var only] => only,
-            _ => throw new ProblemException(
-                Problem.Invalid,
+            _ => throw ProblemException.ForField(
+                "terminalId",
                 Translatable("This event has several badge printers. Choose one with 'terminalId'.")
             ),
         };

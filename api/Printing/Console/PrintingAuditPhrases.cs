@@ -12,9 +12,11 @@ internal static class PrintingAuditPhrases
         new(
             Translatable("Viewed members"),
             "SearchMembers",
+            "GetMember",
             "ListMembers /console/print",
             "GET /api/print/members",
-            "GET /api/print/members/*"
+            "GET /api/print/members/*",
+            "GET /api/print/members/*/*"
         ),
         new(Translatable("Added a member"), "AddMember", "POST /api/print/members"),
         new(Translatable("Previewed an import"), "POST /api/print/members/import/refused.xlsx"),
@@ -61,7 +63,12 @@ internal static class PrintingAuditPhrases
             "POST /print/admin/*"
         ),
         new(Translatable("Removed a print terminal"), "RemoveTerminal", "DELETE /api/print/terminals/*"),
-        new(Translatable("Viewed print statistics"), "GetStatistics", "GET /api/print/statistics"),
+        new(
+            Translatable("Viewed print statistics"),
+            "GetStatistics",
+            "GET /api/print/statistics",
+            "GET /api/print/statistics.csv"
+        ),
         new(
             Translatable("Printed a badge"),
             "PrintBadge",

@@ -12,20 +12,14 @@ internal sealed class PrintingDemo : IModuleDemo
 
     public async Task<IReadOnlyList<DemoSection>> SeedAsync(DemoContext demo)
     {
-        var configuration = await demo.Server.SendAsync(HttpMethod.Get, "/api/print/configuration");
-        var members = new
-        {
-            users = new[]
-            {
-                new
-                {
-                    username = Surname,
-                    union_number = UnionNumber,
-                    student_number = (string?)null,
-                },
-            },
-        };
-        await demo.Server.SendAsync(HttpMethod.Post, $"{configuration!["prefix"]}/is_union_member", members);
+        // After an earlier run, the member already exists.
+        var member = new { surname = Surname, unionNumber = UnionNumber };
+        await demo.Server.SendAsync(
+            HttpMethod.Post,
+            "/api/print/members",
+            member,
+            expectedError: HttpStatusCode.Conflict
+        );
         var token = await GetOrCreateTerminalTokenAsync(demo.Server, demo.Links);
         return
         [

@@ -25,11 +25,7 @@ internal static class FileEndpoints
             .WithName("getContent")
             .WithSummary("Downloads a PDF. If a print-api terminal downloads it for a job, it counts as printed.")
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
-        var pins = print
-            .MapGroup("/file/{pin}")
-            .AddEndpointFilter<PinGuessFilter>()
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+        var pins = print.MapGroup("/file/{pin}").RequireKnownPin();
         // The handler enforces the size limit itself, so that the error response has print-api's format.
         pins.MapPost("", UploadEndpoint.UploadPrintApiPdfAsync)
             .WithName("uploadFile")

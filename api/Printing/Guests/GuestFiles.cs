@@ -7,7 +7,7 @@ namespace Actors.Api.Printing;
 /// </remarks>
 internal sealed class GuestFiles(GuestStore store, FileIntake intake, IGrainFactory grains, PublicOptions organisation)
 {
-    private const string KeyHeader = "X-Guest-Key";
+    public const string KeyHeader = "X-Guest-Key";
     private const int MinKeyLength = 32;
     private const int MaxKeyLength = 128;
 

@@ -15,8 +15,7 @@ internal static class GuestPrintingEndpoints
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("saveGuestPrinting")
             .WithSummary("Switches guest printing on or off, and sets its daily sheet limits.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent);
     }
 
     private static async Task<IResult> SaveAsync(

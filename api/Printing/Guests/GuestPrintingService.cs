@@ -31,8 +31,8 @@ internal sealed class GuestPrintingService(
             ProblemException.ThrowIfInvalid(settings);
             if (settings.SheetsPerDevice > Math.Min(settings.SheetsPerAddress, settings.SheetsInTotal))
             {
-                throw new ProblemException(
-                    Problem.Invalid,
+                throw ProblemException.ForField(
+                    "sheetsPerDevice",
                     Translatable("The limit per guest cannot be higher than the other two limits.")
                 );
             }

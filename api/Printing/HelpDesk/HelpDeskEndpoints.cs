@@ -13,12 +13,11 @@ internal static class HelpDeskEndpoints
             .WithSummary("Returns the number of waiting, printed and failed files.");
         desk.MapGet("files", SearchAsync)
             .WithName("searchFiles")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .WithSummary(
                 "Searches files by surname or file name. PINs are not returned. "
                     + "Filters by `stage` (waiting, printed or failed). Sorts by `at` (time), `owner` or `sheets`."
             );
-        var file = desk.MapGroup("files/{fileId}").ProducesProblem(StatusCodes.Status404NotFound);
+        var file = desk.MapGroup("files/{fileId}");
         file.MapPost("pin", ShowPinAsync)
             .WithName("showPin")
             .WithSummary("Reveals the file's PIN. The request is recorded in the audit log.");

@@ -8,7 +8,7 @@ namespace Actors.Api.Printing;
 /// <param name="Stage">One of waiting, printed or failed.</param>
 /// <param name="State">The state of the latest print, or null if the file has never been printed.</param>
 /// <param name="Reason">Why the latest print stopped or failed, if the terminal reported a reason.</param>
-/// <param name="Terminal">The name of the terminal used for the latest print, or null.</param>
+/// <param name="TerminalName">The name of the terminal used for the latest print, or null.</param>
 /// <param name="Charges">The prints charged to the file's owner, oldest first.</param>
 /// <param name="IsGuest">Whether a guest sent the file.</param>
 public sealed record HelpDeskFile(
@@ -21,7 +21,7 @@ public sealed record HelpDeskFile(
     string Stage,
     PrintState? State,
     string? Reason,
-    string? Terminal,
+    string? TerminalName,
     ImmutableArray<PrintCharge> Charges,
     bool IsGuest = false
 );

@@ -38,7 +38,7 @@ internal sealed class HelpDeskService(
             stage is not (null or PrintFileList.WaitingStage or PrintFileList.PrintedStage or PrintFileList.FailedStage)
         )
         {
-            throw new ProblemException(Problem.Invalid, Translatable("'stage' must be waiting, printed or failed."));
+            throw ProblemException.ForField("stage", Translatable("'stage' must be waiting, printed or failed."));
         }
 
         await audit.AddAccessAsync(caller);

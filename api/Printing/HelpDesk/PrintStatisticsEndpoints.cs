@@ -1,36 +1,48 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The route that returns print statistics to staff.</summary>
+/// <summary>The routes that return print statistics to staff.</summary>
 internal static class PrintStatisticsEndpoints
 {
-    public static void MapPrintStatistics(this IEndpointRouteBuilder api) =>
+    public static void MapPrintStatistics(this IEndpointRouteBuilder api)
+    {
         api.MapGet("/statistics", ReadAsync)
-            .WithName("printStatistics")
-            .WithSummary(
-                "Returns print and sheet totals by day (in Public:TimeZone), member or terminal. "
-                    + "With format=csv, returns CSV with the columns key, label, prints and sheets."
-            )
+            .WithName("getPrintStatistics")
+            .WithSummary("Returns print and sheet totals by day (in Public:TimeZone), member or terminal.")
+            .RequireScope(PrintScopes.TerminalService);
+        api.MapGet("/statistics.csv", ExportAsync)
+            .WithName("exportPrintStatistics")
+            .WithSummary("Returns the print statistics as CSV, with the columns key, label, prints and sheets.")
             .RequireScope(PrintScopes.TerminalService)
-            .Produces<PrintStatistics>()
-            .ProducesValidationProblem();
+            .ProducesFile("text/csv");
+    }
 
-    private static async Task<IResult> ReadAsync(
+    private static async Task<IResult> ExportAsync(
+        [AsParameters] PrintStatisticsQuery query,
         Caller caller,
         PrintStatisticsService service,
         TimeProvider time,
         PublicOptions organisation,
-        CancellationToken cancellationToken,
-        string? by = null,
-        string? from = null,
-        string? to = null,
-        string? format = null
+        CancellationToken cancellationToken
+    )
+    {
+        var statistics = await ReadAsync(query, caller, service, time, organisation, cancellationToken);
+        return Results.Text(ToCsv(statistics.Rows), "text/csv", Encoding.UTF8);
+    }
+
+    private static async Task<PrintStatistics> ReadAsync(
+        [AsParameters] PrintStatisticsQuery query,
+        Caller caller,
+        PrintStatisticsService service,
+        TimeProvider time,
+        PublicOptions organisation,
+        CancellationToken cancellationToken
     )
     {
         var today = DateOnly.FromDateTime(organisation.Zone.ToLocalTime(time.GetUtcNow()));
         var errors = new Dictionary<string, LocalizableText[]>(StringComparer.Ordinal);
-        var first = ParseDay(from, new DateOnly(today.Year, today.Month, 1), "from", errors);
-        var end = ParseDay(to, today.AddDays(1), "to", errors);
-        PrintSumBy? grouping = by switch
+        var first = ParseDay(query.From, new DateOnly(today.Year, today.Month, 1), "from", errors);
+        var end = ParseDay(query.To, today.AddDays(1), "to", errors);
+        PrintSumBy? grouping = query.By switch
         {
             null or "day" => PrintSumBy.Day,
             "member" => PrintSumBy.Member,
@@ -42,20 +54,12 @@ internal static class PrintStatisticsEndpoints
             errors["by"] = [Translatable("Must be day, member or terminal.")];
         }
 
-        if (format is not (null or "json" or "csv"))
-        {
-            errors["format"] = [Translatable("Must be json or csv.")];
-        }
-
         if (errors.Count > 0)
         {
             throw new ProblemException(errors);
         }
 
-        var statistics = await service.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
-        return format is "csv"
-            ? Results.Text(ToCsv(statistics.Rows), "text/csv", Encoding.UTF8)
-            : Results.Ok(statistics);
+        return await service.GetStatisticsAsync(caller, grouping!.Value, first, end, cancellationToken);
     }
 
     private static DateOnly ParseDay(

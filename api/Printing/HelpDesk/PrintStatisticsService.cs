@@ -26,7 +26,7 @@ internal sealed class PrintStatisticsService(
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
             var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["to"] = [error] });
+            throw ProblemException.ForField("to", error);
         }
 
         if (by is PrintSumBy.Member)

@@ -48,15 +48,22 @@ internal static class UploadEndpoint
                     return length switch
                     {
                         null => PrintProblems.CreateFileTooLargeResult(options.Value).ToResult(),
-                        0 => PrintProblems.NoFileReceived.ToResult(),
+                        0 => throw CreateNoFileException(),
                         _ => null,
                     };
                 }
                 catch (InvalidDataException)
                 {
-                    return PrintProblems.NoFileReceived.ToResult();
+                    throw CreateNoFileException();
                 }
             }
+        );
+
+    private static ProblemException CreateNoFileException() =>
+        ProblemException.ForField(
+            ProblemException.WholeBody,
+            PrintProblems.NoFileReceived.Title,
+            PrintProblems.NoFileReceived
         );
 
     /// <summary>Receives, validates and stores the content of the file with this PIN.</summary>
@@ -76,9 +83,16 @@ internal static class UploadEndpoint
             return PrintProblems.CreateUnknownPinResult(pin).ToResult();
         }
 
+        // print-api reports a second upload as 415. On our own route, it is a conflict.
+        var alreadyUploaded = conversion is null
+            ? PrintProblems.AlreadyUploaded
+            : PrintProblems.AlreadyUploaded with
+            {
+                Status = StatusCodes.Status409Conflict,
+            };
         if (file.IsUploaded)
         {
-            return PrintProblems.AlreadyUploaded.ToResult();
+            return alreadyUploaded.ToResult();
         }
 
         var address = FileCountQuota.GetQuotaIpAddress(http);
@@ -103,12 +117,14 @@ internal static class UploadEndpoint
             var result = await intake.StoreUploadAsync(file, spool, conversion, address, http.RequestAborted);
             if (result.Rejection is not null)
             {
-                return result.Rejection.ToResult();
+                return result.Rejection.Problem == PrintProblems.AlreadyUploaded
+                    ? alreadyUploaded.ToResult()
+                    : result.Rejection.ToResult();
             }
 
             return conversion is null ? FileEndpoints.CreateFileResponse(result.File!) : Results.NoContent();
         }
-        catch (ProblemException exception)
+        catch (ProblemException exception) when (exception.Problem != PrintProblems.NoFileReceived)
         {
             return exception.Problem.ToResult();
         }

@@ -50,8 +50,7 @@ internal sealed class PrinterMailService(
     /// Mails a confirmation code to an email address. The printer keeps its current address until the code is entered.
     /// </summary>
     /// <param name="callerIpAddress">The IP address of the request.</param>
-    /// <returns>Null on success.</returns>
-    public async Task<Problem?> SendCodeAsync(
+    public async Task SendCodeAsync(
         PersonalPrinter printer,
         string address,
         string callerIpAddress,
@@ -60,39 +59,41 @@ internal sealed class PrinterMailService(
     {
         if (mailbox.Host is null)
         {
-            return Problem.NotFound;
+            throw new ProblemException(Problem.NotFound);
         }
 
         if (NormalizeAddress(address) is not { } recipient)
         {
-            return PrintProblems.MailAddressInvalid;
+            throw ProblemException.ForField(
+                "address",
+                PrintProblems.MailAddressInvalid.Title,
+                PrintProblems.MailAddressInvalid
+            );
         }
 
         var code = RandomNumberGenerator.GetString("0123456789", CodeLength);
         if (!await codes.AddAsync(printer, recipient, code, callerIpAddress, cancellationToken))
         {
-            return PrintProblems.TooManyMailCodes;
+            throw new ProblemException(PrintProblems.TooManyMailCodes);
         }
 
         var language = PrinterTexts.GetLanguage(printer);
         await mails.EnqueueAsync(CreateCodeMail(printer.Member, recipient, code, language), CancellationToken.None);
-        return null;
     }
 
     /// <summary>
     /// Checks a confirmation code. If it is correct, assigns the confirmed email address to this printer and removes it
     /// from any other printer.
     /// </summary>
-    public async Task<bool> ConfirmAsync(PersonalPrinter printer, string code, CancellationToken cancellationToken)
+    public async Task ConfirmAsync(PersonalPrinter printer, string code, CancellationToken cancellationToken)
     {
         var digits = string.Concat(code.Where(char.IsAsciiDigit));
         if (await codes.RedeemAsync(printer.Id, digits, cancellationToken) is not { } address)
         {
-            return false;
+            throw ProblemException.ForField("code", PrintProblems.MailCodeInvalid.Title, PrintProblems.MailCodeInvalid);
         }
 
         await printers.SetEmailAddressAsync(printer.Id, address, CancellationToken.None);
-        return true;
     }
 
     /// <summary>

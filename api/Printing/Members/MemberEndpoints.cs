@@ -8,8 +8,6 @@ internal static class MemberEndpoints
     private const int MaxMemberListBytes = 32 << 20;
     private const int MaxMembersPerRequest = 200_000;
     public const int MaxTextLength = 250;
-    private const int DefaultPageSize = 100;
-    private const int MaxPageSize = 1_000;
 
     public static void MapPrintApiMemberRoutes(this IEndpointRouteBuilder print)
     {
@@ -35,39 +33,38 @@ internal static class MemberEndpoints
 
     public static void MapMemberManagement(this IEndpointRouteBuilder api)
     {
-        api.MapGet("/members", ListAsync)
+        api.MapGet("/members", SearchAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("listMembers")
-            .WithSummary("Lists members, one page at a time.")
-            .Produces<MemberPage>();
+            .WithSummary(
+                "Lists members with quotas. Searches by surname or number. Sorts by `surname` or `unionNumber`."
+            );
         api.MapDelete("/members/{number}", DeleteByNumberAsync)
             .RequireScope(PrintScopes.UserDelete)
-            .WithName("deleteMember")
+            .WithName("deleteMembersByNumber")
             .WithSummary(
                 "Erases the members with this union or student number, and their files. A number that differs only in "
                     + "spaces, dashes or leading zeros also matches, but only if it identifies a single member."
             )
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
-        api.MapGet("/members/search", SearchAsync)
-            .RequireScope(PrintScopes.UserUpdate)
-            .WithName("searchMembers")
-            .WithSummary(
-                "Searches members by surname or number and returns their quotas. Sorts by `surname` or `unionNumber`."
-            )
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .Produces(StatusCodes.Status204NoContent);
         api.MapPost("/members", AddAsync)
             .RequireScope(PrintScopes.UserCreate)
             .WithName("addMember")
             .WithSummary("Adds a member. Fails if the union or student number is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
-        var member = api.MapGroup("/members/by-id/{memberId}").ProducesProblem(StatusCodes.Status404NotFound);
+        // A number cannot address a member: it is a credential, it is optional, and one member's union number can be
+        // another's student number. IDs look like numbers, so they need a path of their own.
+        var member = api.MapGroup("/members/by-id/{memberId}");
+        member
+            .MapGet("", GetAsync)
+            .RequireScope(PrintScopes.UserUpdate)
+            .WithName("getMember")
+            .WithSummary("Returns a member with this month's quota.");
         member
             .MapDelete("", DeleteByIdAsync)
             .RequireScope(PrintScopes.UserDelete)
-            .WithName("removeMember")
+            .WithName("deleteMember")
             .WithSummary("Erases a member by id, and the member's files.")
             .Produces(StatusCodes.Status204NoContent);
         member
@@ -81,15 +78,13 @@ internal static class MemberEndpoints
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("setMemberLimit")
             .WithSummary("Sets a member's individual monthly sheet limit.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent);
         member
             .MapPost("grants", GrantAsync)
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("grantSheets")
             .WithSummary("Adds sheets to this month's quota, or deducts them. The member must have a monthly limit.")
             .Produces(StatusCodes.Status204NoContent)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -161,22 +156,6 @@ internal static class MemberEndpoints
             );
     }
 
-    private static async Task<MemberPage> ListAsync(
-        Caller caller,
-        MemberService members,
-        CancellationToken cancellationToken,
-        long after = 0,
-        int limit = DefaultPageSize
-    )
-    {
-        limit = Math.Clamp(limit, 1, MaxPageSize);
-        var page = await members.ListMembersAsync(caller, after, limit, cancellationToken);
-        return new MemberPage(
-            [.. page.Select(member => new MemberResponse(member.Surname, member.UnionNumber, member.StudentNumber))],
-            page.Length < limit ? null : page[^1].Id
-        );
-    }
-
     private static async Task<IResult> DeleteByNumberAsync(
         Caller caller,
         MemberService members,
@@ -200,7 +179,18 @@ internal static class MemberEndpoints
         Caller caller,
         MemberService members,
         CancellationToken cancellationToken
-    ) => Results.Created((string?)null, await members.AddMemberAsync(caller, body, cancellationToken));
+    )
+    {
+        var member = await members.AddMemberAsync(caller, body, cancellationToken);
+        return Results.Created($"/api/print/members/by-id/{member.Id}", member);
+    }
+
+    private static Task<MemberQuota> GetAsync(
+        long memberId,
+        Caller caller,
+        MemberService members,
+        CancellationToken cancellationToken
+    ) => members.GetMemberAsync(caller, memberId, cancellationToken);
 
     private static async Task<IResult> DeleteByIdAsync(
         long memberId,
@@ -301,11 +291,3 @@ internal static class MemberEndpoints
         string? StudentNumber = null
     );
 }
-
-/// <summary>A page of members.</summary>
-/// <param name="Members">The members, in the order in which they were added.</param>
-/// <param name="Next">The cursor to send as <c>after</c> for the next page, or null on the last page.</param>
-public sealed record MemberPage(ImmutableArray<MemberResponse> Members, long? Next);
-
-/// <summary>A member. The surname and numbers are in upper case.</summary>
-public sealed record MemberResponse(string Surname, string? UnionNumber, string? StudentNumber);

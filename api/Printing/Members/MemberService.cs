@@ -29,18 +29,17 @@ internal sealed class MemberService(
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
-    /// <summary>Lists members in the order in which they were added.</summary>
-    /// <param name="after">The id of the last member on the previous page.</param>
-    public async ValueTask<ImmutableArray<PrintOwner>> ListMembersAsync(
-        Caller caller,
-        long after,
-        int limit,
-        CancellationToken cancellationToken
-    )
+    public async Task<MemberQuota> GetMemberAsync(Caller caller, long id, CancellationToken cancellationToken)
     {
         caller.EnsureScope(PrintScopes.UserUpdate);
-        await audit.AddAccessAsync(caller);
-        return await members.ListAsync(after, limit, cancellationToken);
+        var found = await members.ListAsync([id], cancellationToken);
+        if (await LoadMemberQuotasAsync(found, cancellationToken) is not [var member])
+        {
+            throw CreateUnknownMemberException();
+        }
+
+        await audit.AddAccessAsync(caller, subject: $"member {id}");
+        return member;
     }
 
     public Task<MemberQuota> AddMemberAsync(
@@ -61,8 +60,8 @@ internal sealed class MemberService(
                 );
                 if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
                 {
-                    throw new ProblemException(
-                        Problem.Invalid,
+                    throw ProblemException.ForField(
+                        member.Surname.Length == 0 ? "surname" : "unionNumber",
                         Translatable("Enter a surname and at least one number.")
                     );
                 }
@@ -173,7 +172,9 @@ internal sealed class MemberService(
                     );
                 }
 
-                if (!await grains.GetPrintQuotaGrain(id).GrantSheetsAsync(body.Id ?? Guid.NewGuid(), body.Sheets))
+                if (
+                    !await grains.GetPrintQuotaGrain(id).GrantSheetsAsync(body.RequestId ?? Guid.NewGuid(), body.Sheets)
+                )
                 {
                     throw new ProblemException(
                         Problem.Conflict,

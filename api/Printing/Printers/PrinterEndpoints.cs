@@ -16,29 +16,17 @@ internal static class PrinterEndpoints
             .WithName("createPrinter")
             .WithSummary("Creates a personal printer for a member. The printer's secret is returned only once.")
             .Produces<PrinterSecret>(StatusCodes.Status201Created)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        var printer = api.MapGroup("/printers/{secret}").ProducesProblem(StatusCodes.Status404NotFound);
+        var printer = api.MapGroup("/printers/{secret}");
         printer
             .MapGet("", GetAsync)
             .WithName("getPrinter")
             .WithSummary("Returns the printer's IPP address and its jobs with their PINs.");
-        printer
-            .MapGet("qr.svg", GetQrCodeAsync)
-            .WithName("getPrinterCode")
-            .WithSummary("Returns a QR code that opens this personal printer's page on another device.")
-            .Produces(StatusCodes.Status200OK, contentType: "image/svg+xml");
-        printer
-            .MapGet("printer.mobileconfig", GetAppleProfileAsync)
-            .WithName("getPrinterProfile")
-            .WithSummary("Returns a configuration profile that adds the printer to an iPhone or iPad.")
-            .Produces(StatusCodes.Status200OK, contentType: "application/x-apple-aspen-config");
-        printer
-            .MapPost("tokens", CreateUserTokenAsync)
-            .WithName("createPrinterUserToken")
-            .WithSummary("Creates a token with which a browser subscribes to this printer's push notifications.");
+        printer.MapGet("qr.svg", GetQrCodeAsync).ExcludeFromDescription();
+        printer.MapGet("printer.mobileconfig", GetAppleProfileAsync).ExcludeFromDescription();
+        printer.MapPost("tokens", CreateUserTokenAsync).ExcludeFromDescription();
         printer
             .MapPost("mail/codes", SendMailCodeAsync)
             .WithName("sendPrinterMailCode")
@@ -46,8 +34,7 @@ internal static class PrinterEndpoints
                 "Sends a confirmation code to an email address. "
                     + "The code expires after 15 minutes or five wrong attempts."
             )
-            .Produces(StatusCodes.Status202Accepted)
-            .ProducesValidationProblem()
+            .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
         printer
             .MapPut("mail", ConfirmMailAsync)
@@ -56,8 +43,7 @@ internal static class PrinterEndpoints
                 "Confirms an email address with the code that was mailed to it. "
                     + "The address can then send documents to this printer."
             )
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent);
         printer
             .MapDelete("", DeleteAsync)
             .WithName("deletePrinter")
@@ -86,15 +72,19 @@ internal static class PrinterEndpoints
     )
     {
         var language = ParseLanguage(body.Language);
-        return await members.FindAsync(http, body.Surname, body.Number) switch
+        var (wait, owner, _) = await members.FindAsync(http, body.Surname, body.Number);
+        if (wait is { } retryAfter)
         {
-            { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
-            { Value: { } owner } => Results.Created(
-                (string?)null,
-                new PrinterSecret(await printers.CreateAsync(owner, language, http.RequestAborted))
-            ),
-            _ => PrintProblems.NotAMember.ToResult(),
-        };
+            return http.CreateTooManyAttemptsResult(retryAfter);
+        }
+
+        if (owner is null)
+        {
+            return PrintProblems.NotAMember.ToResult();
+        }
+
+        var secret = await printers.CreateAsync(owner, language, http.RequestAborted);
+        return Results.Created($"/api/print/printers/{secret}", new PrinterSecret(secret));
     }
 
     private static Language ParseLanguage(string? tag)
@@ -108,7 +98,7 @@ internal static class PrinterEndpoints
             .All.Where(other => other.IsOfferedIn(PrinterTexts.LanguageArea))
             .Select(other => other.Code);
         var error = Translatable("'language' must be one of: {codes}.", string.Join(", ", codes));
-        throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["language"] = [error] });
+        throw ProblemException.ForField("language", error);
     }
 
     private static async Task<PrinterResponse> GetAsync(
@@ -144,8 +134,8 @@ internal static class PrinterEndpoints
     {
         var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
         var caller = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
-        var problem = await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
-        return problem?.ToResult() ?? Results.Accepted();
+        await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> ConfirmMailAsync(
@@ -157,10 +147,11 @@ internal static class PrinterEndpoints
     )
     {
         var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
-        var isConfirmed = await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
-        return isConfirmed ? Results.NoContent() : PrintProblems.MailCodeInvalid.ToResult();
+        await mail.ConfirmAsync(printer, body.Code, http.RequestAborted);
+        return Results.NoContent();
     }
 
+    /// <summary>Returns a QR code that opens this personal printer's page on another device.</summary>
     private static async Task<IResult> GetQrCodeAsync(
         string secret,
         HttpContext http,

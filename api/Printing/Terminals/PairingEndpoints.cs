@@ -23,26 +23,15 @@ internal static class PairingEndpoints
 
     public static void MapPairings(this IEndpointRouteBuilder api)
     {
-        api.MapPost("/pairings", StartPairingAsync)
-            .WithName("openPairing")
-            .WithSummary("Starts pairing a kiosk. Returns a pairing code to display and a secret ID for polling.")
-            .Produces<StartedPairing>(StatusCodes.Status201Created)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
-        api.MapGet("/pairings/{id}", PollPairingAsync)
-            .WithName("claimPairing")
-            .WithSummary(
-                "Returns whether staff have confirmed the kiosk's pairing code. "
-                    + "Once they have, returns the kiosk's API token, but only once."
-            )
-            .Produces<PairingStatusResponse>()
-            .ProducesProblem(StatusCodes.Status404NotFound);
+        api.MapPost("/pairings", StartPairingAsync).ExcludeFromDescription();
+        api.MapGet("/pairings/{id}", PollPairingAsync).ExcludeFromDescription();
         api.MapPost("/terminals/pair", ConfirmAsync)
             .WithName("confirmPairing")
             .WithSummary("Registers a kiosk as a terminal, given the pairing code on its screen.")
+            .WithDescription("The terminal is created a few seconds later, when the kiosk fetches its API token.")
             .RequireScope(PrintScopes.TerminalService)
-            .Produces<ConfirmedPairing>(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> StartPairingAsync(HttpContext http, IGrainFactory grains, TimeProvider time)
@@ -101,10 +90,11 @@ internal static class PairingEndpoints
         ConfirmPairingRequest body,
         Caller caller,
         TerminalService terminals
-    ) =>
-        Results.Accepted(
-            value: new ConfirmedPairing(await terminals.ConfirmPairingAsync(caller, body.Code, body.Name))
-        );
+    )
+    {
+        await terminals.ConfirmPairingAsync(caller, body.Code, body.Name);
+        return Results.NoContent();
+    }
 
     public static bool IsWellFormedCode(string text) =>
         text.Length == CodeLength && text.All(symbol => CodeSymbols.Contains(symbol, StringComparison.Ordinal));
@@ -132,6 +122,3 @@ public sealed record ConfirmPairingRequest(
     [property: Required, StringLength(50, MinimumLength = 1)] string Code,
     [property: Required, StringLength(TokenService.MaxNameLength, MinimumLength = 1)] string Name
 );
-
-/// <summary>A confirmed pairing. The kiosk receives its API token the next time it polls.</summary>
-public sealed record ConfirmedPairing(string Name);

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// users from printing at that terminal.
 /// </summary>
 /// <param name="Claim">The value to send as <c>qr_token</c>.</param>
-/// <param name="Terminal">The terminal's name, or null.</param>
+/// <param name="TerminalName">The terminal's name, or null.</param>
 /// <param name="ExpiresIn">The lifetime of the claim in seconds.</param>
 /// <param name="Printer">The abilities and the current fault of the terminal's printer.</param>
-public sealed record TerminalClaim(string Claim, string? Terminal, int ExpiresIn, TerminalPrinter Printer);
+public sealed record TerminalClaim(string Claim, string? TerminalName, int ExpiresIn, TerminalPrinter Printer);

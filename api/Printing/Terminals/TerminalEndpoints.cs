@@ -12,47 +12,42 @@ internal static class TerminalEndpoints
             .MapPost("", CreateAsync)
             .WithName("createTerminal")
             .WithSummary("Creates a terminal. Its API token is returned only in this response.")
-            .Produces<CreatedTerminal>(StatusCodes.Status201Created)
-            .ProducesValidationProblem();
+            .Produces<CreatedTerminal>(StatusCodes.Status201Created);
         terminals
             .MapGet("", ListAsync)
             .WithName("listTerminals")
-            .WithSummary("Lists the terminals with their connection status and recent jobs.")
-            .Produces<TerminalList>();
+            .WithSummary(
+                "Lists the terminals with their connection status and recent jobs, oldest first. "
+                    + "Searches by name, and sorts by `name`, `seenAt` or `printer` (faults first)."
+            );
         terminals
-            .MapGet("{id}", (string id, Caller caller, TerminalService terminalService, HttpContext http) =>
-                terminalService.GetTerminalAsync(caller, id, http.RequestAborted)
+            .MapGet(
+                "{terminalId}",
+                (string terminalId, Caller caller, TerminalService terminalService, HttpContext http) =>
+                    terminalService.GetTerminalAsync(caller, terminalId, http.RequestAborted)
             )
             .WithName("getTerminal")
-            .WithSummary("Returns a terminal and its recent jobs.")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Returns a terminal and its recent jobs.");
         terminals
-            .MapDelete("{id}/jobs/{jobId}", CancelJobAsync)
+            .MapDelete("{terminalId}/jobs/{jobId}", CancelJobAsync)
             .WithName("cancelTerminalJob")
             .WithSummary("Cancels a job, even if the terminal has received it. Its sheets are not charged.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .Produces(StatusCodes.Status204NoContent);
         terminals
-            .MapPatch("{id}", RenameAsync)
+            .MapPatch("{terminalId}", RenameAsync)
             .WithName("renameTerminal")
             .WithSummary("Renames a terminal.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent);
         terminals
-            .MapDelete("{id}", RemoveAsync)
+            .MapDelete("{terminalId}", RemoveAsync)
             .WithName("removeTerminal")
             .WithSummary("Cancels a terminal's jobs and revokes its API token.")
-            .Produces(StatusCodes.Status204NoContent)
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .Produces(StatusCodes.Status204NoContent);
         terminals
-            .MapPost("{id}/commands", SendCommandAsync)
+            .MapPost("{terminalId}/commands", SendCommandAsync)
             .WithName("commandTerminal")
             .WithSummary("Queues a command for a terminal: check for updates, or reboot.")
-            .Produces(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status503ServiceUnavailable)
-            .ProducesValidationProblem();
+            .Produces(StatusCodes.Status204NoContent);
     }
 
     /// <summary>Maps print-api's update and reboot routes, which identify a terminal by its API token.</summary>
@@ -85,57 +80,58 @@ internal static class TerminalEndpoints
         return Results.Created($"/api/print/terminals/{token.Id}", new CreatedTerminal(token.Id, secret, token.Name));
     }
 
-    private static async Task<TerminalList> ListAsync(
+    private static async Task<ListPage<TerminalResponse>> ListAsync(
+        [AsParameters] ListQuery query,
         Caller caller,
         TerminalService terminals,
         CancellationToken cancellationToken
-    ) => new(await terminals.ListTerminalsAsync(caller, cancellationToken));
+    ) => TerminalService.GetPage(await terminals.ListTerminalsAsync(caller, cancellationToken), query);
 
     private static async Task<IResult> CancelJobAsync(
-        string id,
+        string terminalId,
         Guid jobId,
         Caller caller,
         TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await terminals.CancelTerminalJobAsync(caller, id, jobId, cancellationToken);
+        await terminals.CancelTerminalJobAsync(caller, terminalId, jobId, cancellationToken);
         return Results.NoContent();
     }
 
     private static async Task<IResult> RenameAsync(
-        string id,
+        string terminalId,
         TerminalNameRequest body,
         Caller caller,
         TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await terminals.RenameTerminalAsync(caller, id, body.Name, cancellationToken);
+        await terminals.RenameTerminalAsync(caller, terminalId, body.Name, cancellationToken);
         return Results.NoContent();
     }
 
     private static async Task<IResult> RemoveAsync(
-        string id,
+        string terminalId,
         Caller caller,
         TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await terminals.RemoveTerminalAsync(caller, id, cancellationToken);
+        await terminals.RemoveTerminalAsync(caller, terminalId, cancellationToken);
         return Results.NoContent();
     }
 
     private static async Task<IResult> SendCommandAsync(
-        string id,
+        string terminalId,
         TerminalCommandRequest body,
         Caller caller,
         TerminalService terminals,
         CancellationToken cancellationToken
     )
     {
-        await terminals.CommandAsync(caller, id, body.Command, cancellationToken);
-        return Results.Accepted();
+        await terminals.CommandAsync(caller, terminalId, body.Command, cancellationToken);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> SendCommandByTerminalTokenAsync(
@@ -171,10 +167,6 @@ public sealed record TerminalNameRequest(
 /// <summary>A newly created terminal.</summary>
 /// <param name="Token">The terminal's API token. It is returned only once.</param>
 public sealed record CreatedTerminal(string Id, string Token, string Name);
-
-/// <summary>The list of terminals.</summary>
-/// <param name="Terminals">The terminals, oldest first.</param>
-public sealed record TerminalList(ImmutableArray<TerminalResponse> Terminals);
 
 /// <summary>A command to a terminal.</summary>
 /// <param name="Command">Either update or reboot.</param>

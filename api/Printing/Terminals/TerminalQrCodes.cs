@@ -46,7 +46,7 @@ internal sealed class TerminalQrCodes(
         if (await found is not { } terminal)
         {
             await limiter.RecordFailureAsync(PrintGuesses.QrTokens, requester, http.RequestAborted);
-            return PrintProblems.UnknownQrToken.ToResult();
+            throw CreateUnknownTokenException();
         }
 
         return await respond(terminal, token!);
@@ -67,7 +67,7 @@ internal sealed class TerminalQrCodes(
             );
             if (!isClaimed)
             {
-                return PrintProblems.UnknownQrToken.ToResult();
+                throw CreateUnknownTokenException();
             }
 
             var name = await names.FindAsync(terminal, http.RequestAborted);
@@ -77,6 +77,9 @@ internal sealed class TerminalQrCodes(
     /// <summary>Describes the printer at the terminal of a QR token or claim, without using up either.</summary>
     public Task<IResult> DescribePrinterAsync(HttpContext http, string text) =>
         FindTerminalAndRespondAsync(http, text, async (terminal, _) => Results.Ok(await ReadPrinterAsync(terminal)));
+
+    private static ProblemException CreateUnknownTokenException() =>
+        ProblemException.ForField("qrToken", PrintProblems.UnknownQrToken.Title, PrintProblems.UnknownQrToken);
 
     private async Task<TerminalPrinter> ReadPrinterAsync(string terminal)
     {

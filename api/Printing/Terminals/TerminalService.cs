@@ -9,6 +9,16 @@ internal sealed class TerminalService(
     TimeProvider time
 )
 {
+    /// <summary>Searches, sorts and pages terminals in memory, because their status comes from grains.</summary>
+    public static ListPage<TerminalResponse> GetPage(IEnumerable<TerminalResponse> terminals, ListQuery query) =>
+        terminals.Page(
+            query,
+            terminal => terminal.Name,
+            ("name", terminal => terminal.Name),
+            ("seenAt", terminal => terminal.Connected ? DateTimeOffset.MaxValue : terminal.SeenAt),
+            ("printer", terminal => terminal.Printer?.Problem is null)
+        );
+
     /// <summary>Creates a terminal by issuing an API token for it.</summary>
     public Task<(ApiToken Token, string Secret)> CreateTerminalAsync(
         Caller caller,
@@ -29,7 +39,7 @@ internal sealed class TerminalService(
         );
 
     /// <summary>Confirms a kiosk's pairing code. The kiosk receives its API token the next time it polls.</summary>
-    public Task<string> ConfirmPairingAsync(Caller caller, string code, string name) =>
+    public Task<bool> ConfirmPairingAsync(Caller caller, string code, string name) =>
         audit.DoAsync(caller, PrintScopes.TerminalService, name, async () =>
         {
             ValidateTerminalName(name);
@@ -49,7 +59,7 @@ internal sealed class TerminalService(
                 );
             }
 
-            return name;
+            return true;
         });
 
     public async Task<ImmutableArray<TerminalResponse>> ListTerminalsAsync(
@@ -179,7 +189,7 @@ internal sealed class TerminalService(
         if (!TokenService.IsValidName(name))
         {
             var error = Translatable("Enter a name of 1 to {max} characters on one line.", TokenService.MaxNameLength);
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["name"] = [error] });
+            throw ProblemException.ForField("name", error);
         }
     }
 }

@@ -172,20 +172,6 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         }
     }
 
-    /// <summary>Returns a page of members, ordered by ID.</summary>
-    /// <param name="after">The cursor. Only members with a greater ID are returned.</param>
-    /// <param name="limit">The page size, 1 to 1,000.</param>
-    public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
-        long after,
-        int limit,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync<PrintOwner>(
-            $"{SelectSql} WHERE id > @after ORDER BY id LIMIT @limit",
-            new { after, limit },
-            cancellationToken
-        );
-
     /// <summary>Returns the members with these IDs. Unknown IDs are ignored.</summary>
     public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
         IEnumerable<long> ids,

@@ -164,7 +164,7 @@ public sealed partial class KioskPageTests
         Assert.Equal(4, texts.Length);
         Assert.All(texts, text => Assert.Equal("", text.Trim()));
         var terminals = await admin.GetFromJsonAsync<JsonNode>("/api/print/terminals", Cancellation);
-        Assert.False((bool)terminals!["terminals"]![0]!["abilities"]!["twoSided"]!);
+        Assert.False((bool)terminals!["items"]![0]!["abilities"]!["twoSided"]!);
 
         using var sent = await admin.PostAsJsonAsync(
             $"/api/print/terminals/{terminal.GetProperty("id").GetString()}/commands",

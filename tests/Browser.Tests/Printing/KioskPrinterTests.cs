@@ -130,7 +130,7 @@ public sealed class KioskPrinterTests
             async () =>
             {
                 list = await staff.GetFromJsonAsync<JsonNode>("/api/print/terminals", Cancellation);
-                return condition(list!["terminals"]![0]!);
+                return condition(list!["items"]![0]!);
             },
             () => $"{list}\n{kiosk.Output}",
             TimeSpan.FromMilliseconds(200),

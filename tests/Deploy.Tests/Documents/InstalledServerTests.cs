@@ -154,9 +154,9 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     public async Task Kiosk_IsInstalled_Disconnects_AndReconnects()
     {
         const string Connected =
-            """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].connected' >/dev/null""";
+            """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.items[0].connected' >/dev/null""";
         const string TwoSided =
-            """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.terminals[0].abilities.twoSided' >/dev/null""";
+            """curl -H "Authorization: Bearer $TOKEN" localhost:5080/api/print/terminals | jq -e '.items[0].abilities.twoSided' >/dev/null""";
         await machine.InstallPackagesAsync("avahi-daemon cups-ipp-utils dbus-user-session xvfb");
         await machine.InstallPackagesAsync(
             "--download-only chromium chromium-sandbox cups curl python3-cups qpdf sudo"

@@ -298,7 +298,7 @@ public sealed class ClusterMonitoringTests
             await terminal.ReadUntilMessageWithAsync("files", Cancellation),
             Cancellation
         );
-        await client.GetStringAsync($"/api/print/members/search?search={PersonName}", Cancellation);
+        await client.GetStringAsync($"/api/print/members?search={PersonName}", Cancellation);
         _secretPatterns.AddRange([pin, token, code]);
     }
 

@@ -50,7 +50,9 @@ public sealed class TokenExpiryTests(AdjustableClockApi api) : IClassFixture<Adj
         var longer = await CreateTokenAsync(client, "admin", api.Now.AddYears(1));
         var terminal = await PostAsync(client, "/api/print/terminals", new { name = "Hall" });
         var pairing = await PostAsync(client, "/api/print/pairings", new { });
-        await PostAsync(client, "/api/print/terminals/pair", new { code = pairing["code"], name = "Kiosk" });
+        var confirmation = new { code = pairing["code"], name = "Kiosk" };
+        using var confirmed = await client.PostAsJsonAsync("/api/print/terminals/pair", confirmation, Cancellation);
+        confirmed.EnsureSuccessStatusCode();
         var kiosk = await admin.GetFromJsonAsync<JsonNode>($"/api/print/pairings/{pairing["id"]}", Cancellation);
         var user = await PostAsync(client, "/api/users/ada/tokens", new { });
 

@@ -25,7 +25,7 @@ public sealed class PrivacyConsoleTests(ConsoleHost host)
 
         await page.RefreshUntilAsync(() => page.GetTexts("td .tag").Contains("Completed"));
         Assert.False(page.ShowsText("VASSEUR"));
-        Assert.Empty(await host.ListItemsAsync("/api/print/members/search?search=vasseur"));
+        Assert.Empty(await host.ListItemsAsync("/api/print/members?search=vasseur"));
     }
 
     [Fact]

@@ -342,6 +342,25 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
         Assert.False(await PrintsBadgesAsync(_door));
     }
 
+    [Fact]
+    public async Task Pair_Twice_CreatesThenReplacesThePairingAtAPublicLocation()
+    {
+        var staff = _campaign.StaffClient;
+        var path = $"{CampaignPath}/readers/{_door.Reader}/badge-printer";
+        var body = new { terminalId = _terminal.Id, format = "roll" };
+        using var ended = await staff.DeleteAsync(path, Cancellation);
+        using var missing = await staff.GetAsync(path, Cancellation);
+
+        using var created = await staff.PutAsJsonAsync(path, body, Cancellation);
+        using var replaced = await staff.PutAsJsonAsync(path, body with { format = "a6" }, Cancellation);
+
+        await missing.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
+        Assert.Equal((HttpStatusCode.Created, HttpStatusCode.OK), (created.StatusCode, replaced.StatusCode));
+        var location = created.Headers.Location!.OriginalString;
+        Assert.DoesNotContain(_door.Reader, location, StringComparison.Ordinal);
+        Assert.Equal("a6", (string?)(await staff.GetFromJsonAsync<JsonNode>(location, Cancellation))!["format"]);
+    }
+
     [Theory]
     [InlineData("unknown", null)]
     [InlineData(null, "l7160")]
@@ -363,7 +382,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
         var replacement = new TestDoor(_campaign, ((string)link["url"]!).Split('/')[^1]);
 
         Assert.True(await PrintsBadgesAsync(replacement));
-        var listed = Assert.Single((await _campaign.GetAsync("/badge-printers"))["printers"]!.AsArray())!;
+        var listed = Assert.Single((await _campaign.GetAsync("/badge-printers"))["items"]!.AsArray())!;
         Assert.Equal((string?)link["readerId"], (string?)listed["readerId"]);
         Assert.Equal("offline", (string?)listed["status"]);
 
@@ -371,7 +390,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
         using var removed = await _campaign.StaffClient.DeleteAsync(terminalPath, Cancellation);
 
         Assert.False(await PrintsBadgesAsync(replacement));
-        Assert.Empty((await _campaign.GetAsync("/badge-printers"))["printers"]!.AsArray());
+        Assert.Empty((await _campaign.GetAsync("/badge-printers"))["items"]!.AsArray());
     }
 
     private static Guid GetJobId(string ticket) => BadgeJob.GetId(Guid.Parse(ticket), request: null);

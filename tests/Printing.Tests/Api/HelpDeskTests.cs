@@ -22,7 +22,7 @@ public sealed class HelpDeskTests(PrintApi api)
         );
         using var taken = await terminal.SubmitPinAsync(pin, Cancellation);
         var print = (await GetSingleItemAsync("desk/files?stage=printed&search=refunded"))["charges"]![0]!["id"];
-        var grant = new { sheets = -2, id = Guid.NewGuid() };
+        var grant = new { sheets = -2, requestId = Guid.NewGuid() };
         await SendExpectingStatusAsync(Conflict, "POST", $"{member}/grants", grant);
 
         for (var i = 0; i < 2; i++)
@@ -37,7 +37,7 @@ public sealed class HelpDeskTests(PrintApi api)
             "/print/is_union_member",
             new { users = new[] { new { username = "Married", union_number = "Refunded-1" } } }
         );
-        Assert.Equal(1, (int)(await GetSingleItemAsync("members/search?search=married"))["left"]!);
+        Assert.Equal(1, (int)(await GetSingleItemAsync("members?search=married"))["left"]!);
         await using var other = await WindowsTerminal.ConnectAsync(
             api.BaseAddress,
             (await api.NewTerminalAsync()).Token,
@@ -67,10 +67,10 @@ public sealed class HelpDeskTests(PrintApi api)
         await kiosk.ReportProgressAsync(job, "done");
         Assert.Null((await api.GetTerminalAsync(id))["printer"]!["problem"]);
         await kiosk.PrintAsync(pin);
-        Assert.Equal(0, (int)(await GetSingleItemAsync("members/search?search=stuck"))["left"]!);
+        Assert.Equal(0, (int)(await GetSingleItemAsync("members?search=stuck"))["left"]!);
         await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{id}");
 
-        Assert.Equal(2, (int)(await GetSingleItemAsync("members/search?search=stuck"))["left"]!);
+        Assert.Equal(2, (int)(await GetSingleItemAsync("members?search=stuck"))["left"]!);
         Assert.Equal("cancelled", (string?)(await GetSingleItemAsync("desk/files?search=stuck"))["state"]);
     }
 
@@ -94,7 +94,7 @@ public sealed class HelpDeskTests(PrintApi api)
         await SendExpectingStatusAsync(NoContent, "DELETE", $"terminals/{id}/jobs/{job}");
         await jammed.ReportProgressAsync(job, "done");
 
-        Assert.Equal(2, (int)(await GetSingleItemAsync("members/search?search=moved"))["left"]!);
+        Assert.Equal(2, (int)(await GetSingleItemAsync("members?search=moved"))["left"]!);
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
     }
@@ -133,6 +133,31 @@ public sealed class HelpDeskTests(PrintApi api)
 
         await SendExpectingStatusAsync(Forbidden, "DELETE", $"terminals/{mixed["id"]}", client: client);
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{staff["id"]}", client: client);
+    }
+
+    [Fact]
+    public async Task ListTerminals_WithAQuery_SearchesSortsAndPages()
+    {
+        foreach (var name in (string[])["Annex C", "Annex A", "Annex B", "Basement"])
+        {
+            await SendExpectingStatusAsync(Created, "POST", "terminals", new { name });
+        }
+
+        var page = await SendExpectingStatusAsync(OK, "GET", "terminals?search=annex&sort=name&offset=1&limit=1");
+
+        Assert.Equal(3, (int)page["total"]!);
+        Assert.Equal("Annex B", (string?)Assert.Single(page["items"]!.AsArray())!["name"]);
+    }
+
+    [Theory]
+    [InlineData("claims", """{"qrToken":"NOSUCH"}""", "qrToken")]
+    [InlineData("members", """{"surname":"Numberless"}""", "unionNumber")]
+    [InlineData("printers", """{"surname":"A","number":"1","language":"xx"}""", "language")]
+    public async Task Post_WithAWrongValue_NamesTheField(string path, string body, string field)
+    {
+        var problem = await SendExpectingStatusAsync(BadRequest, "POST", path, JsonNode.Parse(body));
+
+        Assert.Equal(field, Assert.Single(problem["errors"]!.AsObject()).Key);
     }
 
     [Fact]

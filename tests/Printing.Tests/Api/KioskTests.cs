@@ -60,7 +60,7 @@ public sealed class KioskTests(PrintApi api)
                 (int)stopped["sheet"]!,
                 (int)stopped["of"]!,
                 (string)stopped["reason"]!,
-                (string)stopped["terminal"]!
+                (string)stopped["terminalName"]!
             )
         );
         await kiosk.ReportProgressAsync((string)job["id"]!, "done", 4, 4);
@@ -183,7 +183,7 @@ public sealed class KioskTests(PrintApi api)
             new { command = "reboot" },
             Cancellation
         );
-        Assert.Equal(HttpStatusCode.Accepted, sent.StatusCode);
+        Assert.Equal(HttpStatusCode.NoContent, sent.StatusCode);
 
         await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
@@ -250,7 +250,7 @@ public sealed class KioskTests(PrintApi api)
             new { code = ((string)pairing["code"]!).ToLowerInvariant(), name = "Hall" },
             Cancellation
         );
-        Assert.Equal(HttpStatusCode.Accepted, confirmed.StatusCode);
+        Assert.Equal(HttpStatusCode.NoContent, confirmed.StatusCode);
         var given = await api.AnonymousClient.GetFromJsonAsync<JsonNode>(claim, Cancellation);
 
         Assert.Equal("Hall", (string)given!["name"]!);
@@ -290,10 +290,7 @@ public sealed class KioskTests(PrintApi api)
     [Fact]
     public async Task Statistics_AsCsv_HasAHeaderRow_AndRequiresAToken()
     {
-        using var csv = await api.AdminClient.GetAsync(
-            "/api/print/statistics?by=member&format=csv".ToUri(),
-            Cancellation
-        );
+        using var csv = await api.AdminClient.GetAsync("/api/print/statistics.csv?by=member".ToUri(), Cancellation);
         Assert.Equal("text/csv", csv.Content.Headers.ContentType!.MediaType);
         Assert.StartsWith(
             "key,label,prints,sheets\r\n",
@@ -310,7 +307,6 @@ public sealed class KioskTests(PrintApi api)
     [InlineData("from=2026-02-30", "from")]
     [InlineData("from=2026-02-03&to=2026-02-03", "to")]
     [InlineData("from=1970-01-01&to=2026-01-01", "to")]
-    [InlineData("format=xlsx", "format")]
     public async Task Statistics_WithAnInvalidQuery_NamesTheParameter(string query, string at)
     {
         using var response = await api.AdminClient.GetAsync($"/api/print/statistics?{query}".ToUri(), Cancellation);

@@ -256,24 +256,34 @@ public sealed class MemberRouteTests(PrintApi api)
             }
         );
         var numbers = new List<string>();
-        var after = 0L;
-        do
+        for (var offset = 0; offset < 5; offset += 2)
         {
-            var page = (
-                await api.AdminClient.GetFromJsonAsync<JsonNode>(
-                    $"/api/print/members?after={after}&limit=2".ToUri(),
-                    Cancellation
-                )
-            )!;
-            numbers.AddRange(page["members"]!.AsArray().Select(member => (string?)member!["unionNumber"] ?? ""));
-            after = (long?)page["next"] ?? 0;
-        } while (after > 0);
+            var path = $"/api/print/members?search=paged&offset={offset}&limit=2";
+            var page = (await api.AdminClient.GetFromJsonAsync<JsonNode>(path, Cancellation))!;
+            Assert.Equal(5, (int)page["total"]!);
+            numbers.AddRange(page["items"]!.AsArray().Select(member => (string)member!["unionNumber"]!));
+        }
 
-        Assert.Equal(5, numbers.Count(number => number.StartsWith("PAGE-", StringComparison.Ordinal)));
+        Assert.Equal(["PAGE-0", "PAGE-1", "PAGE-2", "PAGE-3", "PAGE-4"], numbers);
         using var deleted = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancellation);
         using var again = await api.AdminClient.DeleteAsync("/api/print/members/page-3".ToUri(), Cancellation);
         Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
         await again.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
+    }
+
+    [Fact]
+    public async Task Add_Member_IsServedAndAuditedAtItsLocationUntilDeleted()
+    {
+        var body = new { surname = "Located", unionNumber = "located-1" };
+        using var added = await api.AdminClient.PostAsJsonAsync("/api/print/members", body, Cancellation);
+
+        var member = await api.AdminClient.GetFromJsonAsync<JsonNode>(added.Headers.Location, Cancellation);
+
+        Assert.True(JsonNode.DeepEquals(await added.ReadJsonAsync(), member));
+        await api.AdminClient.WaitForAuditRecordAsync($"GET+/api/print/members/+{member!["id"]}");
+        using var deleted = await api.AdminClient.DeleteAsync(added.Headers.Location, Cancellation);
+        using var gone = await api.AdminClient.GetAsync(added.Headers.Location, Cancellation);
+        await gone.ShouldBeProblemAsync(HttpStatusCode.NotFound, "not_found");
     }
 
     private Task<HttpResponseMessage> SaveMembersAsync(object list) =>

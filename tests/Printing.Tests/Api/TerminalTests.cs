@@ -184,7 +184,7 @@ public sealed class TerminalTests(PrintApi api)
             Cancellation
         );
         var claim = await claimed.ReadJsonAsync();
-        Assert.Equal(("Corridor", 600), ((string)claim["terminal"]!, (int)claim["expiresIn"]!));
+        Assert.Equal(("Corridor", 600), ((string)claim["terminalName"]!, (int)claim["expiresIn"]!));
         using var byCode = await api.PrintAsync(shown, pin);
         using var byClaim = await api.PrintAsync((string)claim["claim"]!, pin);
         Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.OK), (byCode.StatusCode, byClaim.StatusCode));

@@ -114,6 +114,25 @@ public sealed class UploadTests(PrintApi api)
         await refused.ShouldBeProblemAsync(HttpStatusCode.UnsupportedMediaType, "file_password_protected");
     }
 
+    [Fact]
+    public async Task PutDocument_AfterAnUpload_IsAConflict()
+    {
+        var pin = await api.NewFileAsync();
+
+        using var refused = await api.PutDocumentAsync(pin, PdfBuilder.WithPageCount(1), Cancellation);
+
+        await refused.ShouldBeProblemAsync(HttpStatusCode.Conflict, "file_uploaded");
+    }
+
+    [Fact]
+    public async Task PutDocument_WithoutContent_ReportsAnErrorForTheBody()
+    {
+        using var refused = await api.PutDocumentAsync(await api.RegisterFileAsync(), [], Cancellation);
+
+        var problem = await refused.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "file_missing");
+        Assert.NotNull(problem["errors"]!["$"]);
+    }
+
     [Theory]
     [MemberData(nameof(InvalidFileNames))]
     public async Task Upload_InvalidPdf_IsRejectedAndThePinStaysUsable(string what)

@@ -50,7 +50,7 @@ internal sealed class IppClient(PrintFixture api)
             },
             Cancellation
         );
-        var page = $"/api/print/printers/{(await created.ReadJsonAsync())["secret"]}";
+        var page = created.Headers.Location!.OriginalString;
         return new(
             page,
             (string)(await api.AnonymousClient.GetFromJsonAsync<JsonNode>(page, Cancellation))!["address"]!,

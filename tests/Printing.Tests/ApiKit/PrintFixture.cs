@@ -92,12 +92,9 @@ public abstract class PrintFixture
         return ((string)terminal["id"]!, (string)terminal["token"]!);
     }
 
-    /// <summary>Returns a terminal's entry in the staff list.</summary>
-    public async Task<JsonNode> GetTerminalAsync(string id)
-    {
-        var list = await AdminClient.GetFromJsonAsync<JsonNode>("/api/print/terminals".ToUri(), Cancellation);
-        return list!["terminals"]!.AsArray().Single(terminal => (string)terminal!["id"]! == id)!;
-    }
+    /// <summary>Returns a terminal as staff see it.</summary>
+    public async Task<JsonNode> GetTerminalAsync(string id) =>
+        (await AdminClient.GetFromJsonAsync<JsonNode>($"/api/print/terminals/{id}", Cancellation))!;
 
     /// <summary>Requests printing of the files at the terminal that displays the given QR token.</summary>
     public Task<HttpResponseMessage> PrintAsync(string qrToken, params string[] pins) =>

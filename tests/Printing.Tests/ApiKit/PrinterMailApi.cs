@@ -76,7 +76,7 @@ internal partial class PrinterMailApi : IAsyncDisposable
     public async Task<string> ReceiveConfirmationCodeAsync(string printer, string address)
     {
         using var requested = await RequestConfirmationCodeAsync(printer, address);
-        Assert.Equal(HttpStatusCode.Accepted, requested.StatusCode);
+        Assert.Equal(HttpStatusCode.NoContent, requested.StatusCode);
         return ConfirmationCodePattern.Match((string)(await WaitForNextMailAsync())["text"]!).Value;
     }
 

@@ -6,7 +6,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     [Fact]
     public async Task Staff_CanAddAMemberSetTheirQuotaAndRemoveThem()
     {
-        const string Search = "/api/print/members/search?search=9000017";
+        const string Search = "/api/print/members?search=9000017";
         await using var page = await host.OpenPageAsync("/console/print/members");
         await page.ClickAsync("Add a member");
         await page.FillAsync("Surname", "Nguessan");
@@ -114,7 +114,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
 
     private async Task<List<string?>> ListTerminalNamesAsync() =>
         [
-            .. (await host.GetAsync("/api/print/terminals"))["terminals"]!
+            .. (await host.GetAsync("/api/print/terminals"))["items"]!
                 .AsArray()
                 .Select(terminal => (string?)terminal!["name"]),
         ];

@@ -22,7 +22,7 @@ public sealed class SpreadsheetExportTests(TallyApi api) : IClassFixture<TallyAp
         {
             ["en.csv"] = $"/api/campaigns/{campaign.Slug}/attendance.csv",
             ["fr.csv"] = $"/api/campaigns/{campaign.Slug}/attendance.csv?language=fr",
-            ["prints.csv"] = "/api/print/statistics?by=member&format=csv",
+            ["prints.csv"] = "/api/print/statistics.csv?by=member",
             ["workbook.xlsx"] = $"/api/campaigns/{campaign.Slug}/attendance.xlsx",
         };
         foreach (var (name, path) in exports)

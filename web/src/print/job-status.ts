@@ -5,7 +5,7 @@ import { describePrintFault } from '../printing/fault-messages';
 /** Describes a job, such as "Hall · Printing sheet 2 of 5". "Hall" is the terminal's name, if it has one. */
 export function describeJob(job: PrintJob): string {
   const status = describeState(job).join(' ');
-  return job.terminal ? `${job.terminal} · ${status}` : status;
+  return job.terminalName ? `${job.terminalName} · ${status}` : status;
 }
 
 function describeRefund({ printed, refunded }: PrintJob): string[] {

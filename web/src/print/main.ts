@@ -87,14 +87,14 @@ function describeLimits(configuration: PrintConfiguration): string {
   );
 }
 
-function describeClaim({ terminal, expiresAt }: TerminalClaim): string {
+function describeClaim({ terminalName, expiresAt }: TerminalClaim): string {
   const time = new Date(expiresAt).toLocaleTimeString(getLocale(), { timeStyle: 'short' });
-  if (!terminal)
+  if (!terminalName)
     return L('Connected to the print terminal. Choose your files and select “Print now” by {time}.', {
       time,
     });
   return L('Connected to {terminal}. Choose your files and select “Print now” by {time}.', {
-    terminal,
+    terminal: terminalName,
     time,
   });
 }

@@ -145,4 +145,4 @@ const toApiOptions = ({ pages, copies, twoSided, colour }: PrintOptions): object
  * succeeded, but its response was lost and the page retried.
  */
 export const isFileAlreadyUploaded = (result: ApiResult<unknown>): boolean =>
-  result.kind === 'refused' && result.status === 415 && result.message.includes('already');
+  result.kind === 'refused' && [409, 415].includes(result.status) && result.message.includes('already');

@@ -4,7 +4,7 @@ import { readTerminalPrinter, type TerminalPrinter } from './terminal-printer';
 /** A short-lived permission to send one job to the terminal whose QR code opened this page. */
 export interface TerminalClaim {
   readonly claim: string;
-  readonly terminal: string | null;
+  readonly terminalName: string | null;
   /** The expiry time in Unix milliseconds (device clock). */
   readonly expiresAt: number;
   readonly printer: TerminalPrinter;

@@ -4,7 +4,7 @@ export type JobState =
 
 export interface PrintJob {
   readonly id: string;
-  readonly terminal: string | null;
+  readonly terminalName: string | null;
   readonly state: JobState;
   /** The number of sheets printed so far, or null if the terminal has not reported it. */
   readonly sheet: number | null;

@@ -370,7 +370,7 @@ describe('my files', () => {
     const answer = await server.getFile('AB12CD');
     const job = {
       id: 'j',
-      terminal: null,
+      terminalName: null,
       state: 'printing',
       sheet: 1,
       of: 2,

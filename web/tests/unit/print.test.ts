@@ -13,7 +13,7 @@ afterEach(() => useLanguage('en'));
 
 const job = (part: Partial<PrintJob>): PrintJob => ({
   id: 'j',
-  terminal: 'Hall',
+  terminalName: 'Hall',
   state: 'queued',
   sheet: null,
   of: null,
@@ -132,7 +132,7 @@ describe('the job status texts', () => {
       { state: 'stopped', reason: 'paper-out' },
       'Hall · Printing is paused. The printer is out of paper. Printing will resume once the problem is fixed.',
     ],
-    [{ state: 'done', terminal: null }, 'Your printout is ready'],
+    [{ state: 'done', terminalName: null }, 'Your printout is ready'],
   ])('%j', (part, words) => expect(describeJob(job(part))).toBe(words));
 
   it('show an untranslated reason unchanged', () => {
@@ -150,7 +150,7 @@ describe('the job status texts', () => {
       'unknown',
       'cancelled',
     ] as const;
-    const describeStates = () => states.map((state) => describeJob(job({ state, terminal: null })));
+    const describeStates = () => states.map((state) => describeJob(job({ state, terminalName: null })));
     const english = describeStates();
     for (const language of ['ru', 'fr', 'de']) {
       useLanguage(language);

@@ -52,7 +52,7 @@ describe('warnings before printing', () => {
 describe('the status of a job at a faulty printer', () => {
   const job: PrintJob = {
     id: 'j',
-    terminal: null,
+    terminalName: null,
     state: 'failed',
     sheet: null,
     of: null,

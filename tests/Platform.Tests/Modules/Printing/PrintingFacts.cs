@@ -7,8 +7,9 @@ internal sealed class PrintingFacts : ModuleFacts
             print.terminal.service    POST   /admin/reboot
             print.terminal.service    POST   /admin/update
             tally.read tally.desk     GET    /api/campaigns/{slug}/badge-printers
-            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{uuid}/badge
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/badge
             tally.write               DELETE /api/campaigns/{slug}/readers/{readerId}/badge-printer
+            tally.read tally.desk     GET    /api/campaigns/{slug}/readers/{readerId}/badge-printer
             tally.write+print.terminal.service PUT /api/campaigns/{slug}/readers/{readerId}/badge-printer
             anyone                    POST   /api/print/claims
             anyone                    GET    /api/print/configuration
@@ -26,12 +27,12 @@ internal sealed class PrintingFacts : ModuleFacts
             print.user.update         GET    /api/print/members
             print.user.create         POST   /api/print/members
             print.user.delete         DELETE /api/print/members/by-id/{memberId}/
+            print.user.update         GET    /api/print/members/by-id/{memberId}/
             print.user.update         POST   /api/print/members/by-id/{memberId}/grants
             print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
             print.user.update         DELETE /api/print/members/by-id/{memberId}/printers
             print.user.create+print.user.update+print.user.delete POST /api/print/members/import
             print.user.create+print.user.update+print.user.delete POST /api/print/members/import/refused.xlsx
-            print.user.update         GET    /api/print/members/search
             print.user.delete         DELETE /api/print/members/{number}
             anyone                    POST   /api/print/pairings
             anyone                    GET    /api/print/pairings/{id}
@@ -44,15 +45,16 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    GET    /api/print/printers/{secret}/qr.svg
             anyone                    POST   /api/print/printers/{secret}/tokens
             print.terminal.service    GET    /api/print/statistics
+            print.terminal.service    GET    /api/print/statistics.csv
             anyone                    POST   /api/print/terminal-printer
             print.terminal.service    GET    /api/print/terminals/
             print.terminal.service    POST   /api/print/terminals/
             print.terminal.service    POST   /api/print/terminals/pair
-            print.terminal.service    DELETE /api/print/terminals/{id}
-            print.terminal.service    GET    /api/print/terminals/{id}
-            print.terminal.service    PATCH  /api/print/terminals/{id}
-            print.terminal.service    POST   /api/print/terminals/{id}/commands
-            print.terminal.service    DELETE /api/print/terminals/{id}/jobs/{jobId}
+            print.terminal.service    DELETE /api/print/terminals/{terminalId}
+            print.terminal.service    GET    /api/print/terminals/{terminalId}
+            print.terminal.service    PATCH  /api/print/terminals/{terminalId}
+            print.terminal.service    POST   /api/print/terminals/{terminalId}/commands
+            print.terminal.service    DELETE /api/print/terminals/{terminalId}/jobs/{jobId}
             token                     GET    /auth/me
             print.file.service        GET    /console/print/files
             print.user.update         GET    /console/print/guests

@@ -53,14 +53,14 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     public async Task Replace_SameUnionOrStudentNumber_ReplacesTheMemberAndKeepsItsId()
     {
         await Members.AddOrReplaceAsync([new("A", "1", null), new("B", null, "2"), new("C", "3", null)], Cancellation);
-        var before = await Members.ListAsync(0, 10, Cancellation);
+        var before = await ListByIdAsync();
 
         await Members.AddOrReplaceAsync([new("BOTH", "1", "2"), new("NEW", "4", "5")], Cancellation);
         Storage.Restart();
 
         Assert.Empty(await Storage.GetService<MemberDataStore>().ListDeletedIdsAsync(Cancellation));
 
-        var after = await Members.ListAsync(0, 10, Cancellation);
+        var after = await ListByIdAsync();
         Assert.Equal(["BOTH", "C", "NEW"], after.Select(member => member.Surname));
         Assert.Equal(before[0].Id, after[0].Id);
         Assert.DoesNotContain(before[1].Id, after.Select(member => member.Id));
@@ -71,13 +71,13 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     public async Task Replace_StudentNumbersSwapped_KeepsEachMembersIdAndDeletesNobody()
     {
         await Members.AddOrReplaceAsync([new("A", "1", "S1"), new("B", "2", "S2")], Cancellation);
-        var before = await Members.ListAsync(0, 10, Cancellation);
+        var before = await ListByIdAsync();
 
         await Members.AddOrReplaceAsync([new("B", "2", "S1"), new("A", "1", "S2")], Cancellation);
 
         Assert.Equal(
             before.Select(member => (member.Id, member.Surname)),
-            (await Members.ListAsync(0, 10, Cancellation)).Select(member => (member.Id, member.Surname))
+            (await ListByIdAsync()).Select(member => (member.Id, member.Surname))
         );
     }
 
@@ -88,10 +88,7 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
 
         await Members.AddOrReplaceAsync([new("X", "1", null), new("Y", null, "2")], Cancellation);
 
-        Assert.Equal(
-            ["X", "Y"],
-            (await Members.ListAsync(0, 10, Cancellation)).Select(member => member.Surname).Order()
-        );
+        Assert.Equal(["X", "Y"], (await ListByIdAsync()).Select(member => member.Surname).Order());
     }
 
     [Fact]
@@ -116,14 +113,14 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
                 )
         );
 
-        var all = await Members.ListAsync(0, 1_000, Cancellation);
+        var all = await ListByIdAsync();
         Assert.Equal(all.Length, all.Select(member => member.UnionNumber).Distinct().Count());
         Assert.Equal(all.Length, all.Select(member => member.StudentNumber).Distinct().Count());
         Assert.Contains(all.GroupBy(member => member.Surname), list => list.Count() == 50);
     }
 
     [Fact]
-    public async Task List_InPages_ReturnsEachMemberOnce()
+    public async Task Search_InPages_ReturnsEachMemberOnce()
     {
         await Members.AddOrReplaceAsync(
             [.. Enumerable.Range(0, 25).Select(i => new NewMember("M", $"{i}", null))],
@@ -131,13 +128,10 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         );
 
         var seen = new List<long>();
-        for (
-            var page = await Members.ListAsync(0, 10, Cancellation);
-            page.Length > 0;
-            page = await Members.ListAsync(page[^1].Id, 10, Cancellation)
-        )
+        for (var offset = 0; offset < 25; offset += 10)
         {
-            seen.AddRange(page.Select(member => member.Id));
+            var page = await Members.SearchAsync(new(Offset: offset, Limit: 10), Cancellation);
+            seen.AddRange(page.Items.Select(member => member.Id));
         }
 
         Assert.Equal(25, seen.Distinct().Count());
@@ -153,6 +147,12 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
 
         Assert.True(await Members.DeleteAsync(id, Cancellation));
         Assert.False(await Members.DeleteAsync(id, Cancellation));
-        Assert.Equal(["B"], (await Members.ListAsync(0, 10, Cancellation)).Select(member => member.Surname));
+        Assert.Equal(["B"], (await ListByIdAsync()).Select(member => member.Surname));
+    }
+
+    private async Task<PrintOwner[]> ListByIdAsync()
+    {
+        var page = await Members.SearchAsync(new(Limit: 1_000), Cancellation);
+        return [.. page.Items.OrderBy(member => member.Id)];
     }
 }

@@ -72,8 +72,8 @@ public abstract class PrintPrivacyConformance<THarness> : StorageConformance<THa
 
         Assert.Single(await Members.DeleteInactiveAsync(Now.AddDays(-730), 10, Cancellation));
 
-        var left = await Members.ListAsync(0, 10, Cancellation);
-        Assert.Equal(["LISTED", "SENDER"], left.Select(member => member.Surname));
+        var left = await Members.SearchAsync(new(), Cancellation);
+        Assert.Equal(["LISTED", "SENDER"], left.Items.Select(member => member.Surname));
         Assert.Equal(2, (await Members.DeleteInactiveAsync(Now.AddDays(1), 10, Cancellation)).Length);
     }
 

@@ -1,0 +1,14 @@
+namespace Actors.Api.Printing;
+
+/// <summary>The period and the grouping of print statistics.</summary>
+public sealed class PrintStatisticsQuery
+{
+    /// <summary>One of day (the default), member or terminal.</summary>
+    public string? By { get; set; }
+
+    /// <summary>The first day, as yyyy-MM-dd. The default is the first day of this month.</summary>
+    public string? From { get; set; }
+
+    /// <summary>The day after the last day, as yyyy-MM-dd. The default is tomorrow.</summary>
+    public string? To { get; set; }
+}
