@@ -3,6 +3,7 @@ using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Printing;
 using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;
+using static Actors.Api.Printing.PrintApiResponses;
 
 namespace Actors.Api.Printing;
 
@@ -97,15 +98,17 @@ public sealed class PrintingApiModule : IApiModule
 
     public void MapEndpoints(IEndpointRouteBuilder app)
     {
-        var print = MapPrinting(app, GetPrefix(app)).WithMetadata(PrintApiErrorFormat.Instance);
+        var print = MapPrinting(app, GetPrefix(app)).WithMetadata(PrintApiErrorFormat.Instance).AsForeignProtocol();
         print.MapPrintApiMemberRoutes();
         print.MapFiles();
-        print.MapPrintByQrToken();
-        print.MapPrintApiTerminalCommands();
+        print.MapPrintByQrToken().WithName("printByQrToken");
+        print.MapPrintApiUpdate().WithName("updateTerminalByToken");
+        print.MapPrintApiReboot().WithName("rebootTerminalByToken");
         // print-api clients also call these routes without the /print prefix.
         var unprefixed = MapPrinting(app, "").WithMetadata(PrintApiErrorFormat.Instance).ExcludeFromDescription();
         unprefixed.MapPrintByQrToken();
-        unprefixed.MapPrintApiTerminalCommands();
+        unprefixed.MapPrintApiUpdate();
+        unprefixed.MapPrintApiReboot();
         // The routes under /api/print are not part of print-api.
         var api = MapPrinting(app, "/api/print");
         api.MapMemberImport();
@@ -136,11 +139,13 @@ public sealed class PrintingApiModule : IApiModule
     /// </summary>
     private static void MapAuthMe(IEndpointRouteBuilder app) =>
         app.MapGet("/auth/me", (HttpContext http) =>
-                SnakeJson.ToResult(new { Id = Caller.GetId(http.User), http.User.Identity?.Name })
+                SnakeJson.ToResult(new PrintApiIdentity(Caller.GetId(http.User), http.User.Identity?.Name))
             )
             .RequireAuthorization(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build())
             .WithMetadata(PrintApiErrorFormat.Instance)
             .WithTags("Printing")
+            .AsForeignProtocol()
+            .Produces<PrintApiIdentity>()
             .WithExample(response: PrintExamples.MeResponse)
             .WithName("me")
             .WithSummary("Returns the id and name of the caller's API token.");

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
@@ -22,6 +23,10 @@ internal sealed class SecurityTransformer : IOpenApiOperationTransformer
         {
             var scopeList = string.Join(" and ", required.Select(DescribeScope));
             operation.Description = $"{operation.Description}\n\nRequires a token with scope {scopeList}.".TrimStart();
+        }
+
+        if (required.Count > 0 || metadata.OfType<AuthorizationPolicy>().Any())
+        {
             var scheme = AddScheme(context.Document!, TokenAuthenticationHandler.SchemeName, TokenDescription);
             operation.Security = [new() { [scheme] = required.ConvertAll(item => item.Scope) }];
         }

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using static Actors.Api.Printing.PrintApiResponses;
 
 namespace Actors.Api.Printing;
 
@@ -19,20 +20,26 @@ internal static class FileEndpoints
                     + "If guest printing is on, an X-Guest-Key header can replace the surname and number."
             )
             .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .ProducesPrintApiValidationErrors()
+            .ReadsGuestKey()
+            .Produces<PrintApiFile>()
             .WithExample(PrintExamples.RegisterFileRequest, PrintExamples.FileResponse);
         print
             .MapGet("/static/{filename}", DownloadAsync)
             .WithName("getContent")
             .WithSummary("Downloads a PDF. If a print-api terminal downloads it for a job, it counts as printed.")
-            .Produces(StatusCodes.Status200OK, contentType: "application/pdf");
-        var pins = print.MapGroup("/file/{pin}").RequireKnownPin();
+            .ProducesFile("application/pdf");
+        var pins = print.MapGroup("/file/{pin}").RequireKnownPin().ProducesProblem(StatusCodes.Status403Forbidden);
         // The handler enforces the size limit itself, so that the error response has print-api's format.
         pins.MapPost("", UploadEndpoint.UploadPrintApiPdfAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
+            .ReadsBody(typeof(PrintApiUpload), "multipart/form-data")
             .WithStreamedBody()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
+            .Produces<PrintApiFile>()
             .WithExample(response: PrintExamples.FileResponse);
         pins.MapGet("", GetAsync)
             .WithName("getFile")
@@ -40,12 +47,16 @@ internal static class FileEndpoints
                 "Returns the file's download name and print options. "
                     + "If the caller is a terminal, the file counts as printed."
             )
+            .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
             .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
+            .Produces<PrintApiDownload>()
             .WithExample(response: PrintExamples.GetFileResponse);
         pins.MapPatch("", ChangeOptionsAsync)
             .WithName("changeFile")
             .WithSummary("Updates the file's print options.")
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)
+            .ProducesPrintApiValidationErrors()
+            .Produces<PrintApiFile>()
             .WithExample(PrintExamples.OptionsRequest, PrintExamples.FileResponse);
         pins.MapDelete("", DeleteAsync)
             .WithName("deleteFile")
@@ -53,26 +64,30 @@ internal static class FileEndpoints
                 "Deletes the file and frees its PIN. "
                     + "Requires the owner's surname and number, or an API token with the print.file.send scope."
             )
-            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .Produces<PrintApiSuccess>()
             .WithExample(response: PrintExamples.OkResponse);
     }
 
-    public static void MapPrintByQrToken(this IEndpointRouteBuilder print)
+    public static RouteHandlerBuilder MapPrintByQrToken(this IEndpointRouteBuilder print)
     {
-        print
+        print.MapGet("/qr", TerminalSocketMiddleware.RejectNonWebSocketRequest).ExcludeFromDescription();
+        return print
             .MapPost("/qr", PrintAsync)
             .WithSummary("Prints files at the terminal that shows this QR token.")
+            .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status415UnsupportedMediaType)
             .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .ProducesPrintApiValidationErrors()
+            .ReadsGuestKey()
+            .Produces<PrintApiSuccess>()
             .WithExample(PrintExamples.PrintRequest, PrintExamples.OkResponse);
-        print.MapGet("/qr", TerminalSocketMiddleware.RejectNonWebSocketRequest).ExcludeFromDescription();
     }
 
     /// <summary>Returns print-api's success response, <c>{"status":"ok"}</c>.</summary>
-    public static IResult CreateOkResponse() => SnakeJson.ToResult(new { Status = "ok" });
+    public static IResult CreateOkResponse() => SnakeJson.ToResult(new PrintApiSuccess("ok"));
 
-    public static IResult CreateFileResponse(PrintFileInfo file) => SnakeJson.ToResult(new { file.Pin, file.Options });
+    public static IResult CreateFileResponse(PrintFileInfo file) =>
+        SnakeJson.ToResult(new PrintApiFile(file.Pin, PrintApiOptions.From(file.Options)));
 
     private static async Task<IResult> RegisterAsync(
         HttpContext http,
@@ -153,7 +168,7 @@ internal static class FileEndpoints
         }
 
         var options = terminal is null ? file.Options : file.Options.WithExplicitPages(file.Pages);
-        return SnakeJson.ToResult(new { Filename = file.StoredName, Options = options });
+        return SnakeJson.ToResult(new PrintApiDownload(file.StoredName, PrintApiOptions.From(options)));
     }
 
     private static async Task<IResult> ChangeOptionsAsync(
@@ -303,6 +318,10 @@ internal static class FileEndpoints
             };
         });
     }
+
+    /// <summary>The form of an upload.</summary>
+    /// <param name="File">The PDF. The part's content type must be one of Print:CONTENT_TYPES.</param>
+    private sealed record PrintApiUpload(IFormFile File);
 
     private sealed record PrintByQrTokenRequest(
         [property: Required(AllowEmptyStrings = true, ErrorMessage = PrintApiRequestBodies.MissingFieldMessage)]

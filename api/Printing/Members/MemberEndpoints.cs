@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using static Actors.Api.Printing.PrintApiResponses;
 
 namespace Actors.Api.Printing;
 
@@ -21,14 +22,20 @@ internal static class MemberEndpoints
             .RequireScope(PrintScopes.UserUpdate)
             .RequireScope(PrintScopes.UserDelete)
             .WithMetadata(new RequestSizeLimitAttribute(MaxMemberListBytes))
+            .ProducesPrintApiValidationErrors()
+            .Produces<PrintApiMemberCount>()
             .WithExample(PrintExamples.MembersRequest, PrintExamples.MembersResponse);
         print
             .MapGet("/is_union_member", FindAsync)
             .WithName("findMember")
             .WithSummary("Checks whether a surname and number belong to a member.")
-            .Produces(StatusCodes.Status202Accepted)
+            .WithDescription("With `v=1`, the body is a bare true or false, and an unknown person gets no 404.")
+            .Produces<PrintApiMember>(StatusCodes.Status202Accepted)
+            .AlsoProducesBoolean(StatusCodes.Status202Accepted)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .ProducesPrintApiValidationErrors()
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .AlsoProducesBoolean(StatusCodes.Status429TooManyRequests);
     }
 
     public static void MapMemberManagement(this IEndpointRouteBuilder api)
@@ -102,7 +109,7 @@ internal static class MemberEndpoints
             ],
             http.RequestAborted
         );
-        return SnakeJson.ToResult(new { Status = "ok", count });
+        return SnakeJson.ToResult(new PrintApiMemberCount("ok", count));
     }
 
     private static async Task<IResult> FindAsync(
@@ -145,13 +152,12 @@ internal static class MemberEndpoints
         return found is null
             ? PrintProblems.UnknownMember.ToResult()
             : SnakeJson.ToResult(
-                new
-                {
+                new PrintApiMember(
                     found.Surname,
-                    Number = MemberRules.Normalize(number),
+                    MemberRules.Normalize(number),
                     found.StudentNumber,
-                    found.UnionNumber,
-                },
+                    found.UnionNumber
+                ),
                 StatusCodes.Status202Accepted
             );
     }

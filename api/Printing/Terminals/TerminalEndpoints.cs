@@ -50,24 +50,30 @@ internal static class TerminalEndpoints
             .Produces(StatusCodes.Status204NoContent);
     }
 
-    /// <summary>Maps print-api's update and reboot routes, which identify a terminal by its API token.</summary>
-    public static void MapPrintApiTerminalCommands(this IEndpointRouteBuilder print)
-    {
-        Map("update", TerminalCommand.Update, "Tells a terminal to check for software updates.");
-        Map("reboot", TerminalCommand.Reboot, "Tells a terminal to reboot.");
+    public static RouteHandlerBuilder MapPrintApiUpdate(this IEndpointRouteBuilder print) =>
+        MapPrintApiCommand(print, "update", TerminalCommand.Update)
+            .WithSummary("Tells a terminal to check for software updates.");
 
-        void Map(string route, TerminalCommand command, string summary) =>
-            print
-                .MapPost(
-                    $"/admin/{route}",
-                    (HttpContext http, Caller caller, TokenService tokens, TerminalService terminals) =>
-                        SendCommandByTerminalTokenAsync(http, caller, tokens, terminals, command)
-                )
-                .RequireScope(PrintScopes.TerminalService)
-                .LimitAttempts(PrintGuesses.Terminals, PrintProblems.UnknownTerminal)
-                .WithExample(PrintExamples.TerminalCommandRequest, PrintExamples.OkResponse)
-                .WithSummary(summary);
-    }
+    public static RouteHandlerBuilder MapPrintApiReboot(this IEndpointRouteBuilder print) =>
+        MapPrintApiCommand(print, "reboot", TerminalCommand.Reboot).WithSummary("Tells a terminal to reboot.");
+
+    /// <summary>Maps one of print-api's command routes, which identify a terminal by its API token.</summary>
+    private static RouteHandlerBuilder MapPrintApiCommand(
+        IEndpointRouteBuilder print,
+        string route,
+        TerminalCommand command
+    ) =>
+        print
+            .MapPost(
+                $"/admin/{route}",
+                (HttpContext http, Caller caller, TokenService tokens, TerminalService terminals) =>
+                    SendCommandByTerminalTokenAsync(http, caller, tokens, terminals, command)
+            )
+            .RequireScope(PrintScopes.TerminalService)
+            .LimitAttempts(PrintGuesses.Terminals, PrintProblems.UnknownTerminal)
+            .ProducesPrintApiValidationErrors()
+            .Produces<PrintApiResponses.PrintApiSuccess>()
+            .WithExample(PrintExamples.TerminalCommandRequest, PrintExamples.OkResponse);
 
     private static async Task<IResult> CreateAsync(
         TerminalNameRequest body,
