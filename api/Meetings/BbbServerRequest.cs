@@ -1,8 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The request body for adding or changing a BigBlueButton server. Adding requires <c>url</c> and <c>secret</c>. In a
-/// change, omitted properties keep their values, but a new <c>url</c> requires <c>secret</c>.
+/// The values to set on a BigBlueButton server. Omitted properties keep their values, but a new <c>url</c> requires
+/// <c>secret</c>.
 /// </summary>
 /// <param name="Url">The HTTP or HTTPS URL, usually ending with /bigbluebutton/.</param>
 /// <param name="Secret">The shared secret, as printed by bbb-conf --secret.</param>

@@ -49,25 +49,23 @@ internal sealed class BbbServerService(
         caller.EnsureScope(MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(
-            known
-                .All.Where(server => server.Value.Url is not null || demo.IsEnabled(settings.Demo))
-                .Select(async server => new ListedServer(
-                    server.Key,
-                    server.Value.Url?.GetComponents(
-                        UriComponents.SchemeAndServer | UriComponents.Path,
-                        UriFormat.UriEscaped
-                    ),
-                    known.GetSlugs(server.Key),
-                    server.Value.Algorithm,
-                    server.Value.Weight,
-                    !known.RuntimeServers.ContainsKey(server.Key),
-                    await grains.GetBbbServerGrain(server.Key).GetStatusAsync(),
-                    server.Value.PreviousSecret is not null
-                ))
+            known.All.Where(server => IsVisible(server.Value)).Select(server => DescribeAsync(known, server.Key))
         );
         return listed
             .OrderBy(server => server.Name, StringComparer.Ordinal)
             .Page(query, server => $"{server.Name} {server.Url}");
+    }
+
+    public async Task<ListedServer> GetAsync(Caller caller, string name, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(MeetingScopes.Manage);
+        var known = await servers.ReadAsync(cancellationToken);
+        if (!known.All.TryGetValue(name, out var server) || !IsVisible(server))
+        {
+            throw new ProblemException(Problem.NotFound);
+        }
+
+        return await DescribeAsync(known, name);
     }
 
     public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
@@ -185,6 +183,24 @@ internal sealed class BbbServerService(
         return body.KeepPreviousSecret is false ? null : current.PreviousSecret;
     }
 
+    /// <summary>The simulated server, which has no URL, is hidden while the demo is off.</summary>
+    private bool IsVisible(BbbServerOptions server) => server.Url is not null || demo.IsEnabled(settings.Demo);
+
+    private async Task<ListedServer> DescribeAsync(BbbServerSet known, string name)
+    {
+        var server = known.All[name];
+        return new(
+            name,
+            server.Url?.GetComponents(UriComponents.SchemeAndServer | UriComponents.Path, UriFormat.UriEscaped),
+            known.GetSlugs(name),
+            server.Algorithm,
+            server.Weight,
+            !known.RuntimeServers.ContainsKey(name),
+            await grains.GetBbbServerGrain(name).GetStatusAsync(),
+            server.PreviousSecret is not null
+        );
+    }
+
     /// <summary>
     /// Returns a BigBlueButton server that was added at run time. Throws if the server is unknown or is defined in the
     /// settings.
@@ -200,7 +216,10 @@ internal sealed class BbbServerService(
         var pool = body.Pool is "" ? null : body.Pool ?? server.Pool;
         if (!MeetingOptions.IsSlug(server.Name) || !MeetingOptions.IsSlug(pool ?? server.Name))
         {
-            throw Invalid(Translatable("The name and pool must be 1 to 50 letters, digits, - or _."));
+            throw ProblemException.ForField(
+                MeetingOptions.IsSlug(server.Name) ? "pool" : "name",
+                Translatable("The name and pool must be 1 to 50 letters, digits, - or _.")
+            );
         }
 
         // A real server cannot be pooled with the simulated demo server.
@@ -212,7 +231,10 @@ internal sealed class BbbServerService(
         var url = body.Url is null ? server.Settings.Url : body.ParsedUrl;
         if (url is null)
         {
-            throw Invalid(Translatable("Enter an address such as https://bbb.example.org/bigbluebutton/."));
+            throw ProblemException.ForField(
+                "url",
+                Translatable("Enter an address such as https://bbb.example.org/bigbluebutton/.")
+            );
         }
 
         // Stored secrets sign no requests to another URL, whose owner could replay them to the real server.
@@ -220,7 +242,7 @@ internal sealed class BbbServerService(
         var secret = body.Secret ?? stored.Secret;
         if (secret is null)
         {
-            throw Invalid(Translatable("Enter the server’s secret."));
+            throw ProblemException.ForField("secret", Translatable("Enter the server’s secret."));
         }
 
         return new(
@@ -235,7 +257,5 @@ internal sealed class BbbServerService(
                 Weight = body.Weight ?? server.Settings.Weight,
             }
         );
-
-        static ProblemException Invalid(LocalizableText detail) => new(Problem.Invalid, detail);
     }
 }

@@ -18,7 +18,7 @@ namespace Actors.Api.Meetings;
 /// <param name="NotBefore">When the link becomes valid.</param>
 /// <param name="NotAfter">When the link expires.</param>
 /// <param name="Invite">Whether to email an invitation.</param>
-internal sealed record CreateLinkRequest(
+public sealed record CreateLinkRequest(
     [property:
         JsonConverter(typeof(TrimmingStringConverter)),
         Required,
@@ -60,7 +60,7 @@ internal sealed record CreateLinkRequest(
                     "email must be a single email address, such as "
                         + "ada@example.org. It is required if invite is true."
                 )
-                .ToValidationResult();
+                .ToValidationResult(nameof(Email));
         }
 
         if (Locale is not null && Languages.Find(Locale, InvitationTexts.LanguageArea)?.Code != Locale)
@@ -71,7 +71,7 @@ internal sealed record CreateLinkRequest(
 
         if (NotBefore > NotAfter)
         {
-            yield return Translatable("not_after is before not_before.").ToValidationResult();
+            yield return MeetingProblems.PeriodIsReversed.ToValidationResult(nameof(NotAfter));
         }
     }
 

@@ -16,8 +16,8 @@ internal static class JoinEndpoints
         meetings
             .MapGet(
                 "{guid}/join/user/{key}",
-                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                    JoinAsync(http, grains, guid, MeetingRole.User, key)
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
+                    JoinAsync(http, grains, guid, MeetingRole.User, key, fullName)
             )
             .ProducesJoinResponses()
             .WithName("joinAsUser")
@@ -25,8 +25,8 @@ internal static class JoinEndpoints
         meetings
             .MapGet(
                 "{guid}/join/agent/{key}",
-                (HttpContext http, IGrainFactory grains, string slug, string guid, string key) =>
-                    JoinAsync(http, grains, guid, MeetingRole.Agent, key)
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
+                    JoinAsync(http, grains, guid, MeetingRole.Agent, key, fullName)
             )
             .ProducesJoinResponses()
             .WithName("joinAsAgent")
@@ -38,7 +38,7 @@ internal static class JoinEndpoints
                     JoinByLinkAsync(http, grains, guid, key, isConfirmed: false)
             )
             .ProducesJoinResponses()
-            .Produces(StatusCodes.Status200OK, contentType: "text/html")
+            .ProducesFile("text/html")
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("openMeetingLink")
             .WithSummary(
@@ -52,7 +52,7 @@ internal static class JoinEndpoints
                     JoinByLinkAsync(http, grains, guid, key, isConfirmed: true)
             )
             .ProducesJoinResponses()
-            .Produces(StatusCodes.Status200OK, contentType: "text/html")
+            .ProducesFile("text/html")
             .WithName("useMeetingLink")
             .WithSummary("Joins the conference through a personal link, and consumes the link if it is single-use.");
         meetings.MapGet("{guid}/ended/{token}", HandleEndedCallbackAsync).ExcludeFromDescription();
@@ -63,17 +63,19 @@ internal static class JoinEndpoints
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status410Gone)
-            .ProducesProblem(StatusCodes.Status429TooManyRequests);
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .Produces<string>(StatusCodes.Status502BadGateway, "text/html");
 
     private static Task<IResult> JoinAsync(
         HttpContext http,
         IGrainFactory grains,
         string guid,
         MeetingRole role,
-        string key
+        string key,
+        string? fullName
     ) =>
         HandleJoinAsync(http, grains, guid, key, isConfirmed: false, async meeting =>
-            new(await meeting.JoinAsync(new JoinMeeting(role, key, GetFullName(http))), Link: null)
+            new(await meeting.JoinAsync(new JoinMeeting(role, key, CleanFullName(fullName))), Link: null)
         );
 
     private static Task<IResult> JoinByLinkAsync(
@@ -112,7 +114,7 @@ internal static class JoinEndpoints
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
-            if (MeetingEndpoints.ParseGuid(guid) is { } id && key.Length <= MaxKeyLength)
+            if (MeetingReference.ParseGuid(guid) is { } id && key.Length <= MaxKeyLength)
             {
                 result = await Retry.ExecuteAsync(
                     _ => join(grains.GetMeetingGrain(id)),
@@ -163,7 +165,8 @@ internal static class JoinEndpoints
                         Translatable("The meeting closed at {time}.", Times.Format(outcome.At))
                     );
             case MeetingStatus.Refused:
-                return page?.RenderRefused() ?? MeetingProblems.From(outcome.Problem!).ToResult();
+                return page?.RenderRefused()
+                    ?? PasserelleErrors.ToPermanentError(MeetingProblems.From(outcome.Problem!)).ToResult();
             case MeetingStatus.NoServer:
                 return page?.RenderRefused() ?? MeetingProblems.UnknownServer.ToResult();
             default:
@@ -178,10 +181,9 @@ internal static class JoinEndpoints
     }
 
     /// <summary>Returns the requested display name without control characters, which BigBlueButton rejects.</summary>
-    private static string? GetFullName(HttpContext http)
+    private static string? CleanFullName(string? requested)
     {
-        var requested = http.Request.Query["fullName"].ToString();
-        var characters = requested.Where(character => !char.IsControl(character)).Take(MaxFullNameLength);
+        var characters = (requested ?? "").Where(character => !char.IsControl(character)).Take(MaxFullNameLength);
         var name = new string([.. characters]).Trim();
         return name.Length == 0 ? null : name;
     }
@@ -192,7 +194,7 @@ internal static class JoinEndpoints
         string guid,
         string token
     ) =>
-        MeetingEndpoints.ParseGuid(guid) is { } id
+        MeetingReference.ParseGuid(guid) is { } id
         && token.Length <= MaxKeyLength
         && await grains.GetMeetingGrain(id).HandleEndedCallbackAsync(token)
             ? BbbEnvelope.Success(data: null)

@@ -1,110 +1,107 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>The endpoints with which an organizer manages a meeting's personal links.</summary>
 internal static class LinkEndpoints
 {
-    public static void MapLinks(this IEndpointRouteBuilder meetings)
+    public static void MapLinks(this IEndpointRouteBuilder meeting)
     {
-        var links = meetings.MapGroup("{guid}/links").ProducesProblem(StatusCodes.Status404NotFound);
-        links
-            .MapPost("", AddAsync)
+        meeting
+            .MapGet("links", ListAsync)
+            .RequireScope(MeetingScopes.Read)
+            .WithName("listMeetingLinks")
+            .WithSummary(
+                "Lists a meeting's personal links, including recently revoked ones. The search matches `name`"
+                    + " and `email`. Sort by `name` or `firstUsed`."
+            );
+        meeting
+            .MapPost("links", AddAsync)
             .RequireScope(MeetingScopes.Write)
-            .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
-            .AllowSignedUrls()
+            .WithMetadata(new RequestSizeLimitAttribute(CreateLinkRequest.MaxBytes))
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("addMeetingLink")
             .WithSummary(
-                "Creates a personal link, and emails it if `invite` is true. "
-                    + "Repeating the request with the same `id` returns the existing link."
+                "Creates a personal link, and emails it if `invite` is true. Repeating the request with the "
+                    + "same `id` returns the existing link."
             );
-        links
-            .MapGet("", ListAsync)
+        meeting
+            .MapGet("links/{linkId}", GetAsync)
             .RequireScope(MeetingScopes.Read)
-            .WithExample(response: MeetingExamples.Links)
-            .AllowSignedUrls()
-            .WithName("listMeetingLinks")
-            .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
-        links
-            .MapDelete("{id}", RevokeAsync)
+            .WithName("getMeetingLink")
+            .WithSummary("Returns a personal link. If its ID was reused after a revocation, returns the latest.");
+        meeting
+            .MapDelete("links/{linkId}", RevokeAsync)
             .RequireScope(MeetingScopes.Write)
-            .WithExample(response: MeetingExamples.Link)
-            .AllowSignedUrls()
             .WithName("revokeMeetingLink")
             .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
-        links
-            .MapPost("{id}/invitation", InviteAsync)
+        meeting
+            .MapPost("links/{linkId}/invitation", InviteAsync)
             .RequireScope(MeetingScopes.Write)
-            .WithExample(response: MeetingExamples.Link)
-            .AllowSignedUrls()
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("inviteToMeeting")
             .WithSummary("Emails a link's invitation again, at most once per minute.");
     }
 
-    private static async Task<IResult> AddAsync(
-        HttpContext http,
+    private static async Task<ListPage<MeetingLinkResponse>> ListAsync(
         Caller caller,
-        MeetingLinkService links,
-        string slug,
-        string guid
+        MeetingLinkService service,
+        Guid id,
+        [AsParameters] ListQuery query
     )
     {
-        try
-        {
-            var body = await TemplateBodies.BindAsync<CreateLinkRequest>(http, CreateLinkRequest.MaxBytes);
-            return ToResult(await links.AddLinkAsync(caller, slug, guid, body), caller);
-        }
-        catch (ProblemException exception) when (exception.Problem.Status == StatusCodes.Status400BadRequest)
-        {
-            throw new ProblemException(MeetingProblems.Invalid, exception.Detail);
-        }
+        var (meeting, links) = await service.ListLinksAsync(caller, new(id));
+        return MeetingLinkService
+            .GetPage(links, query)
+            .Select(link => MeetingLinkResponse.From(meeting, link, caller.BaseUrl));
     }
 
-    private static async Task<IResult> ListAsync(
+    private static async Task<Created<MeetingLinkResponse>> AddAsync(
         Caller caller,
-        MeetingLinkService linkService,
-        string slug,
-        string guid
+        MeetingLinkService service,
+        Guid id,
+        CreateLinkRequest body
     )
     {
-        var (meeting, links) = await linkService.ListLinksAsync(caller, slug, guid);
-        return BbbEnvelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
+        var (meeting, link) = await service.AddLinkAsync(caller, new(id), body);
+        return TypedResults.Created(
+            $"/api/meetings/{id}/links/{Uri.EscapeDataString(link.Content.Id)}",
+            MeetingLinkResponse.From(meeting, link, caller.BaseUrl)
+        );
     }
 
-    private static async Task<IResult> RevokeAsync(
+    private static async Task<MeetingLinkResponse> GetAsync(
         Caller caller,
-        MeetingLinkService links,
-        string slug,
-        string guid,
-        string id
-    ) => ToResult(await links.RevokeLinkAsync(caller, slug, guid, id), caller);
+        MeetingLinkService service,
+        Guid id,
+        string linkId
+    )
+    {
+        var (meeting, links) = await service.ListLinksAsync(caller, new(id));
+        var latest = links.LastOrDefault(link => link.Content.Id == DecodeSlashes(linkId))
+            ?? throw new ProblemException(MeetingProblems.UnknownLink);
+        return MeetingLinkResponse.From(meeting, latest, caller.BaseUrl);
+    }
 
-    private static async Task<IResult> InviteAsync(
+    private static async Task<NoContent> RevokeAsync(Caller caller, MeetingLinkService service, Guid id, string linkId)
+    {
+        await service.RevokeLinkAsync(caller, new(id), DecodeSlashes(linkId));
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<MeetingLinkResponse> InviteAsync(
         Caller caller,
-        MeetingLinkService links,
-        string slug,
-        string guid,
-        string id
-    ) => ToResult(await links.InviteAsync(caller, slug, guid, id), caller);
+        MeetingLinkService service,
+        Guid id,
+        string linkId
+    )
+    {
+        var (meeting, link) = await service.InviteAsync(caller, new(id), DecodeSlashes(linkId));
+        return MeetingLinkResponse.From(meeting, link, caller.BaseUrl);
+    }
 
-    private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
-        BbbEnvelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
-
-    private static object ToResponseBody(LinkInfo link, MeetingInfo meeting, string address) =>
-        new
-        {
-            link.Content.Id,
-            Role = link.Content.Role is MeetingRole.Agent ? "agent" : "user",
-            link.Content.Name,
-            link.Content.Email,
-            link.Content.User,
-            Use = link.Content.IsSingle ? "single" : "multi",
-            link.Content.Locale,
-            NotBefore = Times.Format(link.Content.NotBefore),
-            NotAfter = Times.Format(link.Content.NotAfter),
-            Created = Times.Format(link.Created),
-            FirstUsed = Times.Format(link.FirstUsed),
-            link.Joined,
-            Revoked = Times.Format(link.Revoked),
-            Invited = Times.Format(link.Invited),
-            Url = link.Revoked is null ? $"{meeting.GetUrl(address)}join/link/{link.Key}/" : null,
-        };
+    /// <summary>A link's ID can contain a slash, which ASP.NET Core leaves encoded in route values.</summary>
+    private static string DecodeSlashes(string linkId) =>
+        linkId.Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
 }

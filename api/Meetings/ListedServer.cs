@@ -1,6 +1,6 @@
 namespace Actors.Api.Meetings;
 
-/// <summary>A row in the list of BigBlueButton servers.</summary>
+/// <summary>A BigBlueButton server and its last known status.</summary>
 /// <param name="Url">The server's URL, or null for the simulated demo server.</param>
 /// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
 /// <param name="FromSettings">Whether the server is defined in the settings, which makes it read-only.</param>

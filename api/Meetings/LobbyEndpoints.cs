@@ -31,12 +31,7 @@ internal static class LobbyEndpoints
 
     public static void MapLobby(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/meetings/{guid}", GetAsync)
-            .WithName("getLobby")
-            .WithSummary("Returns the data shown on a meeting's lobby page.")
-            .Produces<LobbyResponse>()
-            .ProducesProblem(StatusCodes.Status404NotFound)
-            .ProducesProblem(StatusCodes.Status410Gone);
+        app.MapGet("/api/meetings/{guid}/lobby", GetAsync).ExcludeFromDescription();
         app.MapPage("/meeting/{guid}", "meeting.html");
     }
 
@@ -49,7 +44,7 @@ internal static class LobbyEndpoints
     )
     {
         if (
-            MeetingEndpoints.ParseGuid(guid) is not { } id
+            MeetingReference.ParseGuid(guid) is not { } id
             || await grains.GetMeetingGrain(id).GetPresenceAsync() is not { } presence
             || await grains.GetMeetingGrain(id).GetAsync() is not { } meeting
         )

@@ -16,10 +16,9 @@ internal sealed class MeetingLinkService(
     /// </summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         CreateLinkRequest link
-    ) => ChangeAsync(caller, slug, guid, link.Id, meeting =>
+    ) => ChangeAsync(caller, reference, link.Id, meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
             var defaultLanguage = organisations.Current.DefaultLanguage;
@@ -30,33 +29,42 @@ internal sealed class MeetingLinkService(
     /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         string id
-    ) => ChangeAsync(caller, slug, guid, id, meeting => meeting.RevokeLinkAsync(id));
+    ) => ChangeAsync(caller, reference, id, meeting => meeting.RevokeLinkAsync(id));
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
-    public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(Caller caller, string slug, string guid, string id) =>
-        ChangeAsync(caller, slug, guid, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
+    public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(
+        Caller caller,
+        MeetingReference reference,
+        string id
+    ) => ChangeAsync(caller, reference, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
 
     public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
         Caller caller,
-        string slug,
-        string guid
+        MeetingReference reference
     )
     {
         caller.EnsureScope(MeetingScopes.Read);
-        var meeting = await meetings.GetAsync(slug, guid);
+        var meeting = await meetings.GetAsync(reference);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return (meeting, links);
     }
 
+    /// <summary>Searches, sorts and pages a meeting's links.</summary>
+    public static ListPage<LinkInfo> GetPage(IEnumerable<LinkInfo> links, ListQuery query) =>
+        links.Page(
+            query,
+            link => $"{link.Content.Name} {link.Content.Email}",
+            ("name", link => link.Content.Name),
+            ("firstUsed", link => link.FirstUsed)
+        );
+
     private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         string link,
         Func<IMeetingGrain, Task<LinkOutcome>> change,
         [CallerMemberName] string action = ""
@@ -67,7 +75,7 @@ internal sealed class MeetingLinkService(
             link,
             async () =>
             {
-                var meeting = await meetings.GetAsync(slug, guid);
+                var meeting = await meetings.GetAsync(reference);
                 var outcome = await change(grains.GetMeetingGrain(meeting.Id));
                 return outcome.Status switch
                 {

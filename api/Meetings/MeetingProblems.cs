@@ -1,12 +1,18 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The errors of the meeting and link endpoints. Existing clients retry after any HTTP error status, so most errors
-/// that a retry cannot fix are sent with HTTP 200 (protocols/meetings.md). Unknown resources return 404.
+/// The errors of the meeting and link endpoints. <see cref="PasserelleErrors"/> adapts them for <c>/bbb</c>.
 /// </summary>
 internal static class MeetingProblems
 {
-    public static readonly Problem Invalid = new("invalid", 200, Translatable("The request contains invalid values."));
+    public static readonly LocalizableText PeriodIsReversed = Translatable("notAfter is before notBefore.");
+    public static readonly LocalizableText ClosesTooEarly = Translatable(
+        "The links would expire before the meeting starts. Send a later notAfter."
+    );
+    public static readonly LocalizableText OpensTooLate = Translatable(
+        "The links would not work until the meeting is over. Send an earlier notBefore."
+    );
+
     public static readonly Problem UnknownServer = new(
         "unknown_server",
         404,
@@ -19,9 +25,9 @@ internal static class MeetingProblems
     );
     public static readonly Problem IdempotentIdInUse = new(
         "id_not_unique",
-        200,
+        409,
         Translatable(
-            "This idempotent_id belongs to a meeting with different content, or to one that was erased. "
+            "This idempotentId belongs to a meeting with different content, or to one that was erased. "
                 + "Use a new id, or reschedule the meeting."
         )
     );
@@ -32,7 +38,7 @@ internal static class MeetingProblems
     );
     public static readonly Problem LinkIdInUse = new(
         "id_not_unique",
-        200,
+        409,
         Translatable(
             "This id belongs to a link with different content, or to one that was erased. "
                 + "Revoke the link if it exists, or use a new id."
@@ -40,12 +46,12 @@ internal static class MeetingProblems
     );
     public static readonly Problem TooManyLinks = new(
         "too_many_links",
-        200,
+        409,
         Translatable("The meeting has reached its limit of personal links (Bbb:MaxLinks). Revoke some first.")
     );
     public static readonly Problem LinkHasNoEmail = new(
         "no_email",
-        200,
+        409,
         Translatable("The link has no email address. Create a new link that has one.")
     );
     public static readonly Problem NeedsConfirmation = new(
@@ -100,7 +106,7 @@ internal static class MeetingProblems
     );
     public static readonly Problem MeetingClosed = new(
         "closed",
-        200,
+        409,
         Translatable("The meeting is closed. Create a new one.")
     );
 
@@ -108,7 +114,7 @@ internal static class MeetingProblems
     public static Problem From(BbbProblem problem) =>
         new(
             problem.Key.Length > 0 ? problem.Key : "refused",
-            200,
+            422,
             problem.Message.Length > 0
                 ? BbbErrorTexts.DescribeRejection(problem.Message)
                 : Translatable("BigBlueButton rejected the request without giving a reason.")

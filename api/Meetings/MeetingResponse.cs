@@ -1,100 +1,71 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Meetings;
 
-/// <summary>The response body that describes a meeting.</summary>
+/// <summary>A meeting.</summary>
+/// <param name="Id">The meeting's GUID. Anyone who knows it can open the meeting page and join as a user.</param>
+/// <param name="Slug">The BigBlueButton server or pool for which the meeting was created.</param>
+/// <param name="Duration">The planned duration in minutes, rounded up.</param>
+/// <param name="Server">The BigBlueButton server that hosts the conference.</param>
+/// <param name="Running">Whether the conference is running. The value can be a few seconds old.</param>
+/// <param name="Participants">The current number of participants.</param>
+/// <param name="Closed">When the meeting was permanently closed, or null if it is open.</param>
+/// <param name="Cancelled">Whether the meeting was closed by cancelling it.</param>
+/// <param name="LobbyUrl">The meeting page, on which users wait and join.</param>
+/// <param name="JoinUserUrl">The join link that all users share.</param>
 /// <param name="JoinAgentUrl">
-/// The join URL that all agents share. A GET request returns it only if the caller has the <c>meetings.read</c> scope.
+/// The join link that all agents share. Null after rescheduling without the <c>meetings.read</c> scope.
 /// </param>
-/// <param name="BbbMeetingInfo">The elements of BigBlueButton's <c>create</c> response, with snake_case names.</param>
 internal sealed record MeetingResponse(
-    Guid Guid,
+    Guid Id,
+    string Slug,
     string IdempotentId,
     string Name,
-    string? Created,
-    string? Updated,
-    bool Running,
-    string? LastTimeRunning,
-    string Url,
-    string IsRunningUrl,
-    string JoinUserUrl,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? JoinAgentUrl,
-    JsonElement Metadata,
-    Dictionary<string, object?> BbbMeetingInfo,
+    DateTimeOffset? Start,
+    int? Duration,
+    string? Place,
+    IReadOnlyList<string> Prepare,
+    DateTimeOffset? NotBefore,
+    DateTimeOffset? NotAfter,
     bool WaitForAgent,
+    Dictionary<string, JsonElement> Metadata,
+    string Server,
+    bool Running,
+    int Participants,
+    DateTimeOffset? LastTimeRunning,
+    DateTimeOffset Created,
+    DateTimeOffset? Closed,
     bool Cancelled,
-    string? NotBefore,
-    string? NotAfter
+    string LobbyUrl,
+    string JoinUserUrl,
+    string? JoinAgentUrl
 )
 {
-    private static readonly string[] s_numberFields = ["createTime", "duration"];
-    private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
-
-    /// <summary>In the response to a create call: the metadata that cannot be used. Omitted if there is none.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<string>? Warnings { get; init; }
-
-    /// <summary>Creates the response body for a meeting.</summary>
-    /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
-    /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
-    public static MeetingResponse From(MeetingInfo meeting, string baseUrl, bool includeSecrets)
+    public static MeetingResponse From(MeetingInfo meeting, string baseUrl, TimeZoneInfo zone, bool includeAgentUrl)
     {
-        var url = meeting.GetUrl(baseUrl);
-        var info = new Dictionary<string, object?>(StringComparer.Ordinal);
-        var visibleValues = meeting.CreateAnswer.Where(parameter =>
-            includeSecrets || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
-        );
-        foreach (var (name, value) in visibleValues)
-        {
-            info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ParseValue(name, value));
-        }
-
-        if (includeSecrets)
-        {
-            info["logout_url"] = meeting
-                .Content.CreateParameters.FirstOrDefault(parameter => parameter.Name == "logoutURL")
-                ?.Value;
-        }
-
+        var content = meeting.Content;
+        var plan = MeetingPlan.Parse(content.Metadata, zone);
         return new(
             meeting.Id,
-            meeting.Content.IdempotentId,
-            meeting.Content.Name,
-            Times.Format(meeting.Created),
-            Times.Format(meeting.Updated),
+            content.Slug,
+            content.IdempotentId,
+            content.Name,
+            plan.Start,
+            plan.DurationMinutes is { } minutes ? (int)Math.Ceiling(minutes) : null,
+            plan.Place,
+            plan.ItemsToPrepare,
+            content.NotBefore,
+            content.NotAfter,
+            content.WaitsForAgent,
+            JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(content.Metadata)!,
+            meeting.Server,
             meeting.Running,
-            Times.Format(meeting.LastTimeRunning),
-            url,
-            url + "is-running/",
-            $"{url}join/user/{meeting.UserKey}/",
-            includeSecrets ? $"{url}join/agent/{meeting.AgentKey}/" : null,
-            JsonSerializer.Deserialize<JsonElement>(meeting.Content.Metadata),
-            info,
-            meeting.Content.WaitsForAgent,
+            meeting.Participants,
+            meeting.LastTimeRunning,
+            meeting.Created,
+            meeting.Closed,
             meeting.IsCancelled,
-            Times.Format(meeting.Content.NotBefore),
-            Times.Format(meeting.Content.NotAfter)
+            meeting.GetLobbyUrl(baseUrl),
+            meeting.GetUserUrl(baseUrl),
+            includeAgentUrl ? meeting.GetAgentUrl(baseUrl) : null
         );
-    }
-
-    /// <summary>
-    /// Converts the value to a number or Boolean if the field is known to be one. Otherwise returns the string.
-    /// </summary>
-    private static object ParseValue(string name, string value)
-    {
-        if (
-            s_numberFields.Contains(name)
-            && long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        )
-        {
-            return number;
-        }
-
-        if (s_booleanFields.Contains(name) && value is "true" or "false")
-        {
-            return value is "true";
-        }
-
-        return value;
     }
 }

@@ -1,11 +1,14 @@
+using Actors.Api.Demo;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations that create, move and end meetings.</summary>
 internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
-    BbbServerChecker check,
     BbbServerProvider servers,
+    MeetingOptions settings,
+    DemoSwitch demo,
     AuditTrail audit
 )
 {
@@ -17,7 +20,8 @@ internal sealed class MeetingService(
     ) => audit.DoAsync(caller, MeetingScopes.Write, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
-            if (serverSet.GetServerNames(content.Slug).Count == 0)
+            var isSimulated = serverSet.All.GetValueOrDefault(content.Slug) is { Url: null };
+            if (serverSet.GetServerNames(content.Slug).Count == 0 || (isSimulated && !demo.IsEnabled(settings.Demo)))
             {
                 throw new ProblemException(MeetingProblems.UnknownServer);
             }
@@ -38,10 +42,10 @@ internal sealed class MeetingService(
         });
 
     /// <summary>Returns a meeting. No scope is required, because knowing the GUID grants access.</summary>
-    public async Task<MeetingInfo> GetAsync(string slug, string guid)
+    public async Task<MeetingInfo> GetAsync(MeetingReference reference)
     {
-        var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
-        if (meeting is null || meeting.Content.Slug != slug)
+        var meeting = reference.Id is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
+        if (meeting is null || (reference.Slug is { } slug && meeting.Content.Slug != slug))
         {
             throw new ProblemException(MeetingProblems.UnknownMeeting);
         }
@@ -49,49 +53,47 @@ internal sealed class MeetingService(
         return meeting;
     }
 
-    /// <summary>Tests the connectivity, secret and clock of every BigBlueButton server.</summary>
-    public async Task<ImmutableArray<BbbServerCheckResult>> CheckServersAsync(
-        Caller caller,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Returns a meeting to a caller who may see its agent link, and records the access.</summary>
+    public async Task<MeetingInfo> ReadMeetingAsync(Caller caller, MeetingReference reference)
     {
         caller.EnsureScope(MeetingScopes.Read);
-        var serverSet = await servers.ReadAsync(cancellationToken);
-        return await check.RunAsync(serverSet, cancellationToken);
+        var meeting = await GetAsync(reference);
+        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        return meeting;
     }
 
     /// <summary>Moves a meeting and emails updated invitations. Repeating the request has no effect.</summary>
-    public Task<MeetingInfo> RescheduleAsync(Caller caller, string slug, string guid, RescheduleRequest request) =>
+    public Task<MeetingInfo> RescheduleAsync(Caller caller, MeetingReference reference, RescheduleRequest request) =>
         audit.DoAsync(caller, MeetingScopes.Write, Times.Format(request.Start) ?? "", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
-            var meeting = await GetAsync(slug, guid);
+            var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).RescheduleAsync(request.ToCommand());
             return status switch
             {
-                RescheduleStatus.Done => await GetAsync(slug, guid),
+                RescheduleStatus.Done => await GetAsync(reference),
                 RescheduleStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
-                RescheduleStatus.InThePast => throw new ProblemException(
-                    MeetingProblems.Invalid,
+                RescheduleStatus.InThePast => throw ProblemException.ForField(
+                    "start",
                     Translatable("The meeting would already be over. Choose a later start.")
                 ),
-                RescheduleStatus.ClosesTooEarly => throw new ProblemException(
-                    MeetingProblems.Invalid,
-                    Translatable("The links would expire before the meeting starts. Send a later not_after.")
+                RescheduleStatus.ClosesTooEarly => throw ProblemException.ForField(
+                    "notAfter",
+                    MeetingProblems.ClosesTooEarly
                 ),
-                RescheduleStatus.OpensTooLate => throw new ProblemException(
-                    MeetingProblems.Invalid,
-                    Translatable("The links would not work until the meeting is over. Send an earlier not_before.")
+                RescheduleStatus.OpensTooLate => throw ProblemException.ForField(
+                    "notBefore",
+                    MeetingProblems.OpensTooLate
                 ),
                 _ => throw new ProblemException(MeetingProblems.UnknownMeeting),
             };
         });
 
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
-    public Task CancelMeetingAsync(Caller caller, string slug, string guid) =>
+    public Task CancelMeetingAsync(Caller caller, MeetingReference reference) =>
         audit.DoAsync(caller, MeetingScopes.Write, "", async () =>
         {
-            var meeting = await GetAsync(slug, guid);
+            var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
             return status switch
             {
@@ -107,10 +109,10 @@ internal sealed class MeetingService(
     /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
     /// started.
     /// </param>
-    public Task EndAsync(Caller caller, string slug, string guid, bool close) =>
+    public Task EndAsync(Caller caller, MeetingReference reference, bool close) =>
         audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>
         {
-            var meeting = await GetAsync(slug, guid);
+            var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);
             return status switch
             {

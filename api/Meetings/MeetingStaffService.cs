@@ -44,7 +44,7 @@ internal sealed class MeetingStaffService(
             upcoming ? today : null,
             cancellationToken
         );
-        return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Guid) });
+        return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Id) });
     }
 
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
@@ -53,7 +53,7 @@ internal sealed class MeetingStaffService(
         caller.EnsureScope(MeetingScopes.Manage);
         var listed = await list.FindAsync(number, cancellationToken)
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
-        return await meetings.GetAsync(listed.Slug, $"{listed.Guid}");
+        return await meetings.GetAsync(new(listed.Id));
     }
 
     public async Task<long> GetNumberAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
@@ -64,13 +64,12 @@ internal sealed class MeetingStaffService(
 
     public async Task<MeetingAttendance> GetAttendanceAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(MeetingScopes.Manage);
-        var meeting = await meetings.GetAsync(slug, guid);
+        var meeting = await meetings.GetAsync(reference);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
         return new(

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Meetings;
+using Microsoft.AspNetCore.OpenApi;
 
 namespace Actors.Api.Meetings;
 
@@ -25,6 +26,7 @@ public sealed class MeetingsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer(new MeetingSchemaTransformer()));
         services
             .AddSingleton(new ApiTopic("meetings"))
             .AddSingleton<MeetingService>()
@@ -55,25 +57,19 @@ public sealed class MeetingsApiModule : IApiModule
     public void MapEndpoints(IEndpointRouteBuilder app)
     {
         var routes = app.MapGroup("").WithTags("Meetings");
-        var meetings = routes.MapGroup(Prefix + "/{slug}/meeting").WithMetadata(new BbbEnvelope());
-        meetings.MapMeetings();
-        meetings.MapJoins();
-        meetings.MapLinks();
-        meetings.MapRecordings();
-        routes
-            .MapGet("/api/meetings/servers", CheckAsync)
-            .RequireScope(MeetingScopes.Read)
-            .WithName("checkMeetingServers")
-            .WithSummary("Tests the URL, secret and clock of every BigBlueButton server, and suggests fixes.")
-            .Produces<IReadOnlyList<BbbServerCheckResult>>();
-        routes.MapMeetingStaff();
+        routes.MapMeetings();
+        routes.MapBbbServers();
         routes.MapLobby();
-        app.MapBbbTest();
-        app.MapLimitedHub<MeetingsHub>("/hubs/meetings");
-    }
 
-    private static async Task<IResult> CheckAsync(Caller caller, MeetingService meetings, HttpContext http)
-    {
-        return Results.Ok(await meetings.CheckServersAsync(caller, http.RequestAborted));
+        var protocol = routes
+            .MapGroup(Prefix + "/{slug}/meeting")
+            .AsForeignProtocol()
+            .WithMetadata(new BbbEnvelope(), BbbEnvelope.ResponseMetadata)
+            .AddEndpointFilter(PasserelleErrors.AdaptAsync);
+        protocol.MapPasserelleMeetings();
+        protocol.MapPasserelleLinks();
+        protocol.MapPasserelleRecordings();
+        protocol.MapJoins();
+        app.MapLimitedHub<MeetingsHub>("/hubs/meetings");
     }
 }

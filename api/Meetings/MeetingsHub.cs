@@ -16,7 +16,7 @@ internal sealed class MeetingsHub(
     public override async Task OnConnectedAsync()
     {
         var guid = Context.GetHttpContext()?.Request.Query["guid"].ToString() ?? "";
-        var meeting = MeetingEndpoints.ParseGuid(guid) is { } id ? grains.GetMeetingGrain(id) : null;
+        var meeting = MeetingReference.ParseGuid(guid) is { } id ? grains.GetMeetingGrain(id) : null;
         if (meeting is null || await meeting.GetAsync() is null)
         {
             throw HubProblems.CreateException(LobbyEndpoints.UnknownMeeting);

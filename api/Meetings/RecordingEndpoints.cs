@@ -1,69 +1,60 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>The endpoints for listing and deleting a meeting's recordings.</summary>
 internal static class RecordingEndpoints
 {
-    public static void MapRecordings(this IEndpointRouteBuilder meetings)
+    public static void MapRecordings(this IEndpointRouteBuilder meeting)
     {
-        meetings
-            .MapGet("{guid}/recordings", ListAsync)
+        meeting
+            .MapGet("recordings", ListAsync)
             .RequireScope(MeetingScopes.Read)
             .WithName("listMeetingRecordings")
-            .WithExample(response: MeetingExamples.Recordings)
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary(
-                "Lists the recordings of all conferences of a meeting, with their playback URLs. The list may be "
-                    + "incomplete if `unreachable_servers` is not empty."
+                "Lists the recordings of all conferences of a meeting, oldest first. Fails with 503 if one of"
+                    + " its BigBlueButton servers does not respond, unless `skipUnreachable` is true."
             );
-        meetings
-            .MapDelete("{guid}/recordings/{recordingId}", DeleteAsync)
+        meeting
+            .MapDelete("recordings/{recordingId}", DeleteAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("deleteMeetingRecording")
-            .WithExample(response: MeetingExamples.EndResponse)
-            .ProducesProblem(StatusCodes.Status404NotFound)
             .WithSummary("Deletes a recording from its BigBlueButton server.");
     }
 
-    private static async Task<IResult> ListAsync(
-        HttpContext http,
+    private static async Task<ListPage<RecordingResponse>> ListAsync(
         Caller caller,
         RecordingService recordings,
-        string slug,
-        string guid
+        Guid id,
+        [AsParameters] PageQuery query,
+        bool? skipUnreachable,
+        CancellationToken cancellationToken
     )
     {
-        var list = await recordings.ListRecordingsAsync(caller, slug, guid, http.RequestAborted);
-        var items = list.Items.Select(item => ToResponseBody(item, new Uri(caller.BaseUrl)));
-        return BbbEnvelope.Success(new { Recordings = items, list.UnreachableServers });
-    }
-
-    private static async Task<IResult> DeleteAsync(
-        HttpContext http,
-        Caller caller,
-        RecordingService recordings,
-        string slug,
-        string guid,
-        string recordingId
-    )
-    {
-        await recordings.DeleteRecordingAsync(caller, slug, guid, recordingId, http.RequestAborted);
-        return BbbEnvelope.Success(data: null);
-    }
-
-    /// <param name="baseUrl">Completes the relative URLs of the simulated server.</param>
-    private static object ToResponseBody(ServerRecording item, Uri baseUrl) =>
-        new
+        var list = await recordings.ListRecordingsAsync(caller, new(id), cancellationToken);
+        if (list.UnreachableServers is [var server, ..] && skipUnreachable is not true)
         {
-            item.Recording.Id,
-            item.Server,
-            item.Recording.State,
-            Breakout = item.Recording.ParentId is not null,
-            Started = Times.Format(item.Recording.StartedAt),
-            Ended = Times.Format(item.Recording.EndedAt),
-            Playbacks = item.Recording.Playbacks.Select(playback => new
-            {
-                playback.Format,
-                Url = new Uri(baseUrl, playback.Url).AbsoluteUri,
-            }),
-        };
+            throw new ProblemException(
+                MeetingProblems.BbbUnavailable,
+                Translatable(
+                    "The BigBlueButton server {server} is not responding. Its recordings are not listed.",
+                    server
+                )
+            );
+        }
+
+        return list.Items.Page(query).Select(item => RecordingResponse.From(item, new Uri(caller.BaseUrl)));
+    }
+
+    private static async Task<NoContent> DeleteAsync(
+        Caller caller,
+        RecordingService recordings,
+        Guid id,
+        Guid recordingId,
+        CancellationToken cancellationToken
+    )
+    {
+        await recordings.DeleteRecordingAsync(caller, new(id), $"{recordingId}", cancellationToken);
+        return TypedResults.NoContent();
+    }
 }

@@ -5,13 +5,12 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
 {
     public async Task<RecordingList> ListRecordingsAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(MeetingScopes.Read);
-        var meeting = await meetings.GetAsync(slug, guid);
+        var meeting = await meetings.GetAsync(reference);
         await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
         return await recordings.ListAsync(meeting, downServer: null, cancellationToken);
     }
@@ -19,15 +18,14 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
     /// <summary>Deletes a recording, and returns only when its server no longer lists it.</summary>
     public Task DeleteRecordingAsync(
         Caller caller,
-        string slug,
-        string guid,
+        MeetingReference reference,
         string id,
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, MeetingScopes.Write, id, async () =>
         {
-            var meeting = await meetings.GetAsync(slug, guid);
+            var meeting = await meetings.GetAsync(reference);
             var list = await recordings.ListAsync(meeting, downServer: null, cancellationToken);
-            if (list.Items.FirstOrDefault(item => item.Recording.Id == MeetingEndpoints.ParseGuid(id)) is not { } found)
+            if (list.Items.FirstOrDefault(item => item.Recording.Id == MeetingReference.ParseGuid(id)) is not { } found)
             {
                 var isListComplete = list.UnreachableServers.Count == 0;
                 throw new ProblemException(

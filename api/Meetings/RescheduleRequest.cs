@@ -2,9 +2,13 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Meetings;
 
-/// <summary>The request body for moving a meeting. <see cref="RescheduleMeeting"/> describes the values.</summary>
-/// <param name="Duration">In minutes. It can be a string, as in a meeting's metadata.</param>
-internal sealed record RescheduleRequest(
+/// <summary>The request body for moving a meeting.</summary>
+/// <param name="Start">The new start.</param>
+/// <param name="Duration">The new duration in minutes. If omitted, it stays as it is.</param>
+/// <param name="Place">The new place, or an empty string to remove it. If omitted, it stays as it is.</param>
+/// <param name="NotBefore">When the links start to work. If omitted, it shifts along with the start.</param>
+/// <param name="NotAfter">When the links expire. If omitted, it shifts along with the start.</param>
+public sealed record RescheduleRequest(
     [property: JsonConverter(typeof(AppointmentTimeConverter))] DateTimeOffset? Start = null,
     [property: Display(Name = "duration"), Range(1, 99_999)] int? Duration = null,
     [property:
@@ -25,7 +29,7 @@ internal sealed record RescheduleRequest(
         if (Start is not { Year: <= MeetingPlan.MaxYear })
         {
             yield return Translatable("start must be the new date and time, such as 2027-07-01T10:00:00+02:00.")
-                .ToValidationResult();
+                .ToValidationResult(nameof(Start));
         }
     }
 

@@ -31,7 +31,15 @@ internal sealed class Citizens(RetryingClient admin, BbbDouble bbb, PushServiceD
         await admin.PostAsync("/api/print/members", new { surname = MemberName, unionNumber = MemberNumber });
         var terminal = await admin.PostAsync("/api/print/terminals", new { name = "Hall" });
         _terminalToken = terminal.GetProperty("token").GetString()!;
-        await admin.PutAsync("/api/meetings/servers/visio", new { url = bbbAddress, secret = bbb.Secret });
+        await admin.PostAsync(
+            "/api/meetings/servers",
+            new
+            {
+                name = "visio",
+                url = bbbAddress,
+                secret = bbb.Secret,
+            }
+        );
         var userToken = await admin.PostAsync($"/api/users/{User}/tokens");
         using var user = new RetryingClient(userToken.GetProperty("token").GetString());
         await user.PostAsync("/push/subscriptions", _device.ToJson());

@@ -59,6 +59,8 @@ public sealed class MeetingsGrainModule : IGrainModule
     public void AddStores(IServiceCollection services) =>
         services
             .AddSingleton(new MaskedPrefixes("/join/agent/", "/join/user/", "/join/link/", "/ended/", "/bbb/room/"))
+            // The ID of a link that staff create in the console is the guest's email address.
+            .AddSingleton(new MaskedPrefixes("/links/"))
             .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))
             .AddSingleton(MeetingSecrets.KeySetting)
             .AddSingleton(BbbServerStore.SettingsColumn)

@@ -102,7 +102,7 @@ internal static class DemoRoomEndpoints
         // The callback URL has the form …/meeting/{guid}/ended/{token}/.
         if (
             bbb.EndConference(person)?.TrimEnd('/').Split('/') is [.., var guid, "ended", var token]
-            && MeetingEndpoints.ParseGuid(guid) is { } meeting
+            && MeetingReference.ParseGuid(guid) is { } meeting
         )
         {
             await grains.GetMeetingGrain(meeting).HandleEndedCallbackAsync(token);
@@ -116,7 +116,7 @@ internal static class DemoRoomEndpoints
         var language = http.GetLanguage(InvitationTexts.LanguageArea);
         var backLabel = WebUtility.HtmlEncode(language.L("Back to the meeting page"));
         var hint = WebUtility.HtmlEncode(language.L("To rejoin, open your link again."));
-        var lobby = MeetingEndpoints.ParseGuid(http.Request.Query[MeetingQueryParameter].ToString()) is { } meeting
+        var lobby = MeetingReference.ParseGuid(http.Request.Query[MeetingQueryParameter].ToString()) is { } meeting
             ? $"<p><a href=\"/meeting/{meeting:D}\">{backLabel}</a></p>"
             : "";
         return SmallPage.Create(http, language, language.L("You have left the meeting"), $"<p>{hint}</p>{lobby}");
@@ -127,5 +127,5 @@ internal static class DemoRoomEndpoints
     /// to the meeting after the conference has ended.
     /// </summary>
     private static string GetMeetingQuery(string meeting) =>
-        MeetingEndpoints.ParseGuid(meeting) is { } guid ? $"?{MeetingQueryParameter}={guid:D}" : "";
+        MeetingReference.ParseGuid(meeting) is { } guid ? $"?{MeetingQueryParameter}={guid:D}" : "";
 }

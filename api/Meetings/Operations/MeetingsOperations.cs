@@ -1,4 +1,3 @@
-using Actors.Api.Operations;
 using Actors.Api.StaffConsole;
 using Actors.Api.StaffConsole.Meetings;
 
@@ -12,10 +11,4 @@ internal static class MeetingsOperations
         services.AddSingleton<BbbTestService>();
         services.AddSingleton(new SlotContent(ConsoleSlots.ConnectionTests, typeof(BbbTestCard), Order: 20));
     }
-
-    public static void MapBbbTest(this IEndpointRouteBuilder app) =>
-        app.MapSettingsGroup()
-            .MapPost("tests/bbb", (Caller caller, BbbTestService service) => service.TestBbbAsync(caller))
-            .WithName("testBbb")
-            .WithSummary("Tests the connection from each silo to each BigBlueButton server.");
 }

@@ -28,7 +28,7 @@ internal sealed class MeetingCleanUp(
         {
             await calls.RunAsync(
                 page,
-                meeting => grains.GetMeetingGrain(meeting.Guid).DeleteIfExpiredAsync(),
+                meeting => grains.GetMeetingGrain(meeting.Id).DeleteIfExpiredAsync(),
                 cancellationToken
             );
             page = await list.ListOldAsync(cutoff, unusedCutoff, page[^1].Number, cancellationToken);

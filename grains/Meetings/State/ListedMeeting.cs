@@ -12,7 +12,7 @@ namespace Actors.Meetings;
 /// <param name="Participants">The current number of participants.</param>
 public sealed record ListedMeeting(
     long Number,
-    Guid Guid,
+    Guid Id,
     string Slug,
     string Name,
     DateTimeOffset Created,

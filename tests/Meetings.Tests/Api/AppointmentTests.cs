@@ -98,7 +98,9 @@ public sealed class AppointmentTests(MeetingApi api)
             await MeetingApi.AssertErrorAsync(join, HttpStatusCode.Gone, "Cancelled");
         }
 
-        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}", lobby => (bool)lobby["cancelled"]!);
+        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
+            (bool)lobby["cancelled"]!
+        );
     }
 
     [Fact]
@@ -125,7 +127,7 @@ public sealed class AppointmentTests(MeetingApi api)
 
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);
 
-        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}", lobby =>
+        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
             (bool)lobby["waitsForAgent"]! && (bool)lobby["agentPresent"]!
         );
         await api.JoinConferenceAsync(link["url"]!);

@@ -36,10 +36,8 @@ public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFa
         );
         using var admin = api.CreateClient();
 
-        using var response = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+        var servers = await TestServersAsync(admin);
 
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
-        var servers = await ReadServersAsync(response);
         Assert.Equal(
             [
                 ("a-good", true),
@@ -67,24 +65,19 @@ public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFa
         AssertDiagnosis("f-late", "clock differs", "NTP");
         AssertDiagnosis("g-page", "not a valid BigBlueButton response", "before /api");
         AssertDiagnosis("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
-        Assert.DoesNotContain(
-            good.Secret,
-            await response.Content.ReadAsStringAsync(Cancellation),
-            StringComparison.Ordinal
-        );
+        Assert.DoesNotContain(good.Secret, JsonSerializer.Serialize(servers), StringComparison.Ordinal);
 
         slow.Fault = BbbFault.NoResponse;
-        var checking = admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+        var checking = TestServerAsync(admin, "e-slow");
         await timeouts.TimeOutCallsUntilAsync(() => checking.IsCompleted);
-        using var timedOut = await checking;
-        servers = await ReadServersAsync(timedOut);
+        servers["e-slow"] = await checking;
         Assert.False((bool)servers["e-slow"]["good"]!);
         AssertDiagnosis("e-slow", "timed out", "Bbb:Servers:e-slow:Url");
 
         slow.Fault = BbbFault.RedirectToHttps;
         page.Fault = BbbFault.RedirectToMaintenancePage;
-        using var again = await admin.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
-        servers = await ReadServersAsync(again);
+        servers["e-slow"] = await TestServerAsync(admin, "e-slow");
+        servers["g-page"] = await TestServerAsync(admin, "g-page");
         AssertDiagnosis(
             "e-slow",
             $"redirects to https://{slow.Address.Authority}/bigbluebutton/",
@@ -104,15 +97,32 @@ public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFa
     {
         using var anonymous = shared.CreateClient();
 
-        using var response = await anonymous.GetAsync("/api/meetings/servers".ToUri(), Cancellation);
+        using var response = await anonymous.PostAsync(
+            "/api/meetings/servers/a/test".ToUri(),
+            content: null,
+            Cancellation
+        );
 
         Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
-    private static async Task<Dictionary<string, JsonNode>> ReadServersAsync(HttpResponseMessage response) =>
-        (await response.ReadJsonAsync())
-            .AsArray()
-            .ToDictionary(server => (string)server!["name"]!, server => server!, StringComparer.Ordinal);
+    private static async Task<Dictionary<string, JsonNode>> TestServersAsync(HttpClient admin)
+    {
+        var list = await admin.GetFromJsonAsync<JsonNode>("/api/meetings/servers", Cancellation);
+        var tests = list!["items"]!.AsArray().Select(server => TestServerAsync(admin, (string)server!["name"]!));
+        return (await Task.WhenAll(tests)).ToDictionary(result => (string)result["name"]!, StringComparer.Ordinal);
+    }
+
+    private static async Task<JsonNode> TestServerAsync(HttpClient admin, string name)
+    {
+        using var response = await admin.PostAsync(
+            $"/api/meetings/servers/{name}/test".ToUri(),
+            content: null,
+            Cancellation
+        );
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
+    }
 
     private static IEnumerable<string> BuildServerSettings(string name, BbbDouble server, string secret) =>
         [$"--Bbb:Servers:{name}:Url={server.Address}", $"--Bbb:Servers:{name}:Secret={secret}"];

@@ -83,6 +83,24 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Fixture server) : IC
         Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.NotFound), (created.StatusCode, room.StatusCode));
     }
 
+    [Fact]
+    public async Task DemoServer_BeforeTheDemoHasRun_TakesNoMeetings()
+    {
+        await using var api = await ApiServer.StartAsync();
+        using var admin = api.CreateClient();
+        var meeting = new
+        {
+            slug = "demo",
+            idempotentId = "1",
+            name = "Demo",
+        };
+
+        using var created = await admin.PostAsJsonAsync("/api/meetings", meeting, Cancellation);
+
+        var problem = await created.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.NotNull(problem["errors"]!["slug"]);
+    }
+
     private static async Task<(Uri Address, string Page)> OpenJoinLinkAsync(HttpClient visitor, string link)
     {
         using var page = await visitor.GetAsync(link, Cancellation);

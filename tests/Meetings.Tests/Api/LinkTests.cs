@@ -516,7 +516,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     /// <summary>Returns the lobby data that the holder of a personal link sees.</summary>
     private async Task<JsonNode> GetLobbyAsync(JsonNode meeting, JsonNode link)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}/lobby");
         request.Headers.Add("X-Meeting-Link", new Uri((string)link["url"]!).Segments[^1].TrimEnd('/'));
         using var response = await api.AnonymousClient.SendAsync(request, Cancellation);
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);

@@ -82,7 +82,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     [InlineData("3f2504e0-4f89-11d3-9a0c-0305e82c3301")]
     public async Task Lobby_ForAnUnknownMeeting_ReturnsNotFound(string id)
     {
-        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{id}".ToUri(), Cancellation);
+        using var response = await api.AnonymousClient.GetAsync($"/api/meetings/{id}/lobby".ToUri(), Cancellation);
         await response.ShouldBeProblemAsync(HttpStatusCode.NotFound, "meeting_unknown");
     }
 
@@ -134,7 +134,7 @@ public sealed class LobbyTests(MeetingApi api) : IDisposable
     private async Task<JsonNode> GetLobbyAsync(JsonNode meeting)
     {
         using var response = await api.AnonymousClient.GetAsync(
-            $"/api/meetings/{meeting["guid"]}".ToUri(),
+            $"/api/meetings/{meeting["guid"]}/lobby".ToUri(),
             Cancellation
         );
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);

@@ -4,6 +4,8 @@ namespace Actors.Meetings.Tests.Api;
 [Collection(MeetingCollection.Name)]
 public sealed class MeetingStaffTests(MeetingApi api)
 {
+    private const string Servers = "/api/meetings/servers";
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -38,10 +40,10 @@ public sealed class MeetingStaffTests(MeetingApi api)
         );
         await MeetingApi.AssertErrorAsync(link, HttpStatusCode.OK, "Closed");
         Assert.Equal(
-            "400",
+            "409",
             (string?)(await api.AdminClient.WaitForAuditRecordAsync("links+late"))["items"]![0]!["outcome"]
         );
-        Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}"))["over"]!);
+        Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}/lobby"))["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
     }
 
@@ -51,14 +53,26 @@ public sealed class MeetingStaffTests(MeetingApi api)
         const string Server = "/api/meetings/servers/rotating";
         await using var bbb = await BbbDouble.StartAsync();
         var rotation = new { secret = "the-next-one", keepPreviousSecret = true };
-        Assert.Equal(204, await SendAndGetStatusAsync("PUT", Server, new { url = bbb.Address, bbb.Secret }));
+        Assert.Equal(
+            201,
+            await SendAndGetStatusAsync(
+                "POST",
+                Servers,
+                new
+                {
+                    name = "rotating",
+                    url = bbb.Address,
+                    bbb.Secret,
+                }
+            )
+        );
 
         // Repeating the request must not replace the previous secret with the new one.
-        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, rotation));
-        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, rotation));
+        Assert.Equal(200, await SendAndGetStatusAsync("PATCH", Server, rotation));
+        Assert.Equal(200, await SendAndGetStatusAsync("PATCH", Server, rotation));
         Assert.Equal("previous", (string?)(await TestAsync())["secret"]);
 
-        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Server, new { keepPreviousSecret = false }));
+        Assert.Equal(200, await SendAndGetStatusAsync("PATCH", Server, new { keepPreviousSecret = false }));
         Assert.NotNull((await TestAsync())["problem"]);
         Assert.Equal(204, await SendAndGetStatusAsync("DELETE", Server));
 
@@ -72,18 +86,18 @@ public sealed class MeetingStaffTests(MeetingApi api)
     [Fact]
     public async Task BbbServer_WhenDrainedAndRemoved_ItsMeetingsMoveToAnotherServerOfThePool()
     {
-        const string Old = "/api/meetings/servers/old",
-            Next = "/api/meetings/servers/next";
+        const string Old = "/api/meetings/servers/old";
         await using var old = await BbbDouble.StartAsync();
         await using var next = await BbbDouble.StartAsync();
         old.Secret = "never-shown-again";
         Assert.Equal(
-            204,
+            201,
             await SendAndGetStatusAsync(
-                "PUT",
-                Old,
+                "POST",
+                Servers,
                 new
                 {
+                    name = "old",
                     url = old.Address,
                     old.Secret,
                     pool = "added",
@@ -95,12 +109,13 @@ public sealed class MeetingStaffTests(MeetingApi api)
         await api.WaitForRunningStateAsync(meeting, running: true);
 
         Assert.Equal(
-            204,
+            201,
             await SendAndGetStatusAsync(
-                "PUT",
-                Next,
+                "POST",
+                Servers,
                 new
                 {
+                    name = "next",
                     url = next.Address,
                     next.Secret,
                     pool = "added",
@@ -108,12 +123,9 @@ public sealed class MeetingStaffTests(MeetingApi api)
                 }
             )
         );
-        Assert.Equal(204, await SendAndGetStatusAsync("PATCH", Old, new { weight = 0 }));
+        Assert.Equal(200, await SendAndGetStatusAsync("PATCH", Old, new { weight = 0 }));
         Assert.True(next.Conferences.ContainsKey((string)(await api.CreateMeetingAsync("added"))["guid"]!));
-        foreach (
-            var path in (string[])
-                ["/api/meetings/servers", "/api/meetings/servers/status", "/api/audit?descending=true"]
-        )
+        foreach (var path in (string[])[Servers, Old, "/api/audit?descending=true"])
         {
             var text = (await GetAsync(path)).ToJsonString();
             Assert.Contains(old.Address.Authority, text, StringComparison.Ordinal);
@@ -127,13 +139,15 @@ public sealed class MeetingStaffTests(MeetingApi api)
     }
 
     [Theory]
-    [InlineData(400, "PUT", "/servers/a.b", """{"url":"https://a.example/","secret":"s"}""")]
-    [InlineData(400, "PUT", "/servers/a", """{"url":"file:///etc/passwd","secret":"s"}""")]
-    [InlineData(400, "PUT", "/servers/a", """{"url":"https://a.example/"}""")]
-    [InlineData(400, "PUT", "/servers/a", """{"url":"https://a.example/","secret":"s","weight":-1}""")]
-    [InlineData(409, "PUT", "/servers/pool", """{"url":"https://a.example/","secret":"s"}""")]
+    [InlineData(400, "POST", "/servers", """{"name":"a.b","url":"https://a.example/","secret":"s"}""")]
+    [InlineData(400, "POST", "/servers", """{"name":"a","url":"file:///etc/passwd","secret":"s"}""")]
+    [InlineData(400, "POST", "/servers", """{"name":"a","url":"https://a.example/"}""")]
+    [InlineData(400, "POST", "/servers", """{"name":"a","url":"https://a.example/","secret":"s","weight":-1}""")]
+    [InlineData(409, "POST", "/servers", """{"name":"pool","url":"https://a.example/","secret":"s"}""")]
     [InlineData(409, "PATCH", "/servers/p0", """{"weight":0}""")]
     [InlineData(409, "DELETE", "/servers/p0", "null")]
+    [InlineData(404, "GET", "/servers/none", "null")]
+    [InlineData(404, "DELETE", "/removed-servers/p0", "null")]
     [InlineData(404, "POST", "/servers/none/test", "null")]
     [InlineData(400, "GET", "?sort=guid", "null")]
     public async Task InvalidRequest_ReturnsTheExpectedErrorStatus(

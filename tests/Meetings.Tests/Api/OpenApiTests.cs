@@ -7,7 +7,10 @@ public sealed class OpenApiTests(MeetingApi api)
     public async Task Document_DescribesTheRoutesOfLinks()
     {
         using var client = api.Server.CreateClient(admin: false);
-        using var response = await client.GetAsync("/openapi/v1.json".ToUri(), TestContext.Current.CancellationToken);
+        using var response = await client.GetAsync(
+            "/openapi/protocols.json".ToUri(),
+            TestContext.Current.CancellationToken
+        );
 
         var paths = (await response.ReadJsonAsync())["paths"]!;
         var link = paths["/bbb/{slug}/meeting/{guid}/links"]!["post"]!;
@@ -15,7 +18,7 @@ public sealed class OpenApiTests(MeetingApi api)
         Assert.NotNull(link["requestBody"]!["content"]!["application/json"]!["example"]!["invite"]);
         var use = paths["/bbb/{slug}/meeting/{guid}/join/link/{key}"]!["post"]!;
         Assert.Equal(
-            ["200", "302", "403", "404", "410", "429", "503"],
+            ["200", "302", "400", "403", "404", "410", "429", "500", "502", "503"],
             use["responses"]!.AsObject().Select(entry => entry.Key).Order(StringComparer.Ordinal)
         );
     }

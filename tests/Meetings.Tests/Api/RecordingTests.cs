@@ -49,6 +49,31 @@ public sealed class RecordingTests(MeetingApi api)
     }
 
     [Fact]
+    public async Task ListRecordings_WhileTheServerIsDown_FailsUnlessAskedToSkipIt()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        await AddServerAsync("recorder-3", bbb);
+        var meeting = await CreateRecordedMeetingAsync("recorders");
+        await HoldConferenceAsync(meeting);
+        var path = $"/api/meetings/{meeting["guid"]}/recordings";
+
+        bbb.Fault = BbbFault.Status500;
+        using var refused = await api.AdminClient.GetAsync(path.ToUri(), Cancellation);
+        await refused.ShouldBeProblemAsync(HttpStatusCode.ServiceUnavailable, "unavailable");
+        Assert.Empty(await ListAsync("?skipUnreachable=true"));
+
+        bbb.Fault = BbbFault.None;
+        var recording = Assert.Single(await ListAsync(""))!;
+        using var deleted = await api.AdminClient.DeleteAsync($"{path}/{recording["id"]}".ToUri(), Cancellation);
+        Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
+        Assert.Empty(await ListAsync(""));
+        using var removed = await RemoveServerAsync("recorder-3");
+
+        async Task<JsonArray> ListAsync(string query) =>
+            (await api.AdminClient.GetFromJsonAsync<JsonNode>(path + query, Cancellation))!["items"]!.AsArray();
+    }
+
+    [Fact]
     public async Task DeleteRecording_WithBreakoutRooms_DeletesTheMainConferenceLast()
     {
         var meeting = await CreateRecordedMeetingAsync("sha256");
@@ -123,11 +148,12 @@ public sealed class RecordingTests(MeetingApi api)
     {
         var server = new
         {
+            name,
             url = bbb.Address,
             bbb.Secret,
             pool = "recorders",
         };
-        using var added = await api.AdminClient.PutAsJsonAsync($"/api/meetings/servers/{name}", server, Cancellation);
+        using var added = await api.AdminClient.PostAsJsonAsync("/api/meetings/servers", server, Cancellation);
         added.EnsureSuccessStatusCode();
     }
 

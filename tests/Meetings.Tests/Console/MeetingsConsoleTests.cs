@@ -62,7 +62,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=housing"));
         Assert.Equal(new DateTimeOffset(2099, 5, 7, 9, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
 
-        var conference = Bbb.Conferences[(string)meeting["guid"]!];
+        var conference = Bbb.Conferences[(string)meeting["id"]!];
         conference.UserIds["Ada"] = "w_1";
         conference.Participants.Enqueue(("Ada", "MODERATOR"));
         await page.RefreshUntilAsync(() => page.ShowsText("Present now"));
@@ -120,9 +120,6 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Drain");
         page.ShouldHaveRow("bbb-2", "Drained");
         await page.ClickAndConfirmAsync("Remove", "Remove bbb-2?");
-        Assert.Equal(
-            "visio",
-            (string?)Assert.Single(await host.ListItemsAsync("/api/meetings/servers/status"))["name"]
-        );
+        Assert.Equal("visio", (string?)Assert.Single(await host.ListItemsAsync("/api/meetings/servers"))["name"]);
     }
 }

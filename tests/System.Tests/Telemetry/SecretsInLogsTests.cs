@@ -42,6 +42,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "printId",
             "readerId",
             "recordingId",
+            "linkId",
             "campaign",
             "year",
             "month",

@@ -71,7 +71,7 @@ function showState(state: PageState): void {
 
 async function refresh(): Promise<void> {
   const headers: Record<string, string> = linkKey === '' ? {} : { 'X-Meeting-Link': linkKey };
-  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(meetingId)}`, { headers });
+  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(meetingId)}/lobby`, { headers });
   isOffline = result.kind === 'offline';
   if (result.kind === 'ok') {
     clockOffsetMs = Date.parse(result.value.now) - Date.now();

@@ -36,7 +36,7 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var listed = Assert.Single(
             (await list.ListAsync(new("mediation form-7", "start"), [id], now, Cancellation)).Items
         );
-        Assert.Equal((id, 2099), (listed.Guid, listed.Start!.Value.Year));
+        Assert.Equal((id, 2099), (listed.Id, listed.Start!.Value.Year));
         Assert.Empty(await list.ListOldAsync(now, now.AddDays(-1), after: 0, Cancellation));
         Assert.Single(await list.ListOldAsync(now, now, after: 0, Cancellation));
         var moved = meeting with { Content = content with { Metadata = """{"start":"2098-01-07T09:00:00Z"}""" } };

@@ -2,19 +2,32 @@ namespace Actors.Platform.Tests;
 
 internal sealed class MeetingsFacts : ModuleFacts
 {
-    private const string BbbServer = """{"url":"http://127.0.0.1:1/mallory/","secret":"mallory"}""";
-
     public override string AccessRules =>
         """
             meetings.manage           GET    /api/meetings
-            meetings.read             GET    /api/meetings/servers
-            meetings.manage           GET    /api/meetings/servers/status
-            admin                     DELETE /api/meetings/servers/{name}/
-            admin                     PATCH  /api/meetings/servers/{name}/
-            admin                     PUT    /api/meetings/servers/{name}/
+            meetings.write            POST   /api/meetings
+            meetings.manage           GET    /api/meetings/removed-servers
+            admin                     DELETE /api/meetings/removed-servers/{name}
+            meetings.manage           GET    /api/meetings/servers
+            admin                     POST   /api/meetings/servers
+            admin                     DELETE /api/meetings/servers/{name}
+            meetings.manage           GET    /api/meetings/servers/{name}
+            admin                     PATCH  /api/meetings/servers/{name}
             meetings.manage           POST   /api/meetings/servers/{name}/test
-            anyone                    GET    /api/meetings/{guid}
-            admin                     POST   /api/settings/tests/bbb
+            anyone                    GET    /api/meetings/{guid}/lobby
+            meetings.read             GET    /api/meetings/{id}/
+            meetings.manage           GET    /api/meetings/{id}/attendance
+            meetings.write            POST   /api/meetings/{id}/cancel
+            meetings.write            POST   /api/meetings/{id}/close
+            meetings.write            POST   /api/meetings/{id}/end
+            meetings.read             GET    /api/meetings/{id}/links
+            meetings.write            POST   /api/meetings/{id}/links
+            meetings.write            DELETE /api/meetings/{id}/links/{linkId}
+            meetings.read             GET    /api/meetings/{id}/links/{linkId}
+            meetings.write            POST   /api/meetings/{id}/links/{linkId}/invitation
+            meetings.read             GET    /api/meetings/{id}/recordings
+            meetings.write            DELETE /api/meetings/{id}/recordings/{recordingId}
+            meetings.write            POST   /api/meetings/{id}/reschedule
             meetings.write            POST   /bbb/{slug}/meeting/
             anyone                    GET    /bbb/{slug}/meeting/{guid}
             meetings.manage           GET    /bbb/{slug}/meeting/{guid}/attendance
@@ -47,10 +60,13 @@ internal sealed class MeetingsFacts : ModuleFacts
     public override (string Name, string Value)[] AccessSettings => [("Bbb:Demo", "true")];
 
     public override (string Route, string Body)[] LastingChanges =>
-        [("PUT /api/meetings/servers/{name}/", BbbServer), ("PATCH /api/meetings/servers/{name}/", BbbServer)];
+        [
+            ("POST /api/meetings/servers", """{"name":"mallory","url":"http://127.0.0.1:1/","secret":"mallory"}"""),
+            ("PATCH /api/meetings/servers/{name}", """{"url":"http://127.0.0.1:1/mallory/","secret":"mallory"}"""),
+        ];
 
     public override string[] TemporaryChanges =>
-        ["DELETE /api/meetings/servers/{name}/", "POST /api/settings/tests/bbb"];
+        ["DELETE /api/meetings/servers/{name}", "DELETE /api/meetings/removed-servers/{name}"];
 
     public override string[] CacheableRoutes => ["GET /meeting/{guid}"];
 
@@ -66,7 +82,8 @@ internal sealed class MeetingsFacts : ModuleFacts
             "POST /bbb/{slug}/meeting/{guid}/reschedule",
         ];
 
-    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys => [("/api/meetings/{0}", false)];
+    public override (string Path, bool NeedsToken)[] PathsWithGrainKeys =>
+        [("/api/meetings/{0}/lobby", false), ("/api/meetings/{0}", true)];
 
     public override (string Name, string Route, string Page)[] Switches =>
         [("meetings", "/api/meetings/servers", "/console/meetings")];

@@ -1,0 +1,103 @@
+namespace Actors.Api.Meetings;
+
+/// <summary>The <c>/bbb</c> endpoints with which an organizer manages a meeting's personal links.</summary>
+internal static class PasserelleLinkEndpoints
+{
+    public static void MapPasserelleLinks(this IEndpointRouteBuilder meetings)
+    {
+        var links = meetings.MapGroup("{guid}/links");
+        links
+            .MapPost("", AddAsync)
+            .RequireScope(MeetingScopes.Write)
+            .WithExample(MeetingExamples.AddLinkRequest, MeetingExamples.Link)
+            .AllowSignedUrls()
+            .WithName("bbbAddMeetingLink")
+            .WithSummary(
+                "Creates a personal link, and emails it if `invite` is true. "
+                    + "Repeating the request with the same `id` returns the existing link."
+            );
+        links
+            .MapGet("", ListAsync)
+            .RequireScope(MeetingScopes.Read)
+            .WithExample(response: MeetingExamples.Links)
+            .AllowSignedUrls()
+            .WithName("bbbListMeetingLinks")
+            .WithSummary("Lists a meeting's personal links, including recently revoked ones.");
+        links
+            .MapDelete("{id}", RevokeAsync)
+            .RequireScope(MeetingScopes.Write)
+            .WithExample(response: MeetingExamples.Link)
+            .AllowSignedUrls()
+            .WithName("bbbRevokeMeetingLink")
+            .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
+        links
+            .MapPost("{id}/invitation", InviteAsync)
+            .RequireScope(MeetingScopes.Write)
+            .WithExample(response: MeetingExamples.Link)
+            .AllowSignedUrls()
+            .WithName("bbbInviteToMeeting")
+            .WithSummary("Emails a link's invitation again, at most once per minute.");
+    }
+
+    private static async Task<IResult> AddAsync(
+        HttpContext http,
+        Caller caller,
+        MeetingLinkService links,
+        string slug,
+        string guid
+    )
+    {
+        var body = await TemplateBodies.BindAsync<CreateLinkRequest>(http, CreateLinkRequest.MaxBytes);
+        return ToResult(await links.AddLinkAsync(caller, MeetingReference.Parse(slug, guid), body), caller);
+    }
+
+    private static async Task<IResult> ListAsync(
+        Caller caller,
+        MeetingLinkService linkService,
+        string slug,
+        string guid
+    )
+    {
+        var (meeting, links) = await linkService.ListLinksAsync(caller, MeetingReference.Parse(slug, guid));
+        return BbbEnvelope.Success(links.Select(link => ToResponseBody(link, meeting, caller.BaseUrl)));
+    }
+
+    private static async Task<IResult> RevokeAsync(
+        Caller caller,
+        MeetingLinkService links,
+        string slug,
+        string guid,
+        string id
+    ) => ToResult(await links.RevokeLinkAsync(caller, MeetingReference.Parse(slug, guid), id), caller);
+
+    private static async Task<IResult> InviteAsync(
+        Caller caller,
+        MeetingLinkService links,
+        string slug,
+        string guid,
+        string id
+    ) => ToResult(await links.InviteAsync(caller, MeetingReference.Parse(slug, guid), id), caller);
+
+    private static IResult ToResult((MeetingInfo Meeting, LinkInfo Link) result, Caller caller) =>
+        BbbEnvelope.Success(ToResponseBody(result.Link, result.Meeting, caller.BaseUrl));
+
+    private static object ToResponseBody(LinkInfo link, MeetingInfo meeting, string address) =>
+        new
+        {
+            link.Content.Id,
+            Role = link.Content.Role is MeetingRole.Agent ? "agent" : "user",
+            link.Content.Name,
+            link.Content.Email,
+            link.Content.User,
+            Use = link.Content.IsSingle ? "single" : "multi",
+            link.Content.Locale,
+            NotBefore = Times.Format(link.Content.NotBefore),
+            NotAfter = Times.Format(link.Content.NotAfter),
+            Created = Times.Format(link.Created),
+            FirstUsed = Times.Format(link.FirstUsed),
+            link.Joined,
+            Revoked = Times.Format(link.Revoked),
+            Invited = Times.Format(link.Invited),
+            Url = link.Revoked is null ? meeting.GetLinkUrl(address, link) : null,
+        };
+}

@@ -1,0 +1,100 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Meetings;
+
+/// <summary>The <c>/bbb</c> response body that describes a meeting.</summary>
+/// <param name="JoinAgentUrl">
+/// The join URL that all agents share. A GET request returns it only if the caller has the <c>meetings.read</c> scope.
+/// </param>
+/// <param name="BbbMeetingInfo">The elements of BigBlueButton's <c>create</c> response, with snake_case names.</param>
+internal sealed record PasserelleMeetingResponse(
+    Guid Guid,
+    string IdempotentId,
+    string Name,
+    string? Created,
+    string? Updated,
+    bool Running,
+    string? LastTimeRunning,
+    string Url,
+    string IsRunningUrl,
+    string JoinUserUrl,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? JoinAgentUrl,
+    JsonElement Metadata,
+    Dictionary<string, object?> BbbMeetingInfo,
+    bool WaitForAgent,
+    bool Cancelled,
+    string? NotBefore,
+    string? NotAfter
+)
+{
+    private static readonly string[] s_numberFields = ["createTime", "duration"];
+    private static readonly string[] s_booleanFields = ["hasUserJoined", "hasBeenForciblyEnded"];
+
+    /// <summary>In the response to a create call: the metadata that cannot be used. Omitted if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Warnings { get; init; }
+
+    /// <summary>Creates the response body for a meeting.</summary>
+    /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
+    /// <param name="includeSecrets">Whether to include the agent link, the passwords and the logout URL.</param>
+    public static PasserelleMeetingResponse From(MeetingInfo meeting, string baseUrl, bool includeSecrets)
+    {
+        var url = meeting.GetUrl(baseUrl);
+        var info = new Dictionary<string, object?>(StringComparer.Ordinal);
+        var visibleValues = meeting.CreateAnswer.Where(parameter =>
+            includeSecrets || !parameter.Name.EndsWith("PW", StringComparison.Ordinal)
+        );
+        foreach (var (name, value) in visibleValues)
+        {
+            info.TryAdd(JsonNamingPolicy.SnakeCaseLower.ConvertName(name), ParseValue(name, value));
+        }
+
+        if (includeSecrets)
+        {
+            info["logout_url"] = meeting
+                .Content.CreateParameters.FirstOrDefault(parameter => parameter.Name == "logoutURL")
+                ?.Value;
+        }
+
+        return new(
+            meeting.Id,
+            meeting.Content.IdempotentId,
+            meeting.Content.Name,
+            Times.Format(meeting.Created),
+            Times.Format(meeting.Updated),
+            meeting.Running,
+            Times.Format(meeting.LastTimeRunning),
+            url,
+            url + "is-running/",
+            meeting.GetUserUrl(baseUrl),
+            includeSecrets ? meeting.GetAgentUrl(baseUrl) : null,
+            JsonSerializer.Deserialize<JsonElement>(meeting.Content.Metadata),
+            info,
+            meeting.Content.WaitsForAgent,
+            meeting.IsCancelled,
+            Times.Format(meeting.Content.NotBefore),
+            Times.Format(meeting.Content.NotAfter)
+        );
+    }
+
+    /// <summary>
+    /// Converts the value to a number or Boolean if the field is known to be one. Otherwise returns the string.
+    /// </summary>
+    private static object ParseValue(string name, string value)
+    {
+        if (
+            s_numberFields.Contains(name)
+            && long.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            return number;
+        }
+
+        if (s_booleanFields.Contains(name) && value is "true" or "false")
+        {
+            return value is "true";
+        }
+
+        return value;
+    }
+}
