@@ -34,6 +34,8 @@
       href: how-to/permits.md
     - name: Webhooks
       href: how-to/webhooks.md
+    - name: Generate a client
+      href: how-to/clients.md
     - name: Publik
       href: how-to/publik.md
     - name: Requests about personal data
@@ -72,6 +74,8 @@
       href: operate/kubernetes.md
 - name: Reference
   items:
+    - name: API conventions
+      href: reference/api.md
     - name: Settings
       href: reference/settings.md
     - name: Scanner snapshot

@@ -26,9 +26,22 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     }
 
     [Fact]
-    public async Task Tutorial_RunsWithCurlAndWithAGeneratedClient()
+    public async Task Tutorial_Runs()
     {
         await using var guide = OpenGuide("docs/tutorial.md");
+        await guide.RunToEndAsync(Cancellation);
+    }
+
+    [Fact]
+    public async Task ClientsGuide_GeneratesWorkingClientsAndPassesTheLinter()
+    {
+        // The guide adds data to every module, which would change what the other guides show.
+        await using var ownServer = new HowToServer();
+        await ownServer.InitializeAsync();
+        await using var bbb = await BbbDouble.StartAsync();
+        await using var guide = OpenGuide("docs/how-to/clients.md", ownServer.Api);
+        guide.Variables["BBB_URL"] = bbb.Address.ToString();
+        guide.Variables["BBB_SECRET"] = bbb.Secret;
         guide.Variables["TMPDIR"] = guide.Folder;
         await guide.RunToEndAsync(Cancellation);
     }
@@ -113,10 +126,11 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
         await guide.RunToEndAsync(Cancellation);
     }
 
-    private Document OpenGuide(string name)
+    private Document OpenGuide(string name, ApiProcess? api = null)
     {
-        var guide = new Document(name) { Replacements = { ["localhost:5080"] = server.Api.BaseAddress.Authority } };
-        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "data"), server.Api.DataPath);
+        api ??= server.Api;
+        var guide = new Document(name) { Replacements = { ["localhost:5080"] = api.BaseAddress.Authority } };
+        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "data"), api.DataPath);
         return guide;
     }
 }
