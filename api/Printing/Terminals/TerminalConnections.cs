@@ -101,16 +101,6 @@ internal sealed partial class TerminalConnections(
         grains.DeleteObjectReference<IPushObserver>(session.ObserverReference!);
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
-    {
-        foreach (var session in _sessions.Values)
-        {
-            session.AbortConnection();
-        }
-
-        await base.StopAsync(cancellationToken);
-    }
-
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         meters

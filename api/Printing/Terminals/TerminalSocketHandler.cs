@@ -4,6 +4,7 @@ namespace Actors.Api.Printing;
 internal sealed partial class TerminalSocketHandler(
     TerminalConnections connections,
     ConnectionRevalidator open,
+    IHostApplicationLifetime lifetime,
     ILogger<TerminalSocketMiddleware> logger
 )
 {
@@ -11,6 +12,11 @@ internal sealed partial class TerminalSocketHandler(
     public async Task RunAsync(TerminalSocket socket, CancellationToken aborted)
     {
         await using var abortRegistration = aborted.UnsafeRegister(
+            static socket => ((TerminalSocket)socket!).AbortConnection(),
+            socket
+        );
+        // Kestrel stops first and waits for open connections, which would use up the whole shutdown timeout.
+        await using var stopRegistration = lifetime.ApplicationStopping.UnsafeRegister(
             static socket => ((TerminalSocket)socket!).AbortConnection(),
             socket
         );

@@ -1,3 +1,6 @@
+using System.Net.WebSockets;
+using Microsoft.Extensions.Hosting;
+
 namespace Actors.Printing.Tests.Api;
 
 /// <summary>Tests terminals that connect over a plain WebSocket.</summary>
@@ -441,6 +444,22 @@ public sealed class TerminalTests(PrintApi api)
         using var response = await api.AnonymousClient.GetAsync("/print/qr".ToUri(), Cancellation);
 
         await PrintApi.AssertErrorAsync(response, HttpStatusCode.UpgradeRequired);
+    }
+
+    [Fact]
+    public async Task Connection_WhenShutdownBegins_IsDroppedWithoutAnErrorMessage()
+    {
+        await using var stopping = await PrintApi.StartAsync();
+        var (id, token) = await stopping.NewTerminalAsync();
+        await using var terminal = await WindowsTerminal.ConnectAsync(stopping.BaseAddress, token, Cancellation);
+        await ReadQrTokenAsync(terminal);
+
+        // This only announces the shutdown. Kestrel keeps running until the API is disposed.
+        stopping.Server.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
+
+        // print-winapp reconnects after a dropped connection, but exits after an error message.
+        await Assert.ThrowsAsync<WebSocketException>(() => terminal.ReadAsync(Cancellation));
+        await stopping.WaitForDisconnectAsync(id);
     }
 
     private static async Task<string> ReadQrTokenAsync(WindowsTerminal terminal) =>
