@@ -12,7 +12,7 @@ internal static class Examples
         {"err":0,"data":{"timestamp":"phoeceurj71","more":false,
         "events":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","event":"11111111-1111-4111-8111-111111111111",
         "reader":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","reader_name":"Door A","timestamp":1795350018.25,"type":"seen",
-        "outcome":"first","answer":"admitted","zone":"main"}],
+        "received":1795350020.5,"outcome":"first","answer":"admitted","zone":"main"}],
         "outcomes":{"11111111-1111-4111-8111-111111111111":{"outcome":"first","answer":"admitted","first":{
         "event":"11111111-1111-4111-8111-111111111111","reader":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f",
         "reader_name":"Door A","timestamp":1795350018.25}}},"epoch":"00000000-0000-0000-0000-000000000000"}}
@@ -20,12 +20,13 @@ internal static class Examples
 
     public const string ConfigurationResponse = """
         {"reader":{"uuid":"3d5c9e0a-7b21-4f6d-8e90-1a2b3c4d5e6f","name":"Door A","tally":true,
+        "id":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","gate":null,"direction":"entry",
         "readableMetadata":["seat"],"validityStart":null,"validityEnd":null,"zone":"main","supervisor":false,
         "holdsNames":false,"walkIns":false,"printsBadges":false},
         "lookupKey":"AAECAwQFBgcICQoLDA0ODw","barcodes":{"hasOnlineOnly":false},
         "snapshotKind":"--s","dataGeneration":0,"sendsTickets":true,"epoch":"00000000-0000-0000-0000-000000000000",
         "campaign":{"slug":"fair","name":"The fair"},"keys":[{"kty":"EC","crv":"P-256","kid":"ugpsPf-Oa44","x":"…",
-        "y":"…"}],"now":1795350020.5,
+        "y":"…","alg":"ES256","use":"sig"}],"now":1795350020.5,
         "rules":{"timeZone":"Europe/Paris","zones":{"main":{"name":null,"policy":"afterExit","max":null,"types":null,
         "windows":null,"dayEnds":"00:00","checkOut":false,"capacity":null,"refuseWhenFull":false}},
         "types":{"saturday":{"name":"Saturday","colour":null,
@@ -37,12 +38,6 @@ internal static class Examples
         "certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","revoked":false,"version":1795350000,"validityStart":null,
         "validityEnd":null,"type":"saturday","blocked":false,"note":null,"revision":1,
         "barcodes":["pX2v0cVdTnq1m4i3sZ8yQw"]}]}}
-        """;
-
-    public const string SnapshotHeader = """
-        {"format":1,"kind":"--s","logCursor":"phoeceurj71","feedCursor":"nhoecd0a1k2","pages":1,"tickets":120,
-        "entryLimit":5,"spare":3,"readers":[{"id":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","name":"Door A"}],
-        "terms":[{"policy":"afterExit","dayEnd":1795388400}],"conflicts":[]}
         """;
 
     public const string BarcodeLookupRequest = """{"barcode":"zzndgffgyw4tdgcacx6bb3bgemq69cxj"}""";
@@ -65,24 +60,6 @@ internal static class Examples
         {"err":0,"data":{"readers":[{"reader":"3f2504e0-4f89-41d3-9a0c-0305e82c3301","reader_name":"South door",
         "contact":1795350000.125}]}}
         """;
-
-    public const string PeerRegistrationRequest = """
-        {"key":"MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEYP7UuiVanTHJYet0xjVtaMBJuJI7Yfps5mliLmDyn7Z5A/4QCLi8maQa6elWKLxk8vGyDC1+n1F3o8KU1EYimQ==",
-        "calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7","code":"AL1:…"}]}
-        """;
-
-    public const string PeerResponse = """
-        {"err":0,"data":{"pass":{"text":"…","signature":"…"},"passKey":"MFkw…","revocations":{"text":"…",
-        "signature":"…"},
-        "phones":["7c9e6679-7425-80de-944b-e07fc1f90ae7"],"calls":[{"phone":"7c9e6679-7425-80de-944b-e07fc1f90ae7",
-        "code":"AL1:…","answers":"AL1:…"}]}}
-        """;
-
-    public const string RelayRequest =
-        """{"passes":[{"text":"…","signature":"…"}],"scans":[{"text":"…","signature":"…"}]}""";
-
-    public const string RelayResponse =
-        """{"err":0,"data":{"outcomes":{"11111111-1111-4111-8111-111111111111":"first"}}}""";
 
     public const string WalkInsRequest = """
         {"walkIns":[{"certificate":"6fa459ea-ee8a-4ca4-894e-db77e160355e","firstName":"Ada","surname":"Lovelace",

@@ -2,6 +2,7 @@ using Actors.Api.Demo;
 using Actors.Api.Pdf;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Tallying;
+using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Actors.Api.Tallying;
@@ -81,6 +82,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeErasureService>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<BulkScanService>();
+        services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());
         services.AddSingleton<CampaignService>();
         services.AddSingleton<CertificateService>();
         services.AddSingleton<EventOverviewService>();
@@ -107,8 +109,11 @@ public sealed class TallyingApiModule : IApiModule
         app.MapTickets();
         app.MapTicketFiles();
         app.MapReaders();
+        app.MapPasserelleReaders();
         app.MapCampaigns();
         app.MapCampaignLifecycle();
+        app.MapScanLog();
+        app.MapBulkScans();
         app.MapEntryRules();
         app.MapAttendance();
         app.MapStaffActions();

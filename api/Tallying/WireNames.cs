@@ -61,6 +61,8 @@ internal static class WireNames
 
     public static string Format(EntryPolicy policy) => s_policies[(int)policy];
 
+    public static string? FormatOrNull(ScanAnswer? answer) => answer is { } given ? Format(given) : null;
+
     /// <summary>Parses an answer. Returns null for a missing or unknown name.</summary>
     public static ScanAnswer? ParseAnswer(string? name)
     {

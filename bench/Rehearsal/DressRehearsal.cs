@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>
@@ -87,12 +85,8 @@ internal sealed class DressRehearsal(ComposeStack stack, RetryingClient admin, F
     {
         using var client = new LoadClient([ComposeStack.Address], first: 0, new ScanHistory(), stack.Token);
         var results = new CampaignResults(client, Festival.Slug);
-        var log = await results.ReadListAsync("events", CancellationToken.None);
-        var checker = new RehearsalChecker(
-            festival,
-            doors,
-            log.ConvertAll(row => row.Deserialize<LoggedEvent>(JsonSerializerOptions.Web)!)
-        );
+        var log = await results.ReadEventsAsync(CancellationToken.None);
+        var checker = new RehearsalChecker(festival, doors, log);
         PrintDoors(doors, checker);
         Console.WriteLine($"conflicts: {(await results.ReadConflictsAsync(CancellationToken.None)).Count}");
         Record("The answers", checker.CheckAnswers());

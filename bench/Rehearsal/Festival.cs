@@ -151,10 +151,10 @@ internal sealed class Festival(RetryingClient admin, int attendeeCount)
             zone,
             direction,
             gate = name,
-            enable_tallying = true,
-            offline_roster = true,
+            secret = reader,
+            offlineRoster = true,
         };
-        var response = await admin.PostAsync($"/qrcode/{Slug}/save-reader/{reader}", body);
-        return new Uri(response.GetProperty("data").GetProperty("url").GetString()!);
+        var response = await admin.PostAsync($"{Path}/readers", body);
+        return new Uri(response.GetProperty("url").GetString()!);
     }
 }

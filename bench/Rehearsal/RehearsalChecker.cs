@@ -25,19 +25,20 @@ internal sealed class RehearsalChecker
         _doors = doors;
         var types = festival.Attendees.ToDictionary(attendee => attendee.Id, attendee => attendee.Type);
         var rows = log.Where(row => row.Type != "reorder").ToList();
-        _scans = rows.ToDictionary(row => row.EventId, row => ToScan(row, types[row.CertificateId]));
+        _scans = rows.ToDictionary(row => row.Id, row => ToScan(row, types[row.CertificateId]));
         _admissions = new AdmissionChecker(
             festival.Rules,
             _scans,
-            rows.Select(row => new StoredScan(row.CertificateId, row.EventId, row.Outcome, row.Answer, row.Time))
+            rows.Select(row => new StoredScan(row.CertificateId, row.Id, row.GetOutcome(), row.Answer, row.Time))
         );
         var undone = rows.Where(row => row.Type == SimulatedScan.UndoType)
             .Select(row => row.RelatedEventId)
             .ToHashSet();
-        _answered = rows.FindAll(row => row.Answer is not (null or "unconfirmed") && !undone.Contains(row.EventId));
+        _answered = rows.FindAll(row => row.Answer is not (null or "unconfirmed") && !undone.Contains(row.Id));
     }
 
-    public int CountOfflineScans(Door door) => _answered.Count(row => row.ReaderId == door.Reader && row.Offline);
+    public int CountOfflineScans(Door door) =>
+        _answered.Count(row => row.ReaderId == ReaderRules.GetPublicId(door.Reader) && row.Offline);
 
     public IEnumerable<string> CheckAnswers() =>
         _doors
@@ -73,7 +74,7 @@ internal sealed class RehearsalChecker
         select $"The console reports {report[zone.Key]} for zone {zone.Key}, but the doors showed {seen}.";
 
     private static SimulatedScan ToScan(LoggedEvent row, string? ticketType) =>
-        new(row.CertificateId, row.EventId, row.ReaderId, row.ReaderTime, IsOnline: !row.Offline)
+        new(row.CertificateId, row.Id, row.ReaderId, row.ReaderTime, IsOnline: !row.Offline)
         {
             Type = row.Type == "refused" ? SimulatedScan.EntryType : row.Type,
             Zone = row.Zone,
@@ -86,7 +87,7 @@ internal sealed class RehearsalChecker
     {
         var shown = door.ShownAnswers.ToLookup(answer => answer.Ticket);
         var logged = _answered
-            .Where(row => row.ReaderId == door.Reader)
+            .Where(row => row.ReaderId == ReaderRules.GetPublicId(door.Reader))
             .OrderBy(row => row.ReaderTime)
             .ToLookup(row => row.CertificateId, row => row.Answer);
         return from ticket in shown.Select(scans => scans.Key).Union(logged.Select(scans => scans.Key))
@@ -100,7 +101,7 @@ internal sealed class RehearsalChecker
     /// <summary>An offline door can miss the entries at other doors, but must apply the ticket's type and day.</summary>
     private IEnumerable<string> CheckOfflineAnswer(LoggedEvent row)
     {
-        var scan = new CheckedScan(_scans[row.EventId], row.Answer, row.Time);
+        var scan = new CheckedScan(_scans[row.Id], row.Answer, row.Time);
         var expected = _festival.Rules.GetAnswer(scan, earlier: []);
         var wasInBefore = ListEntries()
             .Any(entry => entry.CertificateId == row.CertificateId && entry.Zone == row.Zone && entry.Time < row.Time);

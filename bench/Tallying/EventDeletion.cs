@@ -20,18 +20,30 @@ internal static class EventDeletion
         await MeasureAsync("at rest", door, tickets, () => Task.Delay(s_restDuration, TimeProvider.System));
         if (arguments is ["anonymise"])
         {
-            await MeasureAsync("anonymisation", door, tickets, () =>
-                EraseAsync(door.Client, "anonymise", "anonymised")
-            );
+            await MeasureAsync("anonymisation", door, tickets, () => AnonymiseAsync(door.Client));
         }
 
-        await MeasureAsync("deletion", door, tickets, () => EraseAsync(door.Client, "delete", "deleted"));
+        await MeasureAsync("deletion", door, tickets, () => DeleteAsync(door.Client));
     }
 
-    private static async Task EraseAsync(HttpClient client, string route, string finalStage)
+    private static async Task AnonymiseAsync(HttpClient client)
     {
-        using var response = await client.PostAsJsonAsync($"/api/campaigns/{Slug}/{route}", new { confirm = Slug });
+        using var response = await client.PostAsJsonAsync($"/api/campaigns/{Slug}/anonymise", new { confirm = Slug });
         response.EnsureSuccessStatusCode();
+        await WaitForStageAsync(client, "anonymised");
+    }
+
+    private static async Task DeleteAsync(HttpClient client)
+    {
+        using var response = await client.DeleteAsync(
+            new Uri($"/api/campaigns/{Slug}?confirm={Slug}", UriKind.Relative)
+        );
+        response.EnsureSuccessStatusCode();
+        await WaitForStageAsync(client, "deleted");
+    }
+
+    private static async Task WaitForStageAsync(HttpClient client, string finalStage)
+    {
         while (true)
         {
             var lifecycle = await client.GetFromJsonAsync<JsonElement>($"/api/campaigns/{Slug}/lifecycle");

@@ -60,19 +60,9 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("create"), Idempotent]
     Task<SaveReaderStatus> CreateAsync(ReaderInfo reader);
 
-    /// <summary>Sets the reader's name, gate, direction, zone and rights.</summary>
-    /// <param name="zone">The ID of an existing zone, or null to keep the zone.</param>
-    /// <param name="supervisor">Whether the reader may override refusals, or null to keep that setting.</param>
-    /// <param name="walkIns">Whether the reader may add walk-ins, or null to keep that setting.</param>
+    /// <summary>Changes the given settings, and keeps the others.</summary>
     [Alias("update"), Idempotent]
-    Task<ReaderInfo?> UpdateAsync(
-        string name,
-        string? gate,
-        ReaderDirection direction,
-        string? zone = null,
-        bool? supervisor = null,
-        bool? walkIns = null
-    );
+    Task<ReaderInfo?> UpdateAsync(ReaderChange change);
 
     /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
     [Alias("end"), Idempotent]

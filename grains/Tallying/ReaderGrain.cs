@@ -202,25 +202,8 @@ internal sealed partial class ReaderGrain(
         return await SaveAsync(reader);
     }
 
-    public Task<ReaderInfo?> UpdateAsync(
-        string name,
-        string? gate,
-        ReaderDirection direction,
-        string? zone = null,
-        bool? supervisor = null,
-        bool? walkIns = null
-    ) =>
-        ChangeAsync(reader =>
-            reader with
-            {
-                Name = name,
-                Gate = gate,
-                Direction = direction,
-                Zone = zone,
-                Supervisor = supervisor,
-                WalkIns = walkIns,
-            }
-        );
+    public Task<ReaderInfo?> UpdateAsync(ReaderChange change) =>
+        ChangeAsync(reader => ReaderRules.Apply(reader, change));
 
     public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
 

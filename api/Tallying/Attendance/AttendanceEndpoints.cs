@@ -39,9 +39,6 @@ internal static class AttendanceEndpoints
             )
             .WithName("listScans")
             .WithSummary("Lists an attendee's scans, newest first, including scans of their earlier certificates.");
-        read.MapGet("conflicts/open", ListOpenConflictsAsync)
-            .WithName("listOpenConflicts")
-            .WithSummary("Lists unresolved conflicts (entries that should have been refused), newest first.");
         read.MapGet("metadata-names", ListMetadataNamesAsync)
             .WithName("listMetadataNames")
             .WithSummary("Lists the metadata keys used by the 1,000 most recently changed certificates.");
@@ -96,14 +93,6 @@ internal static class AttendanceEndpoints
             new AttendeeQuery(status, zone, day, type),
             cancellationToken
         );
-
-    private static async Task<ListPage<OpenConflictLine>> ListOpenConflictsAsync(
-        Caller caller,
-        AttendanceService people,
-        string slug,
-        [AsParameters] ListQuery query,
-        CancellationToken cancellationToken
-    ) => (await people.ListOpenConflictsAsync(caller, slug, query, cancellationToken)).Select(OpenConflictLine.From);
 
     private static async Task<Attendance> GetAttendanceAsync(
         Caller caller,

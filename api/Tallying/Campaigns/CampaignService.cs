@@ -58,18 +58,27 @@ internal sealed class CampaignService(
         );
 
     /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
-    public Task<CampaignInfo> SaveCampaignAsync(Caller caller, string slug, SaveCampaign campaign) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+    public Task<(CampaignInfo Campaign, bool IsNew)> SaveCampaignAsync(
+        Caller caller,
+        string slug,
+        SaveCampaign campaign
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
         {
+            if (!TextRules.IsSlug(slug))
+            {
+                throw ProblemException.ForField("slug", Translatable("Use 1 to 64 characters from a-z, 0-9, - and _."));
+            }
+
             // A limited scope can name a campaign that does not exist, for example in the setting Oidc:Roles.
-            if (!caller.HasScope(TallyScopes.Admin) && await GetCampaignGrain(slug).GetAsync() is null)
+            var isNew = await GetCampaignGrain(slug).GetAsync() is null;
+            if (isNew)
             {
                 caller.EnsureScope(TallyScopes.Admin);
             }
 
             var saved = await StoreAsync(slug, campaign);
             cache.Invalidate(caller);
-            return saved;
+            return (saved, isNew);
         });
 
     /// <summary>Sets what the campaign's readers may see, and leaves its name and other settings unchanged.</summary>
@@ -134,14 +143,33 @@ internal sealed class CampaignService(
         return page;
     }
 
-    /// <summary>Reads a page of conflicts, in the order detected.</summary>
-    public async Task<ConflictPage> ReadConflictsAsync(Caller caller, string slug, long after, int limit)
+    /// <summary>Reads a page of conflicts, in the order detected. It is empty only at the end of the list.</summary>
+    /// <param name="isResolved">Whether to select the resolved conflicts or the open ones. Null selects both.</param>
+    public async Task<ConflictPage> ReadConflictsAsync(
+        Caller caller,
+        string slug,
+        bool? isResolved,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
     {
         caller.EnsureScope(TallyScopes.Read, slug);
-        var page = await GetCampaignGrain(slug).ReadConflictsAsync(after, limit)
-            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var page = new ConflictPage(after, More: true, []);
+
+        // Even without a filter, a stored page is empty if undos have removed all its conflicts.
+        while (page is { Conflicts.IsEmpty: true, More: true })
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var stored = await GetCampaignGrain(slug).ReadConflictsAsync(page.Cursor, limit)
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            page = stored with { Conflicts = [.. stored.Conflicts.Where(IsSelected)] };
+        }
+
         await audit.AddAccessAsync(caller, slug);
         return page;
+
+        bool IsSelected(ConflictInfo conflict) => isResolved is null || isResolved == conflict.ResolvedAt.HasValue;
     }
 
     /// <summary>Marks a conflict as resolved for all readers.</summary>
@@ -164,12 +192,6 @@ internal sealed class CampaignService(
 
     private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
     {
-        if (!TextRules.IsSlug(slug))
-        {
-            var error = Translatable("Use 1 to 64 characters from a-z, 0-9, - and _.");
-            throw new ProblemException(new Dictionary<string, LocalizableText[]> { ["slug"] = [error] });
-        }
-
         // The lifecycle is read from its table, because it outlives a deleted campaign.
         CampaignChecks.EnsureEditable(await lifecycles.GetAsync(slug, CancellationToken.None));
         var change = ToChange(campaign);
@@ -212,6 +234,7 @@ internal sealed class CampaignService(
         ProblemException.ThrowIfInvalid(campaign);
         var doors = new DoorSettings(
             ValidateNames(
+                "gates",
                 campaign.Gates,
                 Translatable(
                     "Enter at most {max} gates, each on one line of 1 to 100 characters.",
@@ -225,7 +248,7 @@ internal sealed class CampaignService(
         return new CampaignChange(campaign.Name, campaign.Capacity, doors);
     }
 
-    private static string[]? ValidateNames(string[]? names, LocalizableText error)
+    private static string[]? ValidateNames(string field, string[]? names, LocalizableText error)
     {
         if (names is null)
         {
@@ -234,7 +257,7 @@ internal sealed class CampaignService(
 
         if (names.Length > SaveCampaign.MaxGatesOrMetadataKeys || !Array.TrueForAll(names, IsValid))
         {
-            throw new ProblemException(Problem.Invalid, error);
+            throw ProblemException.ForField(field, error);
         }
 
         return [.. names.Distinct()];
@@ -244,6 +267,7 @@ internal sealed class CampaignService(
 
     private static string[]? ValidateFieldNames(string[]? names) =>
         ValidateNames(
+            "readableMetadata",
             names,
             Translatable(
                 "Enter at most {max} fields, each on one line of 1 to 100 characters.",

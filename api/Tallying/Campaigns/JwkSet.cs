@@ -1,18 +1,14 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Formats public keys as JWKs (RFC 7517).</summary>
-internal static class JwkSet
+/// <summary>A campaign's public signing keys, oldest first, as a JWK set (RFC 7517).</summary>
+internal sealed record JwkSet(IReadOnlyList<Jwk> Keys)
 {
-    /// <summary>Returns the value of a JWK set's <c>keys</c> property.</summary>
-    public static IEnumerable<object> Create(ImmutableArray<SigningKeyInfo> keys) =>
-        keys.Select(static key => new
-        {
-            Kty = "EC",
-            Crv = "P-256",
-            Alg = "ES256",
-            Use = "sig",
-            Kid = key.KeyId,
-            key.X,
-            key.Y,
-        });
+    public const string MediaType = "application/jwk-set+json";
+
+    public static JwkSet From(ImmutableArray<SigningKeyInfo> keys) =>
+        new([.. keys.Select(static key => new Jwk("EC", "P-256", "ES256", "sig", key.KeyId, key.X, key.Y))]);
 }
+
+/// <summary>A public key (RFC 7517).</summary>
+/// <param name="Kid">The key's ID, as in the header of the certificates that it has signed.</param>
+internal sealed record Jwk(string Kty, string Crv, string Alg, string Use, string Kid, string X, string Y);

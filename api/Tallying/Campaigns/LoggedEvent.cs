@@ -1,10 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>An event in a campaign's scan log, such as an entry, an exit or an undo.</summary>
-/// <param name="ReaderId">
-/// The reader that first uploaded the event. This is the reader's UUID if the caller's token has the tally.write scope,
-/// and its public ID otherwise.
-/// </param>
+/// <param name="ReaderId">The reader that first uploaded the event, or all zeros for a staff action.</param>
 /// <param name="ReaderName">The reader's name when the event was received.</param>
 /// <param name="Time">
 /// The scan time, corrected for the error of the reader's clock. It determines which scan was first.
@@ -14,9 +11,11 @@ namespace Actors.Api.Tallying;
 /// <c>seen</c> (an entry scan), <c>exit</c>, <c>undo</c>, <c>resolve</c> (a conflict was resolved), <c>refused</c> (the
 /// door refused by itself) or <c>reorder</c> (an entry that was uploaded late turned a later one into a conflict).
 /// </param>
-/// <param name="Outcome">
-/// The effect of the event when it was received, in the words of <c>/pointage/</c>. It never changes.
+/// <param name="Effect">
+/// What the event changed when it was received. For example, an entry that an offline door admitted is either
+/// <c>checkedIn</c> or a <c>conflict</c>. It never changes.
 /// </param>
+/// <param name="ConflictReason">For the effect <c>conflict</c>, the refusal that was due. Otherwise null.</param>
 /// <param name="Offset">
 /// How many seconds the reader's clock was behind the server's when the event was uploaded.
 /// </param>
@@ -34,7 +33,7 @@ namespace Actors.Api.Tallying;
 /// </param>
 /// <param name="Override">The refusals that a supervisor waived for this entry, or null.</param>
 public sealed record LoggedEvent(
-    Guid EventId,
+    Guid Id,
     Guid CertificateId,
     Guid ReaderId,
     string ReaderName,
@@ -42,7 +41,8 @@ public sealed record LoggedEvent(
     DateTimeOffset ReaderTime,
     DateTimeOffset ReceivedTime,
     string Type,
-    string Outcome,
+    ScanEffect Effect,
+    string? ConflictReason,
     double Offset,
     Guid? RelatedEventId,
     Guid? WinnerEventId,
@@ -51,4 +51,27 @@ public sealed record LoggedEvent(
     string Zone,
     string? Answer,
     IReadOnlyList<string>? Override
-);
+)
+{
+    internal static LoggedEvent From(TallyEvent logged) =>
+        new(
+            logged.EventId,
+            logged.CertificateId,
+            ReaderRules.GetPublicId(logged.ReaderId),
+            logged.ReaderName,
+            logged.Time,
+            logged.ReaderTime,
+            logged.ReceivedAt,
+            WireNames.Format(logged.Type),
+            logged.Summary.Effect,
+            WireNames.FormatOrNull(logged.Summary.ConflictReason),
+            logged.Offset.TotalSeconds,
+            logged.RelatedEventId,
+            logged.WinnerEventId,
+            logged.Offline,
+            logged.Gate,
+            logged.ZoneId,
+            WireNames.FormatOrNull(logged.Answer),
+            logged.Override?.Select(refusal => WireNames.Format(refusal)).ToArray()
+        );
+}

@@ -14,29 +14,26 @@ internal static class StatisticsEndpoints
             .RequireCampaignScope(TallyScopes.Read);
         campaigns
             .MapGet("statistics", GetStatisticsAsync)
-            .WithName("campaignStatistics")
-            .WithSummary("Returns the campaign's scan statistics and current occupancy.")
-            .Produces<StatisticsResponse>()
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .WithName("getCampaignStatistics")
+            .WithSummary("Returns the campaign's scan statistics and current occupancy.");
         campaigns
             .MapGet("statistics.csv", ExportCsvAsync)
-            .WithName("campaignStatisticsCsv")
+            .WithName("exportCampaignStatisticsCsv")
             .WithSummary("Exports scan statistics as CSV, in 15-minute intervals.")
             .WithDescription(
-                "The columns are `start` (UTC), `seen` (entry scans, whatever their outcome), `entries` "
+                "The columns are `start` (UTC), `seen` (entry scans, whatever their answer), `entries` "
                     + "(check-ins), `exits` (check-outs), `refused` (rejected scans) and `inside` (occupancy at the "
                     + "end of the interval). Entries, exits and occupancy are those of the main zone. The file has at "
                     + "most 672 rows, which is one week of intervals."
             )
-            .Produces(StatusCodes.Status200OK, contentType: "text/csv")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+            .ProducesFile("text/csv");
     }
 
     private static async Task<StatisticsResponse> GetStatisticsAsync(
         Caller caller,
         CampaignService tally,
         string slug
-    ) => ToResponse(await tally.GetStatisticsAsync(caller, slug), CampaignEndpoints.GetReaderIdMapper(caller, slug));
+    ) => ToResponse(await tally.GetStatisticsAsync(caller, slug));
 
     private static async Task<IResult> ExportCsvAsync(Caller caller, CampaignService tally, string slug) =>
         Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
@@ -60,23 +57,24 @@ internal static class StatisticsEndpoints
         return csv.ToString();
     }
 
-    private static StatisticsResponse ToResponse(CampaignStatistics counts, Func<Guid, Guid> readerId) =>
+    private static StatisticsResponse ToResponse(CampaignStatistics counts) =>
         new(
             Cursors.Format(counts.Cursor),
             counts.Seen,
             counts.Scans.Where(count => count.Summary.Effect == ScanEffect.CheckedIn).Sum(count => count.Count),
             counts.Reordered,
-            CountByOutcome(counts.Scans),
+            CountByAnswer(counts.Scans),
+            [.. GetBreakdown(counts.Scans)],
             [
                 .. counts.Readers.Select(r => new ReaderStatistics(
-                    readerId(r.ReaderId),
+                    ReaderRules.GetPublicId(r.ReaderId),
                     r.ReaderName,
                     r.Seen,
                     r.First,
                     r.LastReceivedAt
                 )),
             ],
-            counts.Hours,
+            [.. counts.Hours.Select(hour => new HourStatistics(hour.Start, hour.Seen, hour.First))],
             counts.Counters.Inside,
             counts.Counters.Entries,
             counts.Counters.Exits,
@@ -92,11 +90,24 @@ internal static class StatisticsEndpoints
             zone => new ZoneStatistics(zone.GetInsideAt(counters.CountedAt), zone.Entries, zone.Exits, zone.Capacity)
         );
 
-    private static Dictionary<string, long> CountByOutcome(IEnumerable<ScanCount> counts) =>
+    private static Dictionary<string, long> CountByAnswer(IEnumerable<ScanCount> counts) =>
         counts
-            .GroupBy(count => ScanOutcomes.From(count.Summary), count => count.Count)
-            .OrderBy(outcome => outcome.Key)
-            .ToDictionary(outcome => WireNames.Format(outcome.Key), outcome => outcome.Sum(), StringComparer.Ordinal);
+            .Where(count => count.Summary.Answer is not null)
+            .GroupBy(count => count.Summary.Answer!.Value, count => count.Count)
+            .OrderBy(answer => answer.Key)
+            .ToDictionary(answer => WireNames.Format(answer.Key), answer => answer.Sum(), StringComparer.Ordinal);
+
+    private static IEnumerable<ScanStatistics> GetBreakdown(IEnumerable<ScanCount> counts) =>
+        from count in counts
+        let scan = count.Summary
+        orderby scan.Type, scan.Answer, scan.Effect, scan.ConflictReason
+        select new ScanStatistics(
+            WireNames.Format(scan.Type),
+            WireNames.FormatOrNull(scan.Answer),
+            scan.Effect,
+            WireNames.FormatOrNull(scan.ConflictReason),
+            count.Count
+        );
 }
 
 /// <summary>The scan statistics of a campaign.</summary>
@@ -104,12 +115,13 @@ internal static class StatisticsEndpoints
 /// <param name="Seen">
 /// The number of entry scans in all zones, including those that the API refused but not those that a door refused.
 /// </param>
-/// <param name="Certificates">
-/// Despite its name, the number of check-ins in all zones that opened no conflict, including those undone later. A
-/// re-entry counts again.
+/// <param name="CheckIns">
+/// The number of check-ins in all zones that opened no conflict, including those undone later. A re-entry
+/// counts again.
 /// </param>
 /// <param name="Reordered">How many times a late upload turned a later check-in into a conflict.</param>
-/// <param name="Outcomes">The number of scans by outcome name.</param>
+/// <param name="Answers">The number of scans by what the door said, such as <c>admitted</c>.</param>
+/// <param name="Breakdown">The number of scans and undos by type, answer and effect.</param>
 /// <param name="Readers">The counts by reader, for at most 1,000 readers.</param>
 /// <param name="Hours">
 /// The scan counts per hour, by upload time. Hours without scans are omitted, and at most 168 hours are listed.
@@ -126,11 +138,12 @@ internal static class StatisticsEndpoints
 public sealed record StatisticsResponse(
     string Cursor,
     long Seen,
-    long Certificates,
+    long CheckIns,
     long Reordered,
-    IReadOnlyDictionary<string, long> Outcomes,
+    IReadOnlyDictionary<string, long> Answers,
+    IReadOnlyList<ScanStatistics> Breakdown,
     IReadOnlyList<ReaderStatistics> Readers,
-    IReadOnlyList<HourCount> Hours,
+    IReadOnlyList<HourStatistics> Hours,
     long Inside,
     long Entries,
     long Exits,
@@ -140,6 +153,14 @@ public sealed record StatisticsResponse(
     IReadOnlyDictionary<string, ZoneStatistics> Zones
 );
 
+/// <summary>The number of events that have these values in the scan log.</summary>
+public sealed record ScanStatistics(string Type, string? Answer, ScanEffect Effect, string? ConflictReason, long Count);
+
+/// <summary>The scan counts of one hour.</summary>
+/// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
+/// <param name="CheckIns">The number of scans that checked an attendee in.</param>
+public sealed record HourStatistics(DateTimeOffset Start, long Seen, long CheckIns);
+
 /// <summary>The counts of one zone.</summary>
 /// <param name="Inside">The number of certificates that are currently checked in.</param>
 /// <param name="Entries">The number of check-ins, including conflicts and excluding undone ones.</param>
@@ -148,14 +169,13 @@ public sealed record StatisticsResponse(
 public sealed record ZoneStatistics(long Inside, long Entries, long Exits, int? Capacity);
 
 /// <summary>The scan counts of one reader.</summary>
-/// <param name="ReaderId">The reader's UUID if the token has the tally.write scope, otherwise its public ID.</param>
 /// <param name="ReaderName">The reader's name at the time of its last scan.</param>
 /// <param name="Seen">The number of all entry scans, including duplicates and rejected ones.</param>
-/// <param name="First">The number of scans that checked an attendee in.</param>
+/// <param name="CheckIns">The number of scans that checked an attendee in.</param>
 public sealed record ReaderStatistics(
     Guid ReaderId,
     string ReaderName,
     long Seen,
-    long First,
+    long CheckIns,
     DateTimeOffset LastReceivedTime
 );

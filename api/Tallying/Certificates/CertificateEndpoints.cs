@@ -9,6 +9,7 @@ internal static class CertificateEndpoints
     public static void MapCertificates(this IEndpointRouteBuilder app)
     {
         var passerelle = app.MapGroup("/qrcode/{campaign}")
+            .AsForeignProtocol()
             .WithMetadata(Envelope.Instance)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -26,6 +27,7 @@ internal static class CertificateEndpoints
                     string campaign
                 ) => SaveAsync(http, caller, certificates, grains, rules, campaign, Guid.NewGuid().ToString())
             )
+            .Produces<Enveloped<PasserelleSavedCertificate>>()
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .AllowSignedUrls()
@@ -34,6 +36,7 @@ internal static class CertificateEndpoints
             .WithDescription("Each request creates another certificate. To retry safely, put a UUID in the path.");
         staff
             .MapPost("save-certificate/{uuid}", SaveAsync)
+            .Produces<Enveloped<PasserelleSavedCertificate>>()
             .WithExample(Examples.SaveCertificate, Examples.CertificateSaved)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .AllowSignedUrls()
@@ -48,6 +51,7 @@ internal static class CertificateEndpoints
             );
         staff
             .MapGet("get-certificate/{uuid}", GetAsync)
+            .Produces<Enveloped<PasserelleCertificate>>()
             .WithExample(response: Examples.CertificateResponse)
             .AllowSignedUrls()
             .WithName("getCertificate")
@@ -56,7 +60,8 @@ internal static class CertificateEndpoints
             .MapGet("get-qrcode/{uuid}", QrCodeAsync)
             .ProducesProblem(StatusCodes.Status401Unauthorized)
             .ProducesProblem(StatusCodes.Status403Forbidden)
-            .Produces(StatusCodes.Status200OK, contentType: "image/png", additionalContentTypes: "image/svg+xml")
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .ProducesFile("image/png", "image/svg+xml")
             .AllowSignedUrls()
             .WithName("getQrCode")
             .WithSummary("Returns a certificate's QR code as an image.")

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Actors.Api.Tallying;
 
 /// <summary>Builds the certificate responses for readers and staff.</summary>
@@ -10,7 +8,11 @@ internal static class CertificateResponses
     public static char GetCursorPrefix(bool withData) => withData ? 'c' : CursorPrefixWithoutData;
 
     /// <summary>Builds a page of changed certificates, with the content that a reader may hold.</summary>
-    public static object ToChangesPage(CertificateChanges changes, SnapshotContent content, CertificateSecret secret)
+    public static CertificateChangePage ToChangesPage(
+        CertificateChanges changes,
+        SnapshotContent content,
+        CertificateSecret secret
+    )
     {
         var items = changes.Certificates.Select(change => new CertificateChangeItem(
             change.Id,
@@ -30,54 +32,54 @@ internal static class CertificateResponses
             change.Revoked ? secret.GetReplacementId(change.Id) : null,
             change.Erased
         ));
-        return new
-        {
-            Cursor = Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)),
-            changes.More,
-            Certificates = items.ToList(),
-        };
+        return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
 
-    public static object ForReader(CertificateInfo certificate) =>
-        new
-        {
-            Certificate = certificate.Id,
-            Data = ToDictionary(certificate.Data),
-            ValidityStart = Times.Format(certificate.ValidityStart),
-            ValidityEnd = Times.Format(certificate.ValidityEnd),
+    public static FoundCertificate ForReader(CertificateInfo certificate) =>
+        new(
+            certificate.Id,
+            ToDictionary(certificate.Data),
+            Times.Format(certificate.ValidityStart),
+            Times.Format(certificate.ValidityEnd),
             certificate.Revoked,
             certificate.Version,
             certificate.Type,
             certificate.Blocked,
             certificate.Note,
-            certificate.Revision,
-        };
+            certificate.Revision
+        );
 
     /// <summary>Builds the response of the <c>get-certificate</c> endpoint, which includes the metadata.</summary>
-    public static object ForStaff(CertificateInfo certificate, CertificateLink link, string? barcodeHint) =>
-        new
-        {
-            Uuid = certificate.Id,
-            QrcodeUrl = link.QrCodeUrl,
+    public static PasserelleCertificate ForStaff(
+        CertificateInfo certificate,
+        CertificateLink link,
+        string? barcodeHint
+    ) =>
+        new(
+            certificate.Id,
+            link.QrCodeUrl,
             link.TicketUrl,
-            QrcodeText = certificate.QrText,
-            Data = ToDictionary(certificate.Data),
-            Metadata = ToDictionary(certificate.Metadata),
-            ValidityStart = Times.Format(certificate.ValidityStart),
-            ValidityEnd = Times.Format(certificate.ValidityEnd),
+            certificate.QrText,
+            ToDictionary(certificate.Data),
+            ToDictionary(certificate.Metadata),
+            Times.Format(certificate.ValidityStart),
+            Times.Format(certificate.ValidityEnd),
             certificate.Revoked,
             certificate.Version,
-            Code = link.ShortCode,
+            link.ShortCode,
             certificate.Type,
             certificate.Blocked,
             certificate.Note,
-            BarcodeCount = certificate.Barcodes?.Length ?? 0,
-            BarcodeHint = barcodeHint,
-        };
+            certificate.Barcodes?.Length ?? 0,
+            barcodeHint
+        );
 
     /// <summary>Builds the response of the <c>save-certificate</c> endpoint.</summary>
-    public static object ForSave(CertificateInfo certificate, CertificateLink link, string? barcodeHint) =>
-        new SavedCertificate(certificate.Id, link.QrCodeUrl, certificate.Barcodes?.Length, barcodeHint);
+    public static PasserelleSavedCertificate ForSave(
+        CertificateInfo certificate,
+        CertificateLink link,
+        string? barcodeHint
+    ) => new(certificate.Id, link.QrCodeUrl, certificate.Barcodes?.Length, barcodeHint);
 
     public static Dictionary<string, string> ToDictionary(ImmutableArray<TextPair> texts) =>
         texts.ToDictionary(text => text.Key, text => text.Value);
@@ -117,27 +119,4 @@ internal static class CertificateResponses
     }
 
     private static string[]? NullIfEmpty(string[] hashes) => hashes.Length > 0 ? hashes : null;
-
-    private sealed record SavedCertificate(
-        Guid Uuid,
-        string QrcodeUrl,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? BarcodeCount,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? BarcodeHint
-    );
-
-    private sealed record CertificateChangeItem(
-        Guid Certificate,
-        bool Revoked,
-        long Version,
-        string? ValidityStart,
-        string? ValidityEnd,
-        string? Type,
-        bool Blocked,
-        string? Note,
-        long Revision,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Barcodes,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased
-    );
 }

@@ -15,16 +15,21 @@ internal static class TallyingAuditPhrases
             "SetCheckedOffline",
             "PUT /api/campaigns/*"
         ),
-        new(Translatable("Added sample data"), "AddSampleEvent"),
+        new(Translatable("Added sample data"), "AddSampleEvent", "POST /api/sample-campaign"),
         new(Translatable("Removed sample data"), "RemoveSampleEvent"),
         new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
         new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),
         new(Translatable("Postponed anonymisation"), "PostponeAnonymisation", "PUT /api/campaigns/*/postponement"),
         new(Translatable("Anonymised an event"), "AnonymiseCampaign", "POST /api/campaigns/*/anonymise"),
-        new(Translatable("Deleted an event"), "DeleteCampaign", "POST /api/campaigns/*/delete"),
+        new(
+            Translatable("Deleted an event"),
+            "DeleteCampaign",
+            "DELETE /api/campaigns/*",
+            "POST /api/campaigns/*/delete"
+        ),
         new(Translatable("Saved a zone"), "SaveZone", "PUT /api/campaigns/*/zones/*"),
-        new(Translatable("Closed a zone"), "CloseZone"),
-        new(Translatable("Reopened a zone"), "ReopenZone"),
+        new(Translatable("Closed a zone"), "CloseZone", "POST /api/campaigns/*/zones/*/close"),
+        new(Translatable("Reopened a zone"), "ReopenZone", "POST /api/campaigns/*/zones/*/reopen"),
         new(Translatable("Saved a ticket type"), "SaveTicketType", "PUT /api/campaigns/*/ticket-types/*"),
         new(Translatable("Deleted a ticket type"), "DeleteTicketType", "DELETE /api/campaigns/*/ticket-types/*"),
         new(Translatable("Applied preset entry rules"), "ApplyPreset", "POST /api/campaigns/*/presets/*"),
@@ -103,7 +108,13 @@ internal static class TallyingAuditPhrases
             "POST /api/campaigns/*/check-out"
         ),
         new(Translatable("Added a walk-in"), "POST /pointage/walk-ins"),
-        new(Translatable("Viewed scans"), "ListLatestScans", "ReadEvents", "GET /api/campaigns/*/events"),
+        new(
+            Translatable("Viewed scans"),
+            "ListLatestScans",
+            "ReadEvents",
+            "GET /api/campaigns/*/events",
+            "GET /api/campaigns/*/latest-scans"
+        ),
         new(Translatable("Undid a scan"), "UndoScan", "POST /api/campaigns/*/certificates/*/scans/*/undo"),
         new(Translatable("Voided a scanner’s scans"), "VoidScans", "POST /api/campaigns/*/readers/*/void"),
         new(
@@ -124,6 +135,7 @@ internal static class TallyingAuditPhrases
             Translatable("Saved a scanner"),
             "SaveReader",
             "UpdateReader",
+            "PATCH /api/campaigns/*/readers/*",
             "PUT /api/campaigns/*/readers/*",
             "POST /qrcode/*/save-reader/*"
         ),

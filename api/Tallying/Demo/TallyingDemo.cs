@@ -35,11 +35,11 @@ internal sealed class TallyingDemo : IModuleDemo
             var body = new
             {
                 name,
-                enable_tallying = true,
-                offline_roster = true,
-                readable_metadatas = "seat",
+                secret = reader,
+                offlineRoster = true,
+                readableMetadata = new List<string> { "seat" },
             };
-            await demo.Server.SendAsync(HttpMethod.Post, $"/qrcode/{Campaign}/save-reader/{reader}", body);
+            await demo.Server.SendAsync(HttpMethod.Post, $"/api/campaigns/{Campaign}/readers", body);
         }
 
         return

@@ -1,15 +1,13 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>Endpoints that archive, copy, anonymise and delete campaigns.</summary>
 internal static class CampaignLifecycleEndpoints
 {
-    private const string ConfirmationExample = """{"confirm":"spring-fair-2027"}""";
-
     public static void MapCampaignLifecycle(this IEndpointRouteBuilder app)
     {
-        var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .WithTags("Campaigns")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+        var campaign = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
         campaign
             .MapGet(
                 "lifecycle",
@@ -29,8 +27,7 @@ internal static class CampaignLifecycleEndpoints
             .WithName("archiveCampaign")
             .WithSummary("Archives a campaign, or takes it out of the archive.")
             .WithDescription("An archived campaign accepts no new tickets, readers or rules. Its readers keep working.")
-            .WithExample("""{"isArchived":true}""")
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .WithExample("""{"isArchived":true}""");
         campaign
             .MapPut(
                 "postponement",
@@ -41,7 +38,6 @@ internal static class CampaignLifecycleEndpoints
             .WithName("postponeAnonymisation")
             .WithSummary("Keeps retention from anonymising a campaign or its tickets before a given day.")
             .WithExample("""{"until":"2028-06-01"}""")
-            .ProducesProblem(StatusCodes.Status400BadRequest)
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPost("anonymise", AnonymiseAsync)
@@ -49,18 +45,16 @@ internal static class CampaignLifecycleEndpoints
             .WithName("anonymiseCampaign")
             .WithSummary("Removes all personal data from a campaign for good, and keeps its counts and rules.")
             .WithDescription("The work continues in the background. Poll the URL in `Location` for its stage.")
-            .WithExample(ConfirmationExample)
-            .Produces<CampaignLifecycleView>(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .WithExample("""{"confirm":"spring-fair-2027"}""");
         campaign
-            .MapPost("delete", DeleteAsync)
+            .MapDelete("", DeleteAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteCampaign")
             .WithSummary("Deletes a campaign with its tickets, readers and scans for good. Its slug stays reserved.")
-            .WithDescription("The work continues in the background. Poll the URL in `Location` for its stage.")
-            .WithExample(ConfirmationExample)
-            .Produces<CampaignLifecycleView>(StatusCodes.Status202Accepted)
-            .ProducesProblem(StatusCodes.Status400BadRequest);
+            .WithDescription(
+                "Repeat the slug in `confirm`. The work continues in the background. Poll the URL in `Location` for "
+                    + "its stage."
+            );
         campaign
             .MapPost("copy", CopyAsync)
             .RequireScope(TallyScopes.Admin)
@@ -68,26 +62,24 @@ internal static class CampaignLifecycleEndpoints
             .WithSummary("Creates a campaign with the settings and rules of another, but without attendees or scans.")
             .WithDescription("Repeating the same request returns the same copy.")
             .WithExample("""{"name":"Spring fair 2028","startDate":"2028-04-07","withReaders":true}""")
-            .Produces<CopiedCampaign>(StatusCodes.Status201Created)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
-    private static async Task<IResult> AnonymiseAsync(
+    private static async Task<Accepted<CampaignLifecycleView>> AnonymiseAsync(
         Caller caller,
         CampaignLifecycleService service,
         string slug,
-        EraseCampaignRequest body
-    ) => Accepted(slug, await service.AnonymiseCampaignAsync(caller, slug, body.Confirm));
+        AnonymiseCampaignRequest body
+    ) => ToAccepted(slug, await service.AnonymiseCampaignAsync(caller, slug, body.Confirm));
 
-    private static async Task<IResult> DeleteAsync(
+    private static async Task<Accepted<CampaignLifecycleView>> DeleteAsync(
         Caller caller,
         CampaignLifecycleService service,
         string slug,
-        EraseCampaignRequest body
-    ) => Accepted(slug, await service.DeleteCampaignAsync(caller, slug, body.Confirm));
+        string confirm
+    ) => ToAccepted(slug, await service.DeleteCampaignAsync(caller, slug, confirm));
 
-    private static async Task<IResult> CopyAsync(
+    private static async Task<Created<CopiedCampaign>> CopyAsync(
         Caller caller,
         CampaignLifecycleService service,
         string slug,
@@ -95,20 +87,20 @@ internal static class CampaignLifecycleEndpoints
     )
     {
         var copy = await service.CopyCampaignAsync(caller, slug, body);
-        return Results.Created($"/api/campaigns/{copy.Slug}", copy);
+        return TypedResults.Created($"/api/campaigns/{copy.Slug}", copy);
     }
 
-    private static IResult Accepted(string slug, CampaignLifecycleView lifecycle) =>
-        Results.Accepted($"/api/campaigns/{slug}/lifecycle", lifecycle);
+    private static Accepted<CampaignLifecycleView> ToAccepted(string slug, CampaignLifecycleView lifecycle) =>
+        TypedResults.Accepted($"/api/campaigns/{slug}/lifecycle", lifecycle);
 }
 
 /// <summary>The request to archive a campaign, or to take it out of the archive.</summary>
-public sealed record ArchiveCampaignRequest(bool? IsArchived = null);
+public sealed record ArchiveCampaignRequest(bool IsArchived);
 
 /// <summary>The request to postpone a campaign's anonymisation.</summary>
 /// <param name="Until">The earliest day of the anonymisation, at most two years ahead.</param>
-public sealed record PostponeAnonymisationRequest(DateOnly? Until = null);
+public sealed record PostponeAnonymisationRequest(DateOnly Until);
 
-/// <summary>The request to anonymise or delete a campaign.</summary>
+/// <summary>The request to anonymise a campaign.</summary>
 /// <param name="Confirm">The campaign's slug again, because the operation cannot be undone.</param>
-public sealed record EraseCampaignRequest(string? Confirm = null);
+public sealed record AnonymiseCampaignRequest(string Confirm);

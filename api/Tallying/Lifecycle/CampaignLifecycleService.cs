@@ -43,11 +43,9 @@ internal sealed class CampaignLifecycleService(
             .ToList();
     }
 
-    public Task<CampaignLifecycleView> ArchiveCampaignAsync(Caller caller, string slug, bool? isArchived) =>
-        ChangeAsync(caller, slug, isArchived is false ? $"{slug} unarchived" : $"{slug} archived", grain =>
-            isArchived is { } value
-                ? grain.SetArchivedAsync(value)
-                : throw Invalid(Translatable("Set 'isArchived' to true or false."))
+    public Task<CampaignLifecycleView> ArchiveCampaignAsync(Caller caller, string slug, bool isArchived) =>
+        ChangeAsync(caller, slug, isArchived ? $"{slug} archived" : $"{slug} unarchived", grain =>
+            grain.SetArchivedAsync(isArchived)
         );
 
     /// <param name="until">The day on which the anonymisation may happen at the earliest.</param>
@@ -59,7 +57,10 @@ internal sealed class CampaignLifecycleService(
             var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), timeZone).DateTime);
             if (until is not { } day || day <= today || day > today.AddYears(MaxPostponementYears))
             {
-                throw Invalid(Translatable("Choose a day within the next {years} years.", MaxPostponementYears));
+                throw ProblemException.ForField(
+                    "until",
+                    Translatable("Choose a day within the next {years} years.", MaxPostponementYears)
+                );
             }
 
             return await grain.PostponeAsync(DayEnds.ToInstant(day, TimeOnly.MinValue, timeZone));
@@ -95,8 +96,6 @@ internal sealed class CampaignLifecycleService(
             copied => $"{copied.Slug} from {slug}"
         );
 
-    private static ProblemException Invalid(LocalizableText detail) => new(Problem.Invalid, detail);
-
     private static string ValidateSlug(string slug) =>
         TextRules.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
@@ -114,7 +113,7 @@ internal sealed class CampaignLifecycleService(
             grain =>
                 confirm?.Trim() == slug
                     ? grain.RequestErasureAsync(erasure)
-                    : throw Invalid(Translatable("To confirm, enter “{slug}”.", slug)),
+                    : throw ProblemException.ForField("confirm", Translatable("To confirm, enter “{slug}”.", slug)),
             action
         );
 

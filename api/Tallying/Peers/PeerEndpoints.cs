@@ -13,21 +13,14 @@ internal static class PeerEndpoints
         pages
             .MapPost("/pointage/peers", RegisterPhoneAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRegistrationBytes))
-            .WithExample(Examples.PeerRegistrationRequest, Examples.PeerResponse)
-            .WithName("readerPeers")
-            .WithSummary("Registers a phone for direct connections to the campaign's other phones.")
-            .WithDescription(
-                "Returns a signed credential (`pass`) that the phone shows to other phones, and the phones that "
-                    + "are online. WebRTC signalling messages are exchanged in `calls`."
-            );
+            .ExcludeFromDescription();
         pages
             .MapPost("/pointage/relay", RelayAsync)
             .WithMetadata(new RequestSizeLimitAttribute(MaxRelayBytes))
-            .WithExample(Examples.RelayRequest, Examples.RelayResponse)
-            .WithName("relayScans")
-            .WithSummary("Uploads scans signed by other phones. Each scan is attributed to the reader that made it.");
+            .ExcludeFromDescription();
     }
 
+    /// <summary>Returns a phone's signed pass and the phones that are online, and relays WebRTC signalling.</summary>
     private static async Task<IResult> RegisterPhoneAsync(HttpContext http, PeerService peers, string? uuid)
     {
         var (reader, problem) = await peers.AuthorizeReaderAsync(http, uuid);
@@ -41,6 +34,7 @@ internal static class PeerEndpoints
         return Envelope.Success(await peers.RegisterPhoneAsync(reader, body, network));
     }
 
+    /// <summary>Uploads scans signed by other phones. Each scan is attributed to the reader that made it.</summary>
     private static async Task<IResult> RelayAsync(HttpContext http, PeerService peers, string? uuid)
     {
         var (reader, problem) = await peers.AuthorizeReaderAsync(http, uuid);

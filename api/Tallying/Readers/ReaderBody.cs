@@ -2,15 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>The request body that creates or updates a reader.</summary>
+/// <summary>The request body of Passerelle's <c>save-reader</c>.</summary>
 internal sealed class ReaderBody : ValidityBody
 {
-    private const int MaxReadableKeys = 64;
-    private const int MaxKeyOrGateLength = 100;
-
-    public static LocalizableText WalkInsNeedTallying { get; } =
-        Translatable("Only a scanner that checks attendees in can add walk-ins. Set 'enable_tallying' to true.");
-
     public string? Name { get; set; }
 
     [JsonConverter(typeof(NamesConverter)), AlternativeNames("readableMetadata")]
@@ -65,24 +59,24 @@ internal sealed class ReaderBody : ValidityBody
             );
         }
 
-        if (
-            ReadableMetadatas.Length > MaxReadableKeys
-            || !ReadableMetadatas.All(key => key.Length is > 0 and <= MaxKeyOrGateLength && TextRules.IsSingleLine(key))
-        )
+        if (!ReaderChangeParser.AreValidKeys(ReadableMetadatas))
         {
             yield return Translatable(
                 "'readable_metadatas' must have at most {keys} keys of 1 to {max} characters.",
-                MaxReadableKeys,
-                MaxKeyOrGateLength
+                ReaderChangeParser.MaxReadableKeys,
+                ReaderChangeParser.MaxKeyOrGateLength
             );
         }
 
-        if (!string.IsNullOrEmpty(Gate) && (Gate.Length > MaxKeyOrGateLength || !TextRules.IsValidName(Gate)))
+        if (
+            !string.IsNullOrEmpty(Gate)
+            && (Gate.Length > ReaderChangeParser.MaxKeyOrGateLength || !TextRules.IsValidName(Gate))
+        )
         {
             yield return Translatable(
                 "'{field}' must be a single line of 1 to {max} characters.",
                 "gate",
-                MaxKeyOrGateLength
+                ReaderChangeParser.MaxKeyOrGateLength
             );
         }
 
@@ -93,7 +87,9 @@ internal sealed class ReaderBody : ValidityBody
 
         if (WalkIns is true && EnableTallying is not true)
         {
-            yield return WalkInsNeedTallying;
+            yield return Translatable(
+                "Only a scanner that checks attendees in can add walk-ins. Set 'enable_tallying' to true."
+            );
         }
     }
 }

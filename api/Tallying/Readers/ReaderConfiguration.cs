@@ -21,7 +21,7 @@ internal sealed class ReaderConfiguration(
     private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
-    public async Task<object> CreateAsync(ReaderInfo reader)
+    public async Task<ReaderConfigurationResponse> CreateAsync(ReaderInfo reader)
     {
         if (!reader.Tally)
         {
@@ -34,36 +34,34 @@ internal sealed class ReaderConfiguration(
         var content = SnapshotContent.For(reader, campaign.Doors);
         var (barcodeKinds, generation, printsBadges) = await ReadStoredStateAsync(reader);
         var hasOnlineOnly = barcodeKinds.HasGuessable && !content.HasGuessableBarcodes;
-        return new
-        {
-            Reader = new
-            {
-                Uuid = reader.Id,
-                Id = ReaderRules.GetPublicId(reader.Id),
+        return new(
+            new ConfiguredReader(
+                Uuid: reader.Id,
+                Id: ReaderRules.GetPublicId(reader.Id),
                 reader.Name,
                 reader.Tally,
                 ReaderRules.ApplyCampaignPermissions(reader, campaign.Doors).ReadableMetadata,
                 reader.Gate,
-                Direction = WireNames.Format(reader.Direction),
-                ValidityStart = Times.Format(reader.ValidityStart),
-                ValidityEnd = Times.Format(reader.ValidityEnd),
-                Zone = reader.ZoneId,
-                Supervisor = reader.Supervisor is true,
-                HoldsNames = content.HasNames,
-                WalkIns = reader.WalkIns is true,
-                PrintsBadges = printsBadges,
-            },
-            Campaign = new { campaign.Slug, campaign.Name },
-            Keys = JwkSet.Create(campaign.Keys),
-            Now = Times.ToUnixSeconds(time.GetUtcNow()),
-            Rules = DescribeRules(currentRules),
-            LookupKey = Base64Url.EncodeToString(secret.GetLookupKey()),
-            Barcodes = barcodeKinds.HasAny ? new { HasOnlineOnly = hasOnlineOnly } : null,
-            SnapshotKind = content.GetKind(generation),
-            DataGeneration = generation,
-            SendsTickets = mailServer.Current.IsSendingEnabled,
-            Epoch = epochs.Current?.Id,
-        };
+                Direction: WireNames.Format(reader.Direction),
+                ValidityStart: Times.Format(reader.ValidityStart),
+                ValidityEnd: Times.Format(reader.ValidityEnd),
+                Zone: reader.ZoneId,
+                Supervisor: reader.Supervisor is true,
+                HoldsNames: content.HasNames,
+                WalkIns: reader.WalkIns is true,
+                PrintsBadges: printsBadges
+            ),
+            new ConfiguredCampaign(campaign.Slug, campaign.Name),
+            JwkSet.From(campaign.Keys).Keys,
+            Now: Times.ToUnixSeconds(time.GetUtcNow()),
+            Rules: DescribeRules(currentRules),
+            LookupKey: Base64Url.EncodeToString(secret.GetLookupKey()),
+            Barcodes: barcodeKinds.HasAny ? new ConfiguredBarcodes(hasOnlineOnly) : null,
+            SnapshotKind: content.GetKind(generation),
+            DataGeneration: generation,
+            SendsTickets: mailServer.Current.IsSendingEnabled,
+            Epoch: epochs.Current?.Id
+        );
     }
 
     /// <summary>
@@ -90,35 +88,28 @@ internal sealed class ReaderConfiguration(
         }
     }
 
-    private static object DescribeRules(EntryRules rules) =>
-        new
-        {
+    private static ConfiguredRules DescribeRules(EntryRules rules) =>
+        new(
             rules.Event.TimeZone,
-            Zones = rules.Zones.ToDictionary(zone => zone.Id, DescribeZone),
-            Types = rules.Types.ToDictionary(type => type.Id, DescribeType),
-        };
+            Zones: rules.Zones.ToDictionary(zone => zone.Id, DescribeZone),
+            Types: rules.Types.ToDictionary(type => type.Id, DescribeType)
+        );
 
-    private static object DescribeZone(Zone zone) =>
-        new
-        {
+    private static ConfiguredZone DescribeZone(Zone zone) =>
+        new(
             zone.Name,
-            Policy = WireNames.Format(zone.Policy),
+            Policy: WireNames.Format(zone.Policy),
             zone.Max,
             zone.Types,
-            Windows = DescribeWindows(zone.Windows),
-            DayEnds = zone.DayEnds.ToString("HH:mm", CultureInfo.InvariantCulture),
+            Windows: DescribeWindows(zone.Windows),
+            DayEnds: zone.DayEnds.ToString("HH:mm", CultureInfo.InvariantCulture),
             zone.CheckOut,
             zone.Capacity,
-            zone.RefuseWhenFull,
-        };
+            zone.RefuseWhenFull
+        );
 
-    private static object DescribeType(TicketType type) =>
-        new
-        {
-            type.Name,
-            type.Colour,
-            Windows = DescribeWindows(type.Windows),
-        };
+    private static ConfiguredTicketType DescribeType(TicketType type) =>
+        new(type.Name, type.Colour, Windows: DescribeWindows(type.Windows));
 
     private static DateTime[][]? DescribeWindows(TimeWindow[]? windows) =>
         windows?.Select(window => new[] { window.From.UtcDateTime, window.Until.UtcDateTime }).ToArray();

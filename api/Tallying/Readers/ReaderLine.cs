@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>An item in the list of readers.</summary>
-/// <param name="ReaderId">The reader's public ID, which is not a credential.</param>
+/// <summary>A reader's settings and activity.</summary>
+/// <param name="Id">The reader's public ID, which is not a credential.</param>
 /// <param name="Status">
 /// <c>unused</c>, <c>online</c>, <c>offline</c>, <c>early</c> (not valid yet), <c>ended</c> (expired) or
 /// <c>verifying</c> (may verify certificates but not record scans).
@@ -12,12 +12,16 @@ namespace Actors.Api.Tallying;
 /// <param name="Zone">The ID of the reader's zone.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
 /// <param name="WalkIns">Whether the reader may add walk-ins.</param>
+/// <param name="Tally">Whether the reader records scans. Otherwise it only verifies certificates.</param>
+/// <param name="FollowsCampaign">Whether the reader has the campaign's permissions instead of its own.</param>
+/// <param name="ReadableMetadata">The metadata keys that the reader may read, within the campaign's limit.</param>
+/// <param name="OfflineRoster">Whether the reader may download all names, within the campaign's limit.</param>
 /// <param name="SpeedWarningAt">
 /// When the reader last scanned faster than people can walk, or null. It is cleared after 24 hours, by voiding the
 /// reader's scans, or by dismissing the warning.
 /// </param>
 public sealed record ReaderLine(
-    Guid ReaderId,
+    Guid Id,
     string Name,
     string? Gate,
     string Direction,
@@ -30,5 +34,11 @@ public sealed record ReaderLine(
     string Zone,
     bool Supervisor,
     bool WalkIns,
+    bool Tally,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    bool FollowsCampaign,
+    IReadOnlyList<string> ReadableMetadata,
+    bool OfflineRoster,
     DateTimeOffset? SpeedWarningAt = null
 );

@@ -9,6 +9,7 @@ namespace Actors.Api.Tallying;
 public sealed class ReaderService(
     IGrainFactory grains,
     CampaignStore store,
+    EntryRulesLookup rules,
     SpeedWarningStore speedWarnings,
     IReaderBadgePrinting badges,
     PollCache cache,
@@ -50,91 +51,74 @@ public sealed class ReaderService(
     {
         caller.EnsureScope(TallyScopes.Read, slug);
         var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
-        return lines.Find(line => line.ReaderId == readerId);
+        return lines.Find(line => line.Id == readerId);
     }
 
-    /// <summary>
-    /// Creates a reader that can record scans. The campaign's settings determine which attendee data it can see.
-    /// </summary>
-    /// <param name="uuid">
-    /// The UUID for the new reader, or null to generate one. Passing a random UUID makes the call idempotent.
-    /// </param>
-    public Task<ReaderLink> AddReaderAsync(Caller caller, string slug, ReaderSettings settings, Guid? uuid) =>
-        audit.DoForCampaignAsync(
+    public async Task<ReaderLine> GetReaderAsync(
+        Caller caller,
+        string slug,
+        string readerId,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var reader = await GetStoredAsync(await GetUuidAsync(slug, readerId));
+        return await DescribeAsync(reader, cancellationToken);
+    }
+
+    /// <summary>Adds a reader's activity to its settings, and leaves out its UUID.</summary>
+    /// <remarks>The caller checks the scope.</remarks>
+    internal async Task<ReaderLine> DescribeAsync(ReaderInfo reader, CancellationToken cancellationToken) =>
+        (await DescribeAllAsync(reader.Campaign, [reader], cancellationToken))[0];
+
+    /// <summary>Creates a reader. The call is idempotent if the request has a secret.</summary>
+    public async Task<ReaderLink> AddReaderAsync(Caller caller, string slug, CreateReaderRequest request)
+    {
+        var reader = await audit.DoForCampaignAsync(
             caller,
             TallyScopes.Write,
             slug,
             slug,
-            async () =>
-            {
-                if (uuid == Guid.Empty)
-                {
-                    throw new ProblemException(Problem.Invalid, Translatable("'uuid' must not be all zeros."));
-                }
-
-                await grains.EnsureCampaignIsEditableAsync(slug);
-                var campaign = ValidateSlug(slug);
-                var (name, gate, direction) = ParseSettings(settings);
-                var reader = new ReaderInfo(
-                    campaign,
-                    name,
-                    [],
-                    Tally: true,
-                    OfflineRoster: false,
-                    ValidityStart: null,
-                    ValidityEnd: null,
-                    gate,
-                    direction,
-                    FollowsCampaign: true,
-                    Zone: await grains.ValidateReaderZoneAsync(campaign, settings.Zone),
-                    Supervisor: settings.Supervisor,
-                    WalkIns: settings.WalkIns
-                );
-                var id = uuid ?? Guid.NewGuid();
-                var status = await grains.GetReaderGrain(id).CreateAsync(reader);
-                cache.Invalidate(caller);
-                if (TallyProblems.FromStatus(status) is { } problem)
-                {
-                    throw new ProblemException(problem);
-                }
-
-                return ToLink(caller, await grains.GetReaderGrain(id).GetAsync());
-            },
+            () => CreateAsync(ValidateSlug(slug), request),
             FormatAuditSubject
         );
+        cache.Invalidate(caller);
+        return ReaderLink.From(caller, reader);
+    }
 
     /// <summary>Returns the URL that opens a reader. The call is audited because the URL is a credential.</summary>
-    public Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).GetAsync());
+    public async Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
+        ReaderLink.From(
+            caller,
+            await WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).GetAsync())
+        );
 
-    public Task<ReaderLink> UpdateReaderAsync(Caller caller, string slug, string readerId, ReaderSettings settings) =>
-        WithReaderAsync(caller, slug, readerId, async id =>
+    public Task<ReaderInfo> UpdateReaderAsync(
+        Caller caller,
+        string slug,
+        string readerId,
+        ChangeReaderRequest request
+    ) => WithReaderAsync(caller, slug, readerId, async id =>
         {
-            var (name, gate, direction) = ParseSettings(settings);
-            var zone = await grains.ValidateReaderZoneAsync(slug, settings.Zone);
-            if (settings.WalkIns is true && await grains.GetReaderGrain(id).GetAsync() is { Tally: false })
-            {
-                throw new ProblemException(Problem.Invalid, ReaderBody.WalkInsNeedTallying);
-            }
-
-            return await grains
-                .GetReaderGrain(id)
-                .UpdateAsync(name, gate, direction, zone, settings.Supervisor, settings.WalkIns);
+            var campaign = await grains.GetCampaignOrThrowAsync(slug);
+            var current = ReaderRules.ApplyCampaignPermissions(await GetStoredAsync(id), campaign.Doors);
+            return await grains.GetReaderGrain(id).UpdateAsync(await ParseChangeAsync(request, current));
         });
 
-    public Task<ReaderLink> EndReaderAsync(Caller caller, string slug, string readerId) =>
+    public Task<ReaderInfo> EndReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).EndAsync());
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
-    public Task<ReaderLink> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
+    public Task<ReaderInfo> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).ReopenAsync());
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
     /// the replacement has expired too.
     /// </summary>
-    public Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, async id =>
+    public async Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId)
+    {
+        var reader = await WithReaderAsync(caller, slug, readerId, async id =>
         {
             var replacement = await grains.GetReaderGrain(id).ReplaceAsync();
             if (replacement is not null)
@@ -144,36 +128,61 @@ public sealed class ReaderService(
 
             return replacement;
         });
+        return ReaderLink.From(caller, reader);
+    }
 
-    public Task<ReaderLink> DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
+    public Task DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
         WithReaderAsync(caller, slug, readerId, async id =>
         {
             await grains.GetReaderGrain(id).DismissSpeedWarningAsync();
             return await grains.GetReaderGrain(id).GetAsync();
         });
 
-    private static string FormatAuditSubject(ReaderLink link) => $"reader {link.ReaderId} {link.Name}";
+    private static string FormatAuditSubject(ReaderInfo reader) =>
+        $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}";
 
     private static string ValidateSlug(string slug) =>
         TextRules.IsSlug(slug) ? slug : throw new ProblemException(TallyProblems.CampaignUnknown);
 
-    private static ReaderLink ToLink(Caller caller, ReaderInfo? reader)
+    private static Guid ParseSecret(string secret) =>
+        Uuids.TryParse(secret, out var uuid) && uuid != Guid.Empty
+            ? uuid
+            : throw ProblemException.ForField("secret", Translatable("'secret' must be a random UUID."));
+
+    private async Task<ReaderInfo> CreateAsync(string slug, CreateReaderRequest request)
     {
-        if (reader is null)
+        ProblemException.ThrowIfInvalid(request);
+        var id = request.Secret is null ? Guid.NewGuid() : ParseSecret(request.Secret);
+        await grains.EnsureCampaignIsEditableAsync(slug);
+        var defaults = new ReaderInfo(
+            slug,
+            request.Name,
+            ReadableMetadata: [],
+            Tally: true,
+            OfflineRoster: false,
+            ValidityStart: null,
+            ValidityEnd: null,
+            FollowsCampaign: true
+        );
+        var change = await ParseChangeAsync(request.ToChange(), defaults);
+        var status = await grains.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
+        if (TallyProblems.FromStatus(status) is { } problem)
         {
-            throw new ProblemException(TallyProblems.ReaderUnknown);
+            throw new ProblemException(problem);
         }
 
-        var url = ReaderEndpoints.GetUrl(caller, reader.Campaign, reader.Id);
-        return new(ReaderRules.GetPublicId(reader.Id), reader.Name, url);
+        return await GetStoredAsync(id);
     }
 
-    private static (string Name, string? Gate, ReaderDirection Direction) ParseSettings(ReaderSettings settings)
+    private async Task<ReaderChange> ParseChangeAsync(ChangeReaderRequest request, ReaderInfo current)
     {
-        ProblemException.ThrowIfInvalid(settings);
-        var gate = string.IsNullOrWhiteSpace(settings.Gate) ? null : settings.Gate;
-        return (settings.Name.Trim(), gate, WireNames.ParseDirection(settings.Direction)!.Value);
+        var zone = await grains.ValidateReaderZoneAsync(current.Campaign, request.Zone);
+        var timeZone = await rules.GetTimeZoneAsync(current.Campaign);
+        return ReaderChangeParser.Parse(request with { Zone = zone }, current, timeZone);
     }
+
+    private async Task<ReaderInfo> GetStoredAsync(Guid uuid) =>
+        await grains.GetReaderGrain(uuid).GetAsync() ?? throw new ProblemException(TallyProblems.ReaderUnknown);
 
     private bool HasExpired(ReaderInfo reader) =>
         ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired;
@@ -183,7 +192,7 @@ public sealed class ReaderService(
     /// <param name="operation">
     /// The operation. It receives the reader's UUID and returns the updated reader, or its replacement.
     /// </param>
-    private Task<ReaderLink> WithReaderAsync(
+    private Task<ReaderInfo> WithReaderAsync(
         Caller caller,
         string slug,
         string readerId,
@@ -197,13 +206,13 @@ public sealed class ReaderService(
             slug,
             async () =>
             {
-                var id = await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
+                var id = await GetUuidAsync(slug, readerId);
                 await grains.EnsureCampaignIsOpenAsync(slug);
 
                 // The reader was just found, so it can only be missing or refuse if its campaign has closed since.
                 var reader = await operation(id) ?? throw new ProblemException(TallyProblems.CampaignClosed);
                 cache.Invalidate(caller);
-                return ToLink(caller, reader);
+                return reader;
             },
             FormatAuditSubject,
             action
@@ -230,15 +239,29 @@ public sealed class ReaderService(
         return stored?.Campaign == slug ? id : null;
     }
 
+    /// <summary>Like <see cref="FindUuidAsync"/>, but throws if there is no such reader.</summary>
+    internal async Task<Guid> GetUuidAsync(string slug, string readerId) =>
+        await FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
+
     private async Task<List<ReaderLine>> LoadReaderListAsync(string slug, CancellationToken cancellationToken)
     {
-        var statistics = await grains.GetCampaignGrain(ValidateSlug(slug)).GetStatisticsAsync()
+        var readers = await store.ListReadersAsync(ValidateSlug(slug), cancellationToken);
+        return await DescribeAllAsync(slug, readers, cancellationToken);
+    }
+
+    private async Task<List<ReaderLine>> DescribeAllAsync(
+        string slug,
+        IEnumerable<ReaderInfo> readers,
+        CancellationToken cancellationToken
+    )
+    {
+        var statistics = await grains.GetCampaignGrain(slug).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var counts = statistics.Readers.ToDictionary(count => count.ReaderId);
         var contacts = (await grains.GetReaderDirectoryGrain(slug).ReadContactsAsync())
             .Concat(await store.ListContactsAsync(slug, cancellationToken))
             .ToLookup(contact => contact.Reader);
-        var readers = await store.ListReadersAsync(slug, cancellationToken);
+        var doors = (await grains.GetCampaignGrain(slug).GetAsync())?.Doors;
         var warnings = (await speedWarnings.ListAsync(slug, cancellationToken)).ToDictionary(
             warning => warning.ReaderId,
             warning => (DateTimeOffset?)warning.DetectedAt
@@ -251,12 +274,12 @@ public sealed class ReaderService(
                 .ThenBy(reader => reader.Id)
                 .Select(reader =>
                     ToReaderLine(
-                        reader,
+                        ReaderRules.ApplyCampaignPermissions(reader, doors),
                         contacts[reader.Id].MaxBy(contact => contact.At),
                         counts.GetValueOrDefault(reader.Id)
                     )
                 )
-                .Select(line => line with { SpeedWarningAt = warnings.GetValueOrDefault(line.ReaderId) })
+                .Select(line => line with { SpeedWarningAt = warnings.GetValueOrDefault(line.Id) })
                 .OrderBy(line => line.SpeedWarningAt is null),
         ];
     }
@@ -287,7 +310,13 @@ public sealed class ReaderService(
             count?.LastReceivedAt,
             reader.ZoneId,
             reader.Supervisor is true,
-            reader.WalkIns is true
+            reader.WalkIns is true,
+            reader.Tally,
+            reader.ValidityStart,
+            reader.ValidityEnd,
+            reader.FollowsCampaign,
+            reader.ReadableMetadata,
+            reader.OfflineRoster
         );
     }
 }

@@ -27,8 +27,8 @@ internal static class ReaderZoneValidation
         if (rules.FindZone(zone) is null)
         {
             var known = string.Join(", ", rules.Zones.Select(existing => existing.Id));
-            throw new ProblemException(
-                Problem.Invalid,
+            throw ProblemException.ForField(
+                "zone",
                 Translatable("This zone does not exist. Create it first, or choose one of these: {zones}.", known)
             );
         }

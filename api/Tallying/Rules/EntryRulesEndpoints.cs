@@ -1,3 +1,5 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>Endpoints for a campaign's zones, ticket types and presets, and for simulating an entry.</summary>
@@ -13,9 +15,7 @@ internal static class EntryRulesEndpoints
 
     public static void MapEntryRules(this IEndpointRouteBuilder app)
     {
-        var campaign = app.MapGroup("/api/campaigns/{slug}")
-            .WithTags("Entry rules")
-            .ProducesProblem(StatusCodes.Status404NotFound);
+        var campaign = app.MapGroup("/api/campaigns/{slug}").WithTags("Entry rules");
         campaign
             .MapGet("zones", ListZonesAsync)
             .RequireCampaignScope(TallyScopes.Read)
@@ -31,9 +31,20 @@ internal static class EntryRulesEndpoints
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("saveZone")
             .WithSummary("Creates or replaces a zone.")
-            .WithDescription("A zone cannot be deleted. To close it, set `windows` to an empty list.")
+            .WithDescription("A zone cannot be deleted, only closed.")
             .WithExample(ZoneExample)
-            .ProducesValidationProblem()
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapPost("zones/{zone}/close", CloseZoneAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("closeZone")
+            .WithSummary("Refuses every entry into a zone. Attendees can still check out.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapPost("zones/{zone}/reopen", ReopenZoneAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("reopenZone")
+            .WithSummary("Gives a closed zone the opening times that it had before.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("ticket-types", ListTicketTypesAsync)
@@ -51,7 +62,6 @@ internal static class EntryRulesEndpoints
             .WithName("saveTicketType")
             .WithSummary("Creates or replaces a ticket type.")
             .WithExample(TicketTypeExample)
-            .ProducesValidationProblem()
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapDelete("ticket-types/{type}", DeleteTicketTypeAsync)
@@ -59,7 +69,6 @@ internal static class EntryRulesEndpoints
             .WithName("deleteTicketType")
             .WithSummary("Deletes a ticket type that no zone lists.")
             .WithDescription("Certificates keep the type's ID, and are no longer limited to its `windows`.")
-            .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("presets", ListPresetsAsync)
@@ -67,7 +76,7 @@ internal static class EntryRulesEndpoints
             .WithName("listRulePresets")
             .WithSummary("Lists the presets of entry rules, with the changes that each would make.");
         campaign
-            .MapPost("presets/{preset}", ApplyPresetAsync)
+            .MapPost("presets/{presetId}", ApplyPresetAsync)
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("applyRulePreset")
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
@@ -84,15 +93,16 @@ internal static class EntryRulesEndpoints
             );
     }
 
-    private static async Task<ZonesResponse> ListZonesAsync(
+    private static async Task<ListPage<ZoneBody>> ListZonesAsync(
         HttpContext http,
         Caller caller,
         EntryRulesService service,
-        string slug
+        string slug,
+        [AsParameters] PageQuery query
     )
     {
         var rules = await service.GetRulesAsync(caller, slug);
-        return new ZonesResponse([.. rules.Zones.Select(zone => ToBody(http, rules, zone))]);
+        return rules.Zones.Page(query).Select(zone => ToBody(http, rules, zone));
     }
 
     private static async Task<ZoneBody> GetZoneAsync(
@@ -107,7 +117,7 @@ internal static class EntryRulesEndpoints
         return ToBody(http, rules, EntryRulesService.GetZoneOrThrow(rules, zone));
     }
 
-    private static async Task<ZoneBody> SaveZoneAsync(
+    private static async Task<Results<Ok<ZoneBody>, Created<ZoneBody>>> SaveZoneAsync(
         HttpContext http,
         Caller caller,
         EntryRulesService service,
@@ -116,19 +126,45 @@ internal static class EntryRulesEndpoints
         ZoneBody body
     )
     {
-        var rules = await service.SaveZoneAsync(caller, slug, zone, body);
-        return ToBody(http, rules, rules.GetZone(zone));
+        var (rules, isNew) = await service.SaveZoneAsync(caller, slug, zone, body);
+        var saved = ToBody(http, rules, rules.GetZone(zone));
+        return isNew ? TypedResults.Created($"/api/campaigns/{slug}/zones/{zone}", saved) : TypedResults.Ok(saved);
     }
 
-    private static async Task<TicketTypesResponse> ListTicketTypesAsync(
+    private static async Task<ZoneBody> CloseZoneAsync(
         HttpContext http,
         Caller caller,
         EntryRulesService service,
-        string slug
+        string slug,
+        string zone
+    )
+    {
+        var rules = await service.CloseZoneAsync(caller, slug, zone);
+        return ToBody(http, rules, rules.GetZone(zone));
+    }
+
+    private static async Task<ZoneBody> ReopenZoneAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string zone
+    )
+    {
+        var rules = await service.ReopenZoneAsync(caller, slug, zone);
+        return ToBody(http, rules, rules.GetZone(zone));
+    }
+
+    private static async Task<ListPage<TicketTypeBody>> ListTicketTypesAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        [AsParameters] PageQuery query
     )
     {
         var rules = await service.GetRulesAsync(caller, slug);
-        return new TicketTypesResponse([.. rules.Types.Select(type => ToBody(http, rules, type))]);
+        return rules.Types.Page(query).Select(type => ToBody(http, rules, type));
     }
 
     private static async Task<TicketTypeBody> GetTicketTypeAsync(
@@ -144,7 +180,7 @@ internal static class EntryRulesEndpoints
         return ToBody(http, rules, found);
     }
 
-    private static async Task<TicketTypeBody> SaveTicketTypeAsync(
+    private static async Task<Results<Ok<TicketTypeBody>, Created<TicketTypeBody>>> SaveTicketTypeAsync(
         HttpContext http,
         Caller caller,
         EntryRulesService service,
@@ -153,11 +189,14 @@ internal static class EntryRulesEndpoints
         TicketTypeBody body
     )
     {
-        var rules = await service.SaveTicketTypeAsync(caller, slug, type, body);
-        return ToBody(http, rules, rules.FindType(type)!);
+        var (rules, isNew) = await service.SaveTicketTypeAsync(caller, slug, type, body);
+        var saved = ToBody(http, rules, rules.FindType(type)!);
+        return isNew
+            ? TypedResults.Created($"/api/campaigns/{slug}/ticket-types/{type}", saved)
+            : TypedResults.Ok(saved);
     }
 
-    private static async Task<IResult> DeleteTicketTypeAsync(
+    private static async Task<NoContent> DeleteTicketTypeAsync(
         Caller caller,
         EntryRulesService service,
         string slug,
@@ -165,19 +204,20 @@ internal static class EntryRulesEndpoints
     )
     {
         await service.DeleteTicketTypeAsync(caller, slug, type);
-        return Results.NoContent();
+        return TypedResults.NoContent();
     }
 
-    private static async Task<PresetsResponse> ListPresetsAsync(
+    private static async Task<ListPage<PresetView>> ListPresetsAsync(
         HttpContext http,
         Caller caller,
         EntryRulesService service,
         string slug,
+        [AsParameters] PageQuery query,
         int? entries
     )
     {
         var rules = await service.GetRulesAsync(caller, slug);
-        return new PresetsResponse(new RulePresets(rules, entries, GetResponseLanguage(http)).Describe());
+        return new RulePresets(rules, entries, GetResponseLanguage(http)).Describe().Page(query);
     }
 
     private static async Task<EntryRulesResponse> ApplyPresetAsync(
@@ -185,11 +225,11 @@ internal static class EntryRulesEndpoints
         Caller caller,
         EntryRulesService service,
         string slug,
-        string preset,
+        string presetId,
         int? entries
     )
     {
-        var rules = await service.ApplyPresetAsync(caller, slug, preset, entries, GetResponseLanguage(http));
+        var rules = await service.ApplyPresetAsync(caller, slug, presetId, entries, GetResponseLanguage(http));
         return new EntryRulesResponse(
             [.. rules.Zones.Select(zone => ToBody(http, rules, zone))],
             [.. rules.Types.Select(type => ToBody(http, rules, type))]
@@ -245,15 +285,6 @@ internal static class EntryRulesEndpoints
     private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>
         windows?.Select(window => new[] { Times.Format(window.From), Times.Format(window.Until) }).ToArray();
 }
-
-/// <summary>A campaign's zones, starting with the zone <c>main</c>.</summary>
-public sealed record ZonesResponse(IReadOnlyList<ZoneBody> Items);
-
-/// <summary>A campaign's ticket types, in order of creation.</summary>
-public sealed record TicketTypesResponse(IReadOnlyList<TicketTypeBody> Items);
-
-/// <summary>The presets of entry rules.</summary>
-public sealed record PresetsResponse(IReadOnlyList<PresetView> Items);
 
 /// <summary>All zones and ticket types of a campaign.</summary>
 public sealed record EntryRulesResponse(IReadOnlyList<ZoneBody> Zones, IReadOnlyList<TicketTypeBody> TicketTypes);

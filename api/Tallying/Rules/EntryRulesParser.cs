@@ -22,7 +22,10 @@ internal static class EntryRulesParser
         var capacity = ParseCapacity(body.Capacity ?? (id == Zone.MainId ? rules.Zones[0].Capacity : null));
         if (body.RefuseWhenFull is true && capacity is null)
         {
-            throw Invalid("capacity", Translatable("Enter a capacity, or do not refuse entry when the zone is full."));
+            throw ProblemException.ForField(
+                "capacity",
+                Translatable("Enter a capacity, or do not refuse entry when the zone is full.")
+            );
         }
 
         return new Zone(
@@ -56,19 +59,22 @@ internal static class EntryRulesParser
         var timeZone = body.TimeZone ?? current.TimeZone;
         if (timeZone != current.TimeZone && !TimeZones.IsIanaId(timeZone))
         {
-            throw Invalid("timeZone", Translatable("Enter the IANA name of a time zone, such as Europe/Paris."));
+            throw ProblemException.ForField(
+                "timeZone",
+                Translatable("Enter the IANA name of a time zone, such as Europe/Paris.")
+            );
         }
 
         var start = body.StartDate is null ? current.StartDate : ParseDate("startDate", body.StartDate);
         var end = body.EndDate is null ? current.EndDate : ParseDate("endDate", body.EndDate);
         if (start is null && end is not null)
         {
-            throw Invalid("startDate", Translatable("Enter the first day, or remove the last day."));
+            throw ProblemException.ForField("startDate", Translatable("Enter the first day, or remove the last day."));
         }
 
         if (end < start)
         {
-            throw Invalid("endDate", Translatable("The last day must not be before the first day."));
+            throw ProblemException.ForField("endDate", Translatable("The last day must not be before the first day."));
         }
 
         var place = body.Place is null ? current.Place : ParseText("place", body.Place);
@@ -79,7 +85,10 @@ internal static class EntryRulesParser
     public static int ParseEntries(string field, int? entries) =>
         entries is >= 1 and <= Zone.MaxEntries
             ? entries.Value
-            : throw Invalid(field, Translatable("Enter a number of entries from 1 to {max}.", Zone.MaxEntries));
+            : throw ProblemException.ForField(
+                field,
+                Translatable("Enter a number of entries from 1 to {max}.", Zone.MaxEntries)
+            );
 
     /// <summary>Parses an ISO 8601 time. A time without an offset is in the event's time zone.</summary>
     public static DateTimeOffset ParseTime(string field, string? text, EventDetails details)
@@ -92,7 +101,7 @@ internal static class EntryRulesParser
             return time;
         }
 
-        throw Invalid(
+        throw ProblemException.ForField(
             field,
             Translatable(
                 "Enter a date and time such as 2027-03-03T09:00, in the years {first} to {last}.",
@@ -106,7 +115,7 @@ internal static class EntryRulesParser
     {
         if (body is { Policy: null, Max: not null })
         {
-            throw Invalid("policy", Translatable("Set 'policy' to 'limited', or remove 'max'."));
+            throw ProblemException.ForField("policy", Translatable("Set 'policy' to 'limited', or remove 'max'."));
         }
 
         if (WireNames.ParsePolicy(body.Policy ?? WireNames.Format(EntryPolicy.AfterExit)) is { } policy)
@@ -115,7 +124,10 @@ internal static class EntryRulesParser
         }
 
         var names = Enum.GetValues<EntryPolicy>().Select(known => WireNames.Format(known));
-        throw Invalid("policy", Translatable("'policy' must be one of: {values}.", string.Join(", ", names)));
+        throw ProblemException.ForField(
+            "policy",
+            Translatable("'policy' must be one of: {values}.", string.Join(", ", names))
+        );
     }
 
     private static int? ParseCapacity(int? capacity) =>
@@ -123,7 +135,7 @@ internal static class EntryRulesParser
         {
             null or 0 => null,
             > 0 and <= MaxCapacity => capacity,
-            _ => throw Invalid(
+            _ => throw ProblemException.ForField(
                 "capacity",
                 Translatable("Enter a capacity from 1 to {max}, or 0 for no limit.", MaxCapacity)
             ),
@@ -138,7 +150,10 @@ internal static class EntryRulesParser
 
         if (ids.Length > EntryRules.MaxTypes)
         {
-            throw Invalid("types", Translatable("List at most {max} ticket types.", EntryRules.MaxTypes));
+            throw ProblemException.ForField(
+                "types",
+                Translatable("List at most {max} ticket types.", EntryRules.MaxTypes)
+            );
         }
 
         var valid = new List<string>();
@@ -160,7 +175,7 @@ internal static class EntryRulesParser
 
         if (pairs.Length > EntryRules.MaxWindows)
         {
-            throw Invalid("windows", EntryRulesProblems.TooManyWindows.Title);
+            throw ProblemException.ForField("windows", EntryRulesProblems.TooManyWindows.Title);
         }
 
         return [.. pairs.Select(pair => ParseWindow(pair, details)).Distinct().OrderBy(window => window.From)];
@@ -170,13 +185,13 @@ internal static class EntryRulesParser
     {
         if (pair is not [{ Length: > 0 } from, { Length: > 0 } until])
         {
-            throw Invalid("windows", Translatable("Give each period exactly one start and one end."));
+            throw ProblemException.ForField("windows", Translatable("Give each period exactly one start and one end."));
         }
 
         var window = new TimeWindow(ParseBound(from), ParseBound(until));
         if (window.From >= window.Until)
         {
-            throw Invalid("windows", Translatable("Each period must end after it starts."));
+            throw ProblemException.ForField("windows", Translatable("Each period must end after it starts."));
         }
 
         return window;
@@ -201,7 +216,10 @@ internal static class EntryRulesParser
             out var time
         )
             ? time
-            : throw Invalid("dayEnds", Translatable("Enter the end of the day as a time from 00:00 to 23:59."));
+            : throw ProblemException.ForField(
+                "dayEnds",
+                Translatable("Enter the end of the day as a time from 00:00 to 23:59.")
+            );
     }
 
     public static DateOnly? ParseDate(string field, string text)
@@ -219,7 +237,7 @@ internal static class EntryRulesParser
             return date;
         }
 
-        throw Invalid(
+        throw ProblemException.ForField(
             field,
             Translatable("Enter a date such as 2027-03-03, in the years {first} to {last}.", MinYear, MaxYear)
         );
@@ -234,7 +252,10 @@ internal static class EntryRulesParser
 
         return text is ['#', .. var digits] && digits.Length == 6 && digits.All(char.IsAsciiHexDigit)
             ? text.ToLowerInvariant()
-            : throw Invalid("colour", Translatable("Enter a colour in the form #rrggbb, such as #1d4ed8."));
+            : throw ProblemException.ForField(
+                "colour",
+                Translatable("Enter a colour in the form #rrggbb, such as #1d4ed8.")
+            );
     }
 
     /// <summary>Trims a name or a place. Returns null for blank text.</summary>
@@ -247,7 +268,7 @@ internal static class EntryRulesParser
 
         return TextRules.IsValidName(text)
             ? text.Trim()
-            : throw Invalid(
+            : throw ProblemException.ForField(
                 field,
                 Translatable("Enter one line of at most {max} characters.", TextRules.MaxNameLength)
             );
@@ -257,10 +278,7 @@ internal static class EntryRulesParser
     {
         if (id is null || !TextRules.IsSlug(id))
         {
-            throw Invalid(field, Translatable("Use 1 to 64 characters from a-z, 0-9, - and _."));
+            throw ProblemException.ForField(field, Translatable("Use 1 to 64 characters from a-z, 0-9, - and _."));
         }
     }
-
-    private static ProblemException Invalid(string field, LocalizableText error) =>
-        new(new Dictionary<string, LocalizableText[]> { [field] = [error] });
 }

@@ -11,11 +11,12 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
     }
 
     /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
-    /// <returns>The rules after the change.</returns>
-    public Task<EntryRules> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
+    /// <returns>The rules after the change, and whether the ID was unused before.</returns>
+    public Task<(EntryRules Rules, bool IsNew)> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
-            var zone = EntryRulesParser.ParseZone(id, body, await ReadAsync(slug));
+            var before = await ReadAsync(slug);
+            var zone = EntryRulesParser.ParseZone(id, body, before);
             var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
             if (zone.Id == Zone.MainId)
             {
@@ -23,7 +24,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
                 await grains.GetCampaignGrain(slug).SetCapacityAsync(zone.Capacity);
             }
 
-            return saved;
+            return (saved, before.FindZone(id) is null);
         });
 
     /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
@@ -47,12 +48,18 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
         });
 
     /// <summary>Creates or replaces a ticket type.</summary>
-    /// <returns>The rules after the change.</returns>
-    public Task<EntryRules> SaveTicketTypeAsync(Caller caller, string slug, string id, TicketTypeBody body) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+    /// <returns>The rules after the change, and whether the ID was unused before.</returns>
+    public Task<(EntryRules Rules, bool IsNew)> SaveTicketTypeAsync(
+        Caller caller,
+        string slug,
+        string id,
+        TicketTypeBody body
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
         {
-            var type = EntryRulesParser.ParseTicketType(id, body, await ReadAsync(slug));
-            return await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
+            var before = await ReadAsync(slug);
+            var type = EntryRulesParser.ParseTicketType(id, body, before);
+            var saved = await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
+            return (saved, before.FindType(id) is null);
         });
 
     /// <summary>

@@ -57,8 +57,8 @@ internal sealed class SampleEventContent(
             CancellationToken.None
         );
 
-        Task AddReaderAsync(Guid uuid, ReaderSettings settings) =>
-            readers.AddReaderAsync(caller, sample.Slug, settings, uuid);
+        Task AddReaderAsync(Guid uuid, CreateReaderRequest request) =>
+            readers.AddReaderAsync(caller, sample.Slug, request with { Secret = uuid.ToString() });
     }
 
     private static string GetTicketType(int index) =>

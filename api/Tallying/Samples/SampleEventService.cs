@@ -46,7 +46,7 @@ internal sealed class SampleEventService(
         }
 
         var ticket = await links.CreateAsync(caller, sample.Slug, sample.GetTicket(0));
-        var scannerUrl = ReaderEndpoints.GetUrl(caller, sample.Slug, sample.GetOwnScanner());
+        var scannerUrl = ReaderLink.GetUrl(caller, sample.Slug, sample.GetOwnScanner());
         return new SampleEventView(
             sample.Slug,
             scannerUrl,
@@ -63,6 +63,8 @@ internal sealed class SampleEventService(
             about: "",
             async () =>
             {
+                // Creating the tickets needs this scope too. Check it before anything is created.
+                caller.EnsureScope(TallyScopes.Write);
                 var sample = await ReserveAsync();
                 if (!sample.IsComplete)
                 {

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Net.Mime;
 using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Tallying;
@@ -14,17 +13,7 @@ internal static class SnapshotEndpoint
     private static readonly TimeSpan s_downloadTimeout = TimeSpan.FromMinutes(15);
 
     public static void MapSnapshot(this IEndpointRouteBuilder pages) =>
-        pages
-            .MapGet("/pointage/snapshot", DownloadAsync)
-            .Produces(StatusCodes.Status200OK, contentType: MediaTypeNames.Text.Plain)
-            .WithName("readerSnapshot")
-            .WithSummary("Returns all tickets with their check-in state, and the cursors from which to follow changes.")
-            .WithDescription(
-                "The body consists of sections that each end with a form feed: a JSON header, and then the tickets and "
-                    + "the search keys of each page. An example of a header is "
-                    + $"`{Examples.SnapshotHeader.ReplaceLineEndings("")}`. "
-                    + "Returns 503 with `Retry-After` while a large snapshot is being built."
-            );
+        pages.MapGet("/pointage/snapshot", DownloadAsync).ExcludeFromDescription();
 
     private static async Task<IResult> DownloadAsync(
         HttpContext http,

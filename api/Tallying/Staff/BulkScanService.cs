@@ -41,7 +41,7 @@ internal sealed class BulkScanService(
             async () =>
             {
                 await grains.EnsureCampaignIsOpenAsync(slug);
-                var id = await GetReaderUuidAsync(slug, readerId);
+                var id = await readers.GetUuidAsync(slug, readerId);
                 if (endReader && await grains.GetReaderGrain(id).EndAsync() is null)
                 {
                     throw new ProblemException(TallyProblems.CampaignClosed);
@@ -60,7 +60,7 @@ internal sealed class BulkScanService(
     public async Task<BulkScanProgress> GetVoidProgressAsync(Caller caller, string slug, string readerId)
     {
         caller.EnsureScope(TallyScopes.Write, slug);
-        return await GetProgressAsync(GetVoidGrain(slug, await GetReaderUuidAsync(slug, readerId)));
+        return await GetProgressAsync(GetVoidGrain(slug, await readers.GetUuidAsync(slug, readerId)));
     }
 
     /// <summary>Records an exit for each attendee who is inside now.</summary>
@@ -98,9 +98,6 @@ internal sealed class BulkScanService(
 
     private IBulkScanGrain GetVoidGrain(string slug, Guid reader) =>
         grains.GetVoidGrain(slug, ReaderRules.GetPublicId(reader));
-
-    private async Task<Guid> GetReaderUuidAsync(string slug, string readerId) =>
-        await readers.FindUuidAsync(slug, readerId) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
 
     private async Task<BulkScanProgress> WaitAsync(Caller caller, IBulkScanGrain grain)
     {

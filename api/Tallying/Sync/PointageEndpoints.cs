@@ -13,17 +13,20 @@ internal static class PointageEndpoints
     public static void MapPointage(this IEndpointRouteBuilder app)
     {
         var pages = app.MapGroup("")
+            .AsForeignProtocol()
             .WithMetadata(Envelope.Instance)
             .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
             .DisableBodyTimeout()
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound)
-            .WithTags("Readers' pages");
+            .WithTags("Scanning");
         pages
             .MapPost("/pointage/", (HttpContext http, TallySync sync, RecoveringSync recovering, string? uuid) =>
                 SyncAsync(http, sync, recovering, uuid)
             )
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .ReadsBody(typeof(SyncRequestSchema), "application/json")
+            .Produces<Enveloped<SyncResponseSchema>>()
             .WithExample(Examples.SyncRequest, Examples.SyncResponse)
             .WithName("synchronise")
             .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.")
@@ -44,37 +47,45 @@ internal static class PointageEndpoints
                     SyncAsync(http, sync, recovering, reader)
             )
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .ReadsBody(typeof(SyncRequestSchema), "application/json")
+            .Produces<Enveloped<SyncResponseSchema>>()
             .WithExample(Examples.SyncRequest, Examples.SyncResponse)
             .WithName("tally")
             .WithSummary("Same as `POST /pointage/`. This URL is for clients of the Passerelle integration platform.");
         pages
             .MapGet("/pointage/configuration", GetConfigurationAsync)
+            .Produces<ReaderConfigurationResponse>()
             .WithExample(response: Examples.ConfigurationResponse)
             .WithName("readerConfiguration")
             .WithSummary("Returns the settings, entry rules and public keys that a reader needs to work offline.");
         pages
             .MapGet("/pointage/certificates", CertificatesAsync)
+            .Produces<Enveloped<CertificateChangePage>>()
             .WithExample(response: Examples.CertificateChangesResponse)
             .WithName("readerCertificates")
             .WithSummary("Lists certificate revocations and updates in the order they occurred.");
         pages
             .MapGet("/pointage/readers", ListReaderContactsAsync)
+            .Produces<Enveloped<ReaderContactList>>()
             .WithExample(response: Examples.ReaderContactsResponse)
             .WithName("readerContacts")
             .WithSummary("Returns when each of the campaign's readers was last online.");
         pages
             .MapGet("/pointage/code/{code}", FindByCodeAsync)
+            .Produces<Enveloped<FoundCertificate>>()
             .WithExample(response: Examples.ShortCodeLookupResponse)
             .WithName("readerCode")
             .WithSummary("Looks up a certificate by the short code printed under its QR code.");
         pages
             .MapPost("/pointage/barcode", FindByBarcodeAsync)
+            .Produces<Enveloped<FoundCertificate>>()
             .WithExample(Examples.BarcodeLookupRequest, Examples.ShortCodeLookupResponse)
             .WithName("readerBarcode")
             .WithSummary("Looks up a certificate by the barcode of another ticket shop.")
             .WithDescription("Returns 429 after the reader has sent too many unknown barcodes.");
         pages
             .MapPost("/pointage/search", SearchAsync)
+            .Produces<Enveloped<FoundCertificates>>()
             .WithExample(Examples.ReaderSearchRequest, Examples.ReaderSearchResponse)
             .WithName("readerSearch")
             .WithSummary("Finds up to 20 certificates by a whole email address or ticket number.")
@@ -83,6 +94,7 @@ internal static class PointageEndpoints
             );
         pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
+            .Produces<Enveloped<Dictionary<string, string>>>()
             .WithExample(response: Examples.MetadataResponse)
             .WithName("readMetadata")
             .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
@@ -173,20 +185,7 @@ internal static class PointageEndpoints
         WithValidReaderAsync(grains, time, uuid, async reader =>
         {
             var contacts = await grains.GetReaderDirectoryGrain(reader.Campaign).ReadContactsAsync();
-            return Envelope.Success(
-                new
-                {
-                    Readers = contacts
-                        .OrderBy(static contact => contact.At)
-                        .Select(seen => new
-                        {
-                            Reader = ReaderRules.GetPublicId(seen.Reader, reader.Id),
-                            ReaderName = seen.Name,
-                            Contact = Times.ToUnixSeconds(seen.At),
-                        }),
-                },
-                SnakeJson.Options
-            );
+            return Envelope.Success(ReaderContactList.From(contacts, reader.Id));
         });
 
     /// <summary>
@@ -280,7 +279,7 @@ internal static class PointageEndpoints
                 body.Search,
                 http.RequestAborted
             );
-            return Envelope.Success(new { Certificates = found.Select(CertificateResponses.ForReader).ToList() });
+            return Envelope.Success(new FoundCertificates([.. found.Select(CertificateResponses.ForReader)]));
         });
 
     private static Task<IResult> GetMetadataAsync(

@@ -9,6 +9,7 @@ internal static class WalkInEndpoints
         pages
             .MapPost("/pointage/walk-ins", IssueAsync)
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes))
+            .Produces<Enveloped<WalkInsResponse>>()
             .WithExample(Examples.WalkInsRequest, Examples.WalkInsResponse)
             .WithName("issueWalkIns")
             .WithSummary("Issues certificates for up to 50 visitors who were added on a reader.")
@@ -34,6 +35,6 @@ internal static class WalkInEndpoints
         BodyLease.ChargeToDevice(http, reader.Id);
         var body = await RequestBodies.BindAsync<WalkInsRequest>(http, RequestBodies.MaxEntityBytes);
         var outcomes = await walkIns.IssueAsync(reader.ToCaller(http), reader, body, http.RequestAborted);
-        return Envelope.Success(new { Outcomes = outcomes });
+        return Envelope.Success(new WalkInsResponse(outcomes));
     }
 }

@@ -40,6 +40,27 @@ public static class ReaderRules
                 : reader.OfflineRoster,
         };
 
+    /// <summary>Returns a copy of the reader with the changed settings.</summary>
+    public static ReaderInfo Apply(ReaderInfo reader, ReaderChange change)
+    {
+        var gate = change.Gate ?? reader.Gate;
+        return reader with
+        {
+            Name = change.Name ?? reader.Name,
+            Gate = string.IsNullOrWhiteSpace(gate) ? null : gate,
+            Direction = change.Direction ?? reader.Direction,
+            Zone = change.Zone ?? reader.Zone,
+            Supervisor = change.Supervisor ?? reader.Supervisor,
+            WalkIns = change.WalkIns ?? reader.WalkIns,
+            Tally = change.Tally ?? reader.Tally,
+            ValidityStart = change.ValidityStart is { } start ? start.Time : reader.ValidityStart,
+            ValidityEnd = change.ValidityEnd is { } end ? end.Time : reader.ValidityEnd,
+            FollowsCampaign = change.FollowsCampaign ?? reader.FollowsCampaign,
+            ReadableMetadata = change.ReadableMetadata is { } keys ? [.. keys] : reader.ReadableMetadata,
+            OfflineRoster = change.OfflineRoster ?? reader.OfflineRoster,
+        };
+    }
+
     /// <summary>Returns whether the reader exists and is within its validity period.</summary>
     public static ReaderStatus GetValidityStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch

@@ -29,7 +29,7 @@ public sealed class BackgroundSyncTests
 
         var seen = await WaitForEventAsync(door);
         Assert.Equal(certificate, seen.GetProperty("certificateId").GetString());
-        Assert.Equal("first", seen.GetProperty("outcome").GetString());
+        Assert.Equal("first", seen.GetOutcome());
     }
 
     private static async Task<JsonElement> WaitForEventAsync(CampaignClient door)

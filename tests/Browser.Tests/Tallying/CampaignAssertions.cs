@@ -13,7 +13,7 @@ internal static class CampaignAssertions
         async Task<bool> HasEntriesAsync()
         {
             var rows = await campaign.ReadEventsAsync(cancellationToken);
-            log = [.. rows.Select(row => $"{row.GetProperty("type")} {row.GetProperty("outcome")}")];
+            log = [.. rows.Select(row => $"{row.GetProperty("type")} {row.GetOutcome()}")];
             return log.Count(line => line == "seen first") - log.Count(line => line == "undo undone") == count;
         }
 

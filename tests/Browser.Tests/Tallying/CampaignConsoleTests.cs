@@ -156,10 +156,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.ClickAsync("En direct");
         await desk.ClickAsync("Résoudre");
         await Expect(desk.MainContent).ToContainTextAsync("Aucun conflit à traiter");
-        Assert.Equal(
-            "resolved",
-            (await _campaign.ReadEventsAsync(Cancellation))[^1].GetProperty("outcome").GetString()
-        );
+        Assert.Equal("resolved", (await _campaign.ReadEventsAsync(Cancellation))[^1].GetOutcome());
     }
 
     [Fact]

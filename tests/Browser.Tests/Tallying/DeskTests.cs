@@ -62,7 +62,7 @@ public sealed class DeskTests : IAsyncLifetime
         var (online, _) = await _campaign.FindCertificateAsync("Beatriz", Cancellation);
         var (offline, _) = await _campaign.FindCertificateAsync("Daniel", Cancellation);
         var log = await _campaign.ReadEventsAsync(Cancellation);
-        var admitted = log.Where(row => row.GetProperty("outcome").GetString() == "first")
+        var admitted = log.Where(row => row.GetOutcome() == "first")
             .Select(row => row.GetProperty("certificateId").GetString())
             .ToList();
         Assert.Contains(online, admitted);

@@ -51,7 +51,7 @@ public sealed class DoorTests : IAsyncLifetime
         await _readerPage.SaveScreenshotAsync("site-data-blocked");
         await ReconnectAsync();
         var log = await _campaign.ReadEventsAsync(Cancellation);
-        Assert.Equal(["first", "duplicate", "first"], log.Select(row => row.GetProperty("outcome").GetString()));
+        Assert.Equal(["first", "duplicate", "first"], log.Select(row => row.GetOutcome()));
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class DoorTests : IAsyncLifetime
         await ReconnectAsync();
 
         var log = await _campaign.ReadEventsAsync(Cancellation);
-        Assert.Equal(Enumerable.Repeat("first", 6), log.Select(row => row.GetProperty("outcome").GetString()));
+        Assert.Equal(Enumerable.Repeat("first", 6), log.Select(row => row.GetOutcome()));
 
         async Task ScanWithClockOffsetsAsync(params int[] hoursOff)
         {

@@ -58,7 +58,7 @@ public sealed class ExitTests
         var log = await door.ReadEventsAsync(Cancellation);
         Assert.Equal(
             ["first", "first", "left", "absent", "first", "undone", "first"],
-            log.Select(row => row.GetProperty("outcome").GetString())
+            log.Select(row => row.GetOutcome())
         );
     }
 

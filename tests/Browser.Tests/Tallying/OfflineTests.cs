@@ -52,7 +52,7 @@ public sealed class OfflineTests
         var seen = events.Where(row => row.GetProperty("type").GetString() == "seen").ToList();
         Assert.Equal(2, seen.Count);
         Assert.All(seen, row => Assert.Equal(certificate, row.GetProperty("certificateId").GetString()));
-        Assert.Single(seen, row => row.GetProperty("outcome").GetString() == "first");
+        Assert.Single(seen, row => row.GetOutcome() == "first");
     }
 
     [Fact]
@@ -113,8 +113,8 @@ public sealed class OfflineTests
 
         await Expect(page.UnsentScansStatus).ToContainTextAsync("Tout est envoyé");
         var events = await door.ReadEventsAsync(Cancellation);
-        Assert.Single(events, row => row.GetProperty("outcome").GetString() == "first");
-        Assert.Equal(events.Count, events.Select(row => row.GetProperty("eventId").GetString()).Distinct().Count());
+        Assert.Single(events, row => row.GetOutcome() == "first");
+        Assert.Equal(events.Count, events.Select(row => row.GetProperty("id").GetString()).Distinct().Count());
     }
 
     /// <summary>

@@ -26,7 +26,7 @@ public sealed class ScanTests
         await page.ExpectResultAsync("duplicate");
         await page.SaveScreenshotAsync("answer-seen");
         var events = await door.ReadEventsAsync(Cancellation);
-        Assert.Equal("first", events[0].GetProperty("outcome").GetString());
+        Assert.Equal("first", events[0].GetOutcome());
     }
 
     [Fact]
@@ -63,8 +63,6 @@ public sealed class ScanTests
         await page.ExpectResultAsync("refused");
         Assert.Equal(reason, await page.ScanResult.GetAttributeAsync("data-reason"));
         await page.SaveScreenshotAsync("answer-" + reason);
-        Assert.DoesNotContain(await door.ReadEventsAsync(Cancellation), seen =>
-            seen.GetProperty("outcome").GetString() == "first"
-        );
+        Assert.DoesNotContain(await door.ReadEventsAsync(Cancellation), seen => seen.GetOutcome() == "first");
     }
 }

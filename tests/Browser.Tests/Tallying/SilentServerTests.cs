@@ -27,7 +27,7 @@ public sealed class SilentServerTests
 
         var events = await door.ReadEventsAsync(Cancellation);
         Assert.Single(events);
-        Assert.Equal("first", events[0].GetProperty("outcome").GetString());
+        Assert.Equal("first", events[0].GetOutcome());
     }
 
     [Fact]

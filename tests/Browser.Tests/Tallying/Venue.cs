@@ -56,9 +56,7 @@ internal sealed class Venue : IAsyncDisposable
     public async Task<string[]> ReadScanLogAsync() =>
         [
             .. (await Campaign.ReadEventsAsync(Cancellation))
-                .Select(row =>
-                    $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetProperty("outcome")}"
-                )
+                .Select(row => $"{row.GetProperty("readerName")} {row.GetProperty("type")} {row.GetOutcome()}")
                 // Leave out recorded refusals, and the undos of questions that never reached the API.
                 .Where(line =>
                     !line.Contains(" refused ", StringComparison.Ordinal)

@@ -13,7 +13,7 @@ public sealed class AuditCoverageTests(AuditApi api) : IClassFixture<AuditApi>
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/qrcode.svg")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/ticket.pdf")]
     [InlineData("/api/campaigns/{slug}/certificates/{ticket}/admission")]
-    [InlineData("/api/campaigns/{slug}/conflicts/open")]
+    [InlineData("/api/campaigns/{slug}/latest-scans")]
     [InlineData("/api/campaigns/{slug}/conflicts")]
     [InlineData("/api/campaigns/{slug}/events")]
     [InlineData("/api/campaigns/{slug}/mails")]

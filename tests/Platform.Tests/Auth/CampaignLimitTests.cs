@@ -38,7 +38,7 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
         using var client = await api.CreateLimitedClientAsync(own.Slug, s_coordinator);
         var ticket = $"/api/campaigns/{own.Slug}/certificates/{await other.NewCertificateAsync()}";
         var reader = $"/api/campaigns/{own.Slug}/readers/{await other.NewReaderAsync()}";
-        string[] reads = [ticket, $"{ticket}/scans", $"{ticket}/admission", $"{reader}/link"];
+        string[] reads = [ticket, $"{ticket}/scans", $"{ticket}/admission", reader, $"{reader}/link"];
         string[] writes = [$"{ticket}/check-in", $"{ticket}/revoke", $"{ticket}/replace", $"{reader}/end"];
 
         foreach (var path in reads)

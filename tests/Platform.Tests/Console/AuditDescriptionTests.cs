@@ -31,6 +31,14 @@ public sealed partial class AuditDescriptionTests
         Assert.Equal(subject, description.Subject);
     }
 
+    [Theory]
+    [InlineData("POST /api/campaigns/gala/delete")]
+    [InlineData("PUT /api/campaigns/gala/readers/360fb648…")]
+    [InlineData("GET /api/campaigns/gala/conflicts/open")]
+    [InlineData("POST /api/organisation/mail-server/test")]
+    public void FindPhrase_ForAnEntryOfARemovedRoute_StillFindsOne(string what) =>
+        Assert.NotNull(s_describer.FindPhrase(what));
+
     [Fact]
     public void Describe_ASummaryRow_SeparatesTheCountFromTheSubject()
     {

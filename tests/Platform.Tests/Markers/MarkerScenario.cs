@@ -131,7 +131,7 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         var scans = await GetAsync($"/api/campaigns/{Concert}/statistics");
         var days = $"from={_startedAt.AddDays(-2):yyyy-MM-dd}&to={_startedAt.AddDays(2):yyyy-MM-dd}";
         var prints = await GetAsync($"/api/print/statistics?{days}");
-        return $"{scans["certificates"]} tickets, {scans["entries"]} entries, prints {prints["rows"]!.ToJsonString()}";
+        return $"{scans["checkIns"]} tickets, {scans["entries"]} entries, prints {prints["rows"]!.ToJsonString()}";
     }
 
     public Task WaitForErasuresAsync() =>

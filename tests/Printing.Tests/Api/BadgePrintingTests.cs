@@ -383,7 +383,7 @@ public sealed class BadgePrintingTests(BadgePrintingApi api) : IClassFixture<Bad
 
         Assert.True(await PrintsBadgesAsync(replacement));
         var listed = Assert.Single((await _campaign.GetAsync("/badge-printers"))["items"]!.AsArray())!;
-        Assert.Equal((string?)link["readerId"], (string?)listed["readerId"]);
+        Assert.Equal((string?)link["id"], (string?)listed["readerId"]);
         Assert.Equal("offline", (string?)listed["status"]);
 
         var terminalPath = $"/api/print/terminals/{_terminal.Id}";

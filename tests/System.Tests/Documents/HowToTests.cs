@@ -14,7 +14,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
 
         await using var security = OpenGuide("docs/operate/security.md");
         await security.RunCommandsAsync(
-            await guide.RunCommandsAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A}\"", Cancellation),
+            await guide.RunCommandsAsync("echo \"${ACTORS@A} ${AUTH@A} ${READER@A} ${READER_ID@A}\"", Cancellation),
             Cancellation
         );
         await security.RunSectionAsync("When something leaked", Cancellation);

@@ -12,12 +12,50 @@ internal sealed class CurrentApi(JsonClient admin)
     /// <summary>Waits until the silo serves requests, and the attendee list is up to date.</summary>
     public Task WaitUntilAvailableAsync() => admin.WaitUntilAvailableAsync($"{CampaignPath}/attendance");
 
-    public Task<JsonNode> GetStatisticsAsync() => admin.GetAsync($"{CampaignPath}/statistics");
+    public async Task<JsonNode> GetStatisticsAsync()
+    {
+        var statistics = (await admin.GetAsync($"{CampaignPath}/statistics")).AsObject();
+        var outcomes = ListObjects(statistics["breakdown"])
+            .GroupBy(GetOutcome, StringComparer.Ordinal)
+            .ToDictionary(rows => rows.Key, rows => rows.Sum(row => (long)row["count"]!), StringComparer.Ordinal);
+        statistics["outcomes"] = JsonSerializer.SerializeToNode(outcomes);
+        statistics.Remove("answers");
+        statistics.Remove("breakdown");
+        Rename(statistics, "checkIns", "certificates");
+        foreach (var counts in ListObjects(statistics["hours"]).Concat(ListObjects(statistics["readers"])))
+        {
+            Rename(counts, "checkIns", "first");
+        }
 
-    public async Task<JsonNode> GetLogAsync() => (await admin.GetAsync($"{CampaignPath}/events?limit=1000"))["events"]!;
+        await RestoreReaderUuidsAsync(statistics["readers"]!);
+        return statistics;
+    }
 
-    public async Task<JsonNode> GetConflictsAsync() =>
-        (await admin.GetAsync($"{CampaignPath}/conflicts"))["conflicts"]!;
+    public async Task<JsonNode> GetLogAsync()
+    {
+        var log = (await admin.GetAsync($"{CampaignPath}/events?limit=1000"))["items"]!;
+        foreach (var row in ListObjects(log))
+        {
+            row["outcome"] = GetOutcome(row);
+            row.Remove("effect");
+            row.Remove("conflictReason");
+            Rename(row, "id", "eventId");
+        }
+
+        await RestoreReaderUuidsAsync(log);
+        return log;
+    }
+
+    public async Task<JsonNode> GetConflictsAsync()
+    {
+        var conflicts = (await admin.GetAsync($"{CampaignPath}/conflicts"))["items"]!;
+        foreach (var conflict in ListObjects(conflicts))
+        {
+            Rename(conflict, "id", "eventId");
+        }
+
+        return conflicts;
+    }
 
     public async Task<int> CountArrivedAsync() => (int)(await admin.GetAsync($"{CampaignPath}/attendance"))["came"]!;
 
@@ -53,5 +91,30 @@ internal sealed class CurrentApi(JsonClient admin)
     {
         using var response = await browser.GetAsync(new Uri(admin.Address, "/console/campaigns"));
         return response.StatusCode;
+    }
+
+    private static IEnumerable<JsonObject> ListObjects(JsonNode? array) =>
+        array!.AsArray().Select(item => item!.AsObject());
+
+    private static string GetOutcome(JsonObject row) => row.Deserialize<JsonElement>().GetOutcome();
+
+    private static void Rename(JsonObject row, string name, string formerName)
+    {
+        row[formerName] = row[name]!.DeepClone();
+        row.Remove(name);
+    }
+
+    /// <summary>Version 1.0.0 showed administrators each reader's UUID instead of its public ID.</summary>
+    private async Task RestoreReaderUuidsAsync(JsonNode rows)
+    {
+        var readers = ListObjects(rows).ToLookup(row => (Guid)row["readerId"]!);
+        foreach (var reader in readers.Where(group => group.Key != Guid.Empty))
+        {
+            var link = await admin.GetAsync($"{CampaignPath}/readers/{reader.Key}/link");
+            foreach (var row in reader)
+            {
+                row["readerId"] = new Uri((string)link["url"]!).Segments[^1];
+            }
+        }
     }
 }

@@ -188,7 +188,7 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
             $"/api/campaigns/{campaign}/events?limit=1000",
             cancellationToken
         );
-        return [.. page.GetProperty("events").EnumerateArray()];
+        return [.. page.GetProperty("items").EnumerateArray()];
     }
 
     /// <summary>Sets the campaign's capacity.</summary>

@@ -1,31 +1,31 @@
+using Actors.Api.Tallying;
+
 namespace Actors.SystemKit;
 
 /// <summary>Reads what the API reports about a test campaign.</summary>
 internal sealed class CampaignResults(LoadClient client, string slug)
 {
+    /// <summary>Reads the whole scan log.</summary>
+    public Task<List<LoggedEvent>> ReadEventsAsync(CancellationToken cancellationToken) =>
+        ReadFeedAsync<LoggedEvent>("events", cancellationToken);
+
     /// <summary>Reads the campaign's scans, in the order of the scan log.</summary>
     public async Task<List<StoredScan>> ReadLogAsync(CancellationToken cancellationToken)
     {
-        var events = await ReadListAsync("events", cancellationToken);
+        var events = await ReadEventsAsync(cancellationToken);
         return
         [
             .. events
-                .Where(row => row.GetProperty("type").GetString() != "reorder")
-                .Select(row => new StoredScan(
-                    row.GetProperty("certificateId").GetGuid(),
-                    row.GetProperty("eventId").GetGuid(),
-                    row.GetProperty("outcome").GetString()!,
-                    row.TryGetProperty("answer", out var answer) ? answer.GetString() : null,
-                    row.GetProperty("time").GetDateTimeOffset()
-                )),
+                .Where(row => row.Type != "reorder")
+                .Select(row => new StoredScan(row.CertificateId, row.Id, row.GetOutcome(), row.Answer, row.Time)),
         ];
     }
 
     /// <summary>Reads the event IDs of the campaign's conflicts.</summary>
     public async Task<List<Guid>> ReadConflictsAsync(CancellationToken cancellationToken)
     {
-        var conflicts = await ReadListAsync("conflicts", cancellationToken);
-        return conflicts.ConvertAll(conflict => conflict.GetProperty("eventId").GetGuid());
+        var conflicts = await ReadFeedAsync<ConflictView>("conflicts", cancellationToken);
+        return conflicts.ConvertAll(conflict => conflict.Id);
     }
 
     /// <summary>Reads the counts by zone ID.</summary>
@@ -35,21 +35,21 @@ internal sealed class CampaignResults(LoadClient client, string slug)
         return statistics.GetProperty("zones").Deserialize<Dictionary<string, ZoneTotals>>(JsonSerializerOptions.Web)!;
     }
 
-    /// <summary>Reads all pages of a list.</summary>
-    /// <param name="name">The last segment of the route, which is also the name of the list in its response.</param>
-    public async Task<List<JsonElement>> ReadListAsync(string name, CancellationToken cancellationToken)
+    /// <summary>Reads all pages of a feed.</summary>
+    private async Task<List<T>> ReadFeedAsync<T>(string name, CancellationToken cancellationToken)
     {
-        var items = new List<JsonElement>();
+        var items = new List<T>();
         var cursor = "";
         while (true)
         {
             var page = await GetAsync($"{name}?limit=1000&cursor={cursor}", cancellationToken);
-            items.AddRange(page.GetProperty(name).EnumerateArray());
-            if (!page.GetProperty("more").GetBoolean())
+            var read = page.GetProperty("items").Deserialize<List<T>>(LoggedOutcomes.JsonOptions)!;
+            if (read.Count == 0)
             {
                 return items;
             }
 
+            items.AddRange(read);
             cursor = page.GetProperty("cursor").GetString();
         }
     }

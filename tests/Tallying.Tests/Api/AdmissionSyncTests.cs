@@ -99,7 +99,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
         Assert.Equal("lounge", await WaitForZoneOfNextEventAsync(currentPage));
         Assert.Equal("main", await WaitForZoneOfNextEventAsync(previousPage));
 
-        await campaign.PutAsync($"/readers/{watcher.Reader}", new { name = "Moved", zone = "lounge" });
+        await campaign.ChangeReaderAsync(watcher.Reader, new { name = "Moved", zone = "lounge" });
         JsonNode configuration;
         do
         {
@@ -184,7 +184,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
 
         Assert.Equal(answer, (string?)outcome["answer"]);
         Assert.Equal(recorded, outcome["override"]?.ToJsonString());
-        Assert.Equal(recorded, (await campaign.GetAsync("/events"))["events"]![0]!["override"]?.ToJsonString());
+        Assert.Equal(recorded, (await campaign.GetAsync("/events"))["items"]![0]!["override"]?.ToJsonString());
     }
 
     [Theory]
@@ -200,7 +200,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
         var outcome = await door.SendAsync(new DoorEvent(ticket, answer, type));
 
         Assert.Equal(answer, (string?)outcome["answer"]);
-        var logged = Assert.Single((await campaign.GetAsync("/events"))["events"]!.AsArray())!;
+        var logged = Assert.Single((await campaign.GetAsync("/events"))["items"]!.AsArray())!;
         Assert.Equal($"refused {answer} main", $"{logged["type"]} {logged["answer"]} {logged["zone"]}");
         Assert.Empty(await door.ListAsync(new { since = 0 }));
         Assert.Equal("admitted", await door.AskAsync(ticket));
@@ -213,8 +213,8 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
         await campaign.PutAsync("/zones/lounge", new { });
         var door = await TestDoor.CreateAsync(campaign, supervisor: true);
         var ticket = await campaign.NewCertificateAsync();
-        await campaign.PutAsync($"/readers/{door.Reader}", new { name = "Moved", zone = "lounge" });
-        await campaign.PutAsync($"/readers/{door.Reader}", new { name = "Renamed" });
+        await campaign.ChangeReaderAsync(door.Reader, new { name = "Moved", zone = "lounge" });
+        await campaign.ChangeReaderAsync(door.Reader, new { name = "Renamed" });
 
         var offline = await door.SendAsync(new DoorEvent(ticket, "admitted") { Zone = "main" });
         var asked = await door.SendAsync(new DoorEvent(ticket, "ask") { Zone = "main" });

@@ -26,7 +26,7 @@ public sealed class AttendeeBacklogTests
             """
         );
 
-        string[] routes = ["certificates", "attendance", "conflicts/open", "attendance.csv", "attendance.xlsx"];
+        string[] routes = ["certificates", "attendance", "attendance.csv", "attendance.xlsx"];
         foreach (var route in routes)
         {
             using var refused = await campaign.StaffClient.GetAsync($"{path}/{route}".ToUri(), Cancellation);

@@ -139,7 +139,7 @@ public sealed class BarcodeTests(SharedApiFactory api)
         Assert.Equal("unknown ", Describe(outcome));
         Assert.Equal("unknown", (string?)outcome["answer"]);
         Assert.Equal(outcome.ToJsonString(), retry.ToJsonString());
-        var logged = Assert.Single((await campaign.GetAsync("/events"))["events"]!.AsArray())!;
+        var logged = Assert.Single((await campaign.GetAsync("/events"))["items"]!.AsArray())!;
         Assert.Equal("refused", (string?)logged["type"]);
         Assert.Equal(Guid.Empty.ToString(), (string?)logged["certificateId"]);
     }

@@ -21,7 +21,7 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
             "campaign_archived"
         );
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(ticket) } });
-        Assert.Single((await campaign.GetAsync("/events"))["events"]!.AsArray());
+        Assert.Single((await campaign.GetAsync("/events"))["items"]!.AsArray());
 
         await campaign.PutAsync("/archive", new { isArchived = false });
         await campaign.NewCertificateAsync();
@@ -67,9 +67,10 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
         Assert.Equal(HttpStatusCode.OK, await PostAsync(campaign, "certificates/batch", rows.ToList()));
         var reader = await other.NewReaderAsync();
         var ticket = await other.NewCertificateAsync();
-        Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(campaign, "delete", new { confirm = other.Slug }));
+        Assert.Equal(HttpStatusCode.BadRequest, await DeleteAsync(campaign, $"?confirm={other.Slug}"));
+        Assert.Equal(HttpStatusCode.BadRequest, await DeleteAsync(campaign, query: ""));
 
-        Assert.Equal(HttpStatusCode.Accepted, await PostAsync(campaign, "delete", new { confirm = campaign.Slug }));
+        Assert.Equal(HttpStatusCode.Accepted, await DeleteAsync(campaign, $"?confirm={campaign.Slug}"));
         await Poll.UntilAsync(ScanAndCheckAsync, Cancellation);
 
         Assert.DoesNotContain(campaign.Slug, await ListAsync(campaign, ""), StringComparison.Ordinal);
@@ -107,7 +108,7 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
     }
 
     [Theory]
-    [InlineData("PUT", "/readers/{0}")]
+    [InlineData("PATCH", "/readers/{0}")]
     [InlineData("POST", "/readers/{0}/end")]
     [InlineData("POST", "/readers/{0}/reopen")]
     [InlineData("POST", "/readers/{0}/replace")]
@@ -126,6 +127,13 @@ public sealed class CampaignLifecycleRouteTests(TallyApi api) : IClassFixture<Ta
         using var response = await campaign.StaffClient.SendAsync(request, Cancellation);
 
         await response.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_closed");
+    }
+
+    private static async Task<HttpStatusCode> DeleteAsync(TallyCampaign campaign, string query)
+    {
+        var path = $"/api/campaigns/{campaign.Slug}{query}".ToUri();
+        using var response = await campaign.StaffClient.DeleteAsync(path, Cancellation);
+        return response.StatusCode;
     }
 
     private static Task<string> ListAsync(TallyCampaign campaign, string query) =>

@@ -159,6 +159,58 @@ public sealed partial class CampaignRouteTests
         Assert.Single((await GetRulesAsync(campaign, $"certificates/{ticket}/scans"))["items"]!.AsArray());
     }
 
+    [Theory]
+    [InlineData("zones/lounge")]
+    [InlineData("ticket-types/vip")]
+    public async Task PutRule_Twice_CreatesItAndThenReplacesIt(string path)
+    {
+        using var campaign = await api.NewCampaignAsync();
+
+        using var created = await SendRulesAsync(campaign, HttpMethod.Put, path, "{}");
+        using var replaced = await SendRulesAsync(campaign, HttpMethod.Put, path, "{}");
+
+        Assert.Equal(HttpStatusCode.Created, created.StatusCode);
+        Assert.Equal($"/api/campaigns/{campaign.Slug}/{path}", created.Headers.Location?.OriginalString);
+        Assert.Equal(HttpStatusCode.OK, replaced.StatusCode);
+    }
+
+    [Fact]
+    public async Task CloseZone_UntilItIsReopened_RefusesEntriesAndListsThemInTheLatestScans()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var open = await PutRulesAsync(campaign, "zones/main", """{"windows":[["2020-01-01","2099-01-01"]]}""");
+        var door = await TestDoor.CreateAsync(campaign);
+        var ticket = await campaign.NewCertificateAsync();
+
+        await PostAsync(campaign, "zones/main/close");
+        Assert.Equal("closed", await door.AskAsync(ticket));
+        Assert.True(JsonNode.DeepEquals(open, await PostAsync(campaign, "zones/main/reopen")));
+        Assert.Equal("admitted", await door.AskAsync(ticket));
+
+        Assert.Equal(["admitted", "closed"], GetPropertyOfEachItem(await GetAsync(campaign, "latest-scans"), "answer"));
+        var refusals = await GetAsync(campaign, "latest-scans?refusedOnly=true");
+        Assert.Equal(["closed"], GetPropertyOfEachItem(refusals, "answer"));
+    }
+
+    [Fact]
+    public async Task ListConflicts_WhenTheFilterEmptiesAPage_ContinuesWithTheNext()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var door = await TestDoor.CreateAsync(campaign);
+        var ticket = await campaign.NewCertificateAsync();
+        await door.AskAsync(ticket);
+        await door.SendAsync(new DoorEvent(ticket, "admitted"));
+        await door.SendAsync(new DoorEvent(ticket, "admitted"));
+        var ids = GetPropertyOfEachItem(await GetAsync(campaign, "conflicts"), "id");
+        await PostAsync(campaign, $"conflicts/{ids[0]}/resolve");
+
+        var open = await GetAsync(campaign, "conflicts?resolved=false&limit=1");
+
+        Assert.Equal([ids[1]], GetPropertyOfEachItem(open, "id"));
+        Assert.Equal([ids[0]], GetPropertyOfEachItem(await GetAsync(campaign, "conflicts?resolved=true"), "id"));
+        Assert.Empty(GetPropertyOfEachItem(await GetAsync(campaign, $"conflicts?cursor={open["cursor"]}"), "id"));
+    }
+
     private static string JoinIds(JsonNode? items) =>
         string.Join(", ", items!.AsArray().Select(item => (string?)item!["id"]));
 
@@ -177,7 +229,7 @@ public sealed partial class CampaignRouteTests
     {
         using var response = await SendRulesAsync(campaign, method, path, body);
         var json = await response.ReadJsonAsync();
-        Assert.True(response.StatusCode == HttpStatusCode.OK, json.ToJsonString());
+        Assert.True(response.StatusCode is HttpStatusCode.OK or HttpStatusCode.Created, json.ToJsonString());
         return json;
     }
 

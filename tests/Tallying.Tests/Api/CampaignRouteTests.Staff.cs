@@ -125,8 +125,8 @@ public sealed partial class CampaignRouteTests
             counts["inside"],
             counts["entries"],
             counts["seen"],
-            counts["certificates"],
-            counts["readers"]![0]!["first"],
+            counts["checkIns"],
+            counts["readers"]![0]!["checkIns"],
         ];
         Assert.All(figures.Append(counts["quarters"]![0]!["seen"]), figure => Assert.Equal(1, (int)figure!));
         Assert.Equal(
@@ -240,7 +240,7 @@ public sealed partial class CampaignRouteTests
 
         var refusal = (await GetAsync(campaign, $"certificates/{replacement}/scans"))["items"]![0]!;
         Assert.Equal("duplicate", (string?)refusal["answer"]);
-        Assert.Empty(GetPropertyOfEachItem(await GetAsync(campaign, "conflicts/open"), "eventId"));
+        Assert.Empty(GetPropertyOfEachItem(await GetAsync(campaign, "conflicts?resolved=false"), "id"));
         using var undo = await campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{replacement}/scans/{refusal["eventId"]}/undo".ToUri(),
             content: null,
@@ -314,8 +314,11 @@ public sealed partial class CampaignRouteTests
 
         await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan } });
 
-        Assert.Equal(["wrong-type"], GetPropertyOfEachItem(await GetAsync(campaign, "conflicts/open"), "reason"));
-        Assert.Equal("main", (string?)(await GetAsync(campaign, "conflicts"))["conflicts"]![0]!["zone"]);
+        Assert.Equal(
+            ["wrong-type"],
+            GetPropertyOfEachItem(await GetAsync(campaign, "conflicts?resolved=false"), "reason")
+        );
+        Assert.Equal("main", (string?)(await GetAsync(campaign, "conflicts"))["items"]![0]!["zone"]);
         var breakdown = (await GetAsync(campaign, "attendance?zone=main"))["breakdown"]!.AsArray();
         Assert.Equal(
             [" 0 1 0", "vip 1 0 1"],
@@ -335,9 +338,9 @@ public sealed partial class CampaignRouteTests
         using var campaign = await api.NewCampaignAsync();
         var lost = await PostAsync(campaign, "readers", new { name = "Marie" });
 
-        var replacement = GetReaderUuid(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace"));
+        var replacement = GetReaderUuid(await PostAsync(campaign, $"readers/{lost["id"]}/replace"));
 
-        Assert.Equal(replacement, GetReaderUuid(await PostAsync(campaign, $"readers/{lost["readerId"]}/replace")));
+        Assert.Equal(replacement, GetReaderUuid(await PostAsync(campaign, $"readers/{lost["id"]}/replace")));
         var listed = await GetAsync(campaign, "readers");
         Assert.Equal(["unused", "ended"], GetPropertyOfEachItem(listed, "status"));
         Assert.DoesNotContain(replacement, listed.ToJsonString(), StringComparison.Ordinal);

@@ -20,7 +20,8 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
 
         var response = await read.ReadJsonAsync();
         Assert.Equal((campaign.Slug, "The market"), ((string)response["slug"]!, (string)response["name"]!));
-        Assert.Single(response["keys"]!.AsArray());
+        Assert.Equal(HttpStatusCode.OK, renamed.StatusCode);
+        Assert.Single(response["keyIds"]!.AsArray());
     }
 
     [Theory]
@@ -65,30 +66,27 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
             TestContext.Current.CancellationToken
         );
         var page = await first.ReadJsonAsync();
-        Assert.Equal(ids.Take(2), page["events"]!.AsArray().Select(e => (string)e!["eventId"]!));
-        var logged = page["events"]![0]!;
+        Assert.Equal(ids.Take(2), page["items"]!.AsArray().Select(e => (string)e!["id"]!));
+        var logged = page["items"]![0]!;
         Assert.Equal(
-            (certificate, reader, "seen", "first"),
+            (certificate, await campaign.GetPublicIdAsync(reader), "seen", "checkedIn"),
             (
                 (string)logged["certificateId"]!,
                 (string)logged["readerId"]!,
                 (string)logged["type"]!,
-                (string)logged["outcome"]!
+                (string)logged["effect"]!
             )
         );
         Assert.Equal(100, (double)logged["offset"]!, tolerance: 30);
         Assert.NotNull((DateTimeOffset?)logged["readerTime"]);
         Assert.NotNull((DateTimeOffset?)logged["receivedTime"]);
-        Assert.True((bool)page["more"]!);
+        Assert.Equal("admitted", (string?)logged["answer"]);
 
         using var second = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/events?cursor={(string)page["cursor"]!}".ToUri(),
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(
-            ids.Skip(2),
-            (await second.ReadJsonAsync())["events"]!.AsArray().Select(e => (string)e!["eventId"]!)
-        );
+        Assert.Equal(ids.Skip(2), (await second.ReadJsonAsync())["items"]!.AsArray().Select(e => (string)e!["id"]!));
 
         using var statistics = await campaign.StaffClient.GetAsync(
             $"/api/campaigns/{campaign.Slug}/statistics".ToUri(),
@@ -97,7 +95,7 @@ public sealed partial class CampaignRouteTests(SharedApiFactory api)
         var counts = await statistics.ReadJsonAsync();
         Assert.Equal(
             (3, 1, 2),
-            ((int)counts["seen"]!, (int)counts["certificates"]!, (int)counts["outcomes"]!["duplicate"]!)
+            ((int)counts["seen"]!, (int)counts["checkIns"]!, (int)counts["answers"]!["duplicate"]!)
         );
         Assert.Equal("Gate", (string?)counts["readers"]![0]!["readerName"]);
     }

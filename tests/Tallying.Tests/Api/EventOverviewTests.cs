@@ -78,6 +78,12 @@ public sealed class EventOverviewTests
             LastScan: null,
             Zone.MainId,
             Supervisor: false,
-            WalkIns: false
+            WalkIns: false,
+            Tally: true,
+            ValidityStart: null,
+            ValidityEnd: null,
+            FollowsCampaign: true,
+            ReadableMetadata: [],
+            OfflineRoster: false
         );
 }

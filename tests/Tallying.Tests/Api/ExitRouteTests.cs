@@ -210,7 +210,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(other, later));
         Assert.Equal(HttpStatusCode.NotFound, await ResolveAsync(campaign, earlier));
         var open = await ConflictAsync();
-        Assert.Equal((later, earlier), ((string)open["eventId"]!, (string)open["firstEventId"]!));
+        Assert.Equal((later, earlier), ((string)open["id"]!, (string)open["firstEventId"]!));
         Assert.Null(open["resolvedTime"]);
 
         Assert.Equal(HttpStatusCode.OK, await ResolveAsync(campaign, later));
@@ -235,7 +235,7 @@ public sealed class ExitRouteTests(SharedApiFactory api)
                 $"/api/campaigns/{campaign.Slug}/conflicts".ToUri(),
                 token
             );
-            return Assert.Single((await response.ReadJsonAsync())["conflicts"]!.AsArray())!;
+            return Assert.Single((await response.ReadJsonAsync())["items"]!.AsArray())!;
         }
 
         async Task<IEnumerable<string>> TypesAsync(object since) =>

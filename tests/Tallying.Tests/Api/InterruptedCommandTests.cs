@@ -18,7 +18,7 @@ public sealed class InterruptedCommandTests(InterruptedCommandTests.InterceptedA
         var reader = $"{readers}/{await campaign.NewReaderAsync()}";
         api.CommandInterceptor.RunBeforeNextCommand(() => PostAsync(campaign, $"{reader}/end"));
 
-        using var renamed = await campaign.StaffClient.PutAsJsonAsync(reader, new { name = "North" }, Cancellation);
+        using var renamed = await campaign.StaffClient.PatchAsJsonAsync(reader, new { name = "North" }, Cancellation);
 
         var line = (await GetAsync(campaign, readers))["items"]![0]!;
         Assert.Equal("North", (string?)line["name"]);

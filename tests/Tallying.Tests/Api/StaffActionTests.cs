@@ -118,7 +118,7 @@ public sealed class StaffActionTests(SharedApiFactory api)
     public async Task CheckIn_OfAWrongTicketType_IsRefusedUntilItIsOverridden()
     {
         using var campaign = await api.NewCampaignAsync();
-        await ReadAsync(campaign, HttpMethod.Put, "zones/lounge", JsonNode.Parse("""{"types":["vip"]}"""));
+        await campaign.PutAsync("/zones/lounge", JsonNode.Parse("""{"types":["vip"]}""")!);
         var ticket = await campaign.NewCertificateAsync();
         var waived = new JsonObject { ["zone"] = "lounge", ["override"] = new JsonArray("wrong-type") };
 
@@ -153,7 +153,7 @@ public sealed class StaffActionTests(SharedApiFactory api)
     public async Task CheckOutEverybody_OfOneZoneAndThenOfAll_ChecksOutOnlyThoseInside()
     {
         using var campaign = await api.NewCampaignAsync();
-        await ReadAsync(campaign, HttpMethod.Put, "zones/lounge", new { name = "Lounge" });
+        await campaign.PutAsync("/zones/lounge", new { name = "Lounge" });
         var inside = $"certificates/{await campaign.NewCertificateAsync()}";
         var left = $"certificates/{await campaign.NewCertificateAsync()}";
         await PostAsync(campaign, $"{inside}/check-in");

@@ -20,6 +20,7 @@ public sealed class UnfinishedVoidTests
         using var accepted = await campaign.StaffClient.PostAsync(path, content: null, cancellation);
 
         Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
+        Assert.DoesNotContain(reader, accepted.Headers.Location!.OriginalString, StringComparison.Ordinal);
         using var polled = await campaign.StaffClient.GetAsync(accepted.Headers.Location, cancellation);
         var progress = await polled.ReadJsonAsync();
         Assert.Equal("retrying", (string?)progress["status"]);

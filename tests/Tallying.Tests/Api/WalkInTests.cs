@@ -27,8 +27,9 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
     public async Task Right_IsKeptBySavesAndReplacements_UntilTheReaderStopsRecordingScans()
     {
         await SaveReaderAsync(_desk, new { enable_tallying = true });
-        await _campaign.PutAsync($"/readers/{_desk}", new { name = "Desk" });
-        var replacement = ((string)(await PostAsync($"readers/{_desk}/replace"))["url"]!).Split('/')[^1];
+        await _campaign.ChangeReaderAsync(_desk, new { name = "Desk" });
+        var link = await PostAsync($"readers/{_desk}/replace", status: HttpStatusCode.Created);
+        var replacement = ((string)link["url"]!).Split('/')[^1];
         Assert.True(await HasRightAsync(replacement));
 
         await SaveReaderAsync(replacement, new { enable_tallying = false });
@@ -40,7 +41,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
             HttpStatusCode.BadRequest,
             "invalid"
         );
-        using var updated = await _campaign.StaffClient.PutAsJsonAsync(
+        using var updated = await _campaign.StaffClient.PatchAsJsonAsync(
             $"/api/campaigns/{_campaign.Slug}/readers/{replacement}",
             body,
             Cancellation
@@ -107,7 +108,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
 
         Assert.Equal("first", (string?)outcome["outcome"]);
         Assert.Equal("inside", (string?)Assert.Single(await ListAsync("certificates"))["status"]);
-        Assert.Empty(await ListAsync("conflicts/open"));
+        Assert.Empty(await ListAsync("conflicts?resolved=false"));
     }
 
     [Fact]
@@ -367,11 +368,11 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
     private async Task<int> VoidAsync(object? body = null) =>
         (int)(await PostAsync($"readers/{_desk}/void", body))["revokedWalkIns"]!;
 
-    private async Task<JsonNode> PostAsync(string path, object? body = null)
+    private async Task<JsonNode> PostAsync(string path, object? body = null, HttpStatusCode status = HttpStatusCode.OK)
     {
         var uri = $"/api/campaigns/{_campaign.Slug}/{path}";
         using var response = await _campaign.StaffClient.PostAsJsonAsync(uri, body ?? new { }, Cancellation);
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal(status, response.StatusCode);
         return await response.ReadJsonAsync();
     }
 

@@ -105,8 +105,8 @@ public static class AdmissionProperty
         return Eventually.TrueAsync(
             async () =>
             {
-                var conflicts = (await campaign.GetAsync("/conflicts"))["conflicts"]!.AsArray();
-                var ids = conflicts.Select(conflict => (string?)conflict!["eventId"]);
+                var conflicts = (await campaign.GetAsync("/conflicts"))["items"]!.AsArray();
+                var ids = conflicts.Select(conflict => (string?)conflict!["id"]);
                 listed = [.. ids.Select(id => Array.FindIndex(events, scan => scan.Event == id)).Order()];
                 return listed.SequenceEqual(oracle.Conflicts);
             },

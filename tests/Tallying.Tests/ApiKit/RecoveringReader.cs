@@ -77,7 +77,7 @@ public sealed class RecoveringReader(HttpClient client, string uuid)
             async () =>
             {
                 var page = await client.GetFromJsonAsync<JsonNode>($"{Campaign}/conflicts".ToUri(), Cancellation);
-                conflicts = page!["conflicts"]!.AsArray();
+                conflicts = page!["items"]!.AsArray();
                 return conflicts.Count > 0;
             },
             Cancellation

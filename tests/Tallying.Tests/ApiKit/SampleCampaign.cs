@@ -15,9 +15,10 @@ internal sealed class SampleCampaign(ConsoleHost host, string certificate, strin
             new { data = new { name = "Ada Lovelace" } }
         );
         await host.PostAsync(
-            $"/api/campaigns/{slug}/readers?uuid={reader}",
+            $"/api/campaigns/{slug}/readers",
             new
             {
+                secret = reader,
                 name = "Marie",
                 gate = "",
                 direction = "entry",

@@ -12,7 +12,7 @@ public class TallyApi : ApiFactory
             new { name = "The fair" },
             TestContext.Current.CancellationToken
         );
-        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal(HttpStatusCode.Created, response.StatusCode);
         return campaign;
     }
 

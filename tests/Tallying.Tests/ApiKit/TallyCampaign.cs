@@ -44,6 +44,18 @@ public sealed class TallyCampaign(TallyApi api, string slug) : IDisposable
         return (string)data["uuid"]!;
     }
 
+    /// <summary>Changes some of a reader's settings as staff, and returns the reader.</summary>
+    public async Task<JsonNode> ChangeReaderAsync(string reader, object body)
+    {
+        using var response = await StaffClient.PatchAsJsonAsync(
+            $"/api/campaigns/{Slug}/readers/{reader}".ToUri(),
+            body,
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return await response.ReadJsonAsync();
+    }
+
     /// <summary>Stores a reader that was created in 1970. A new reader's scans could not be backdated.</summary>
     public async Task<string> NewOldReaderAsync(string name = "Gate", ReaderDirection direction = default)
     {

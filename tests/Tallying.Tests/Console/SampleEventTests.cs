@@ -25,6 +25,7 @@ public sealed class SampleEventTests : IAsyncLifetime
         var slug = (string?)Assert.Single(await _host.ListItemsAsync("/api/campaigns"))["slug"];
         Assert.Equal($"/console/campaigns/{slug}", first.Path);
         Assert.Equal(first.Path, second.Path);
+        Assert.Equal(slug, (string?)(await _host.PostAsync("/api/sample-campaign", new { }))["slug"]);
         Assert.Equal(4, (await _host.ListItemsAsync($"/api/campaigns/{slug}/readers")).Count);
         await using var home = await _host.OpenPageAsync("/console");
         Assert.Equal(["Sample conference"], home.GetTexts(".hero h2"));

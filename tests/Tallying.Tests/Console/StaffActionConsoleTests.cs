@@ -109,7 +109,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
         await SampleCampaign.CreateAsync(host, "walk-ins");
         var reader = Guid.NewGuid();
         var certificate = Guid.NewGuid();
-        await host.PostAsync($"/api/campaigns/walk-ins/readers?uuid={reader}", new { name = "Welcome desk" });
+        await host.PostAsync("/api/campaigns/walk-ins/readers", new { secret = reader, name = "Welcome desk" });
         await using var readers = await host.OpenPageAsync("/console/campaigns/walk-ins/readers");
         await readers.ClickAsync("Welcome desk");
         await readers.ClickAsync("Edit");
@@ -139,7 +139,7 @@ public sealed class StaffActionConsoleTests(ConsoleHost host)
     {
         var campaign = await SampleCampaign.CreateAsync(host, "too-fast");
         var reader = Guid.NewGuid();
-        await host.PostAsync($"/api/campaigns/too-fast/readers?uuid={reader}", new { name = "Mallory" });
+        await host.PostAsync("/api/campaigns/too-fast/readers", new { secret = reader, name = "Mallory" });
         var events = Enumerable
             .Range(0, 121)
             .Select(_ => new

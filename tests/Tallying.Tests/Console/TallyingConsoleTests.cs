@@ -144,7 +144,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.ClickAsync("Résoudre");
 
         page.ShouldShow("Aucun conflit à traiter");
-        Assert.Empty(await host.ListItemsAsync("/api/campaigns/conflict/conflicts/open"));
+        Assert.Empty(await host.ListItemsAsync("/api/campaigns/conflict/conflicts?resolved=false"));
     }
 
     [Fact]

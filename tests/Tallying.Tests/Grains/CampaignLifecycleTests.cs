@@ -13,7 +13,7 @@ public sealed class CampaignLifecycleTests
         var grains = world.Cluster.Grains;
         var ticket = await world.CreateCertificateAsync();
         var reader = await world.CreateReaderAsync("Marie");
-        await grains.GetReaderGrain(reader).UpdateAsync("Marie", "North", ReaderDirection.Both);
+        await grains.GetReaderGrain(reader).UpdateAsync(new ReaderChange("Marie", "North", ReaderDirection.Both));
         await world.ScanAsync(reader, world.CreateScan(ticket));
         await grains.GetCheckOutGrain(Slug, zone: null).StartAsync(BulkScanCommand.CreateCheckOut(Slug, zone: null));
         var key = Assert.Single((await world.CampaignGrain.GetAsync())!.Keys);

@@ -67,9 +67,7 @@ public sealed class WalkInTests
     private static async Task<Guid> CreateDeskAsync(TallyWorld world)
     {
         var reader = await world.CreateReaderAsync();
-        await world
-            .Cluster.Grains.GetReaderGrain(reader)
-            .UpdateAsync("Desk", gate: null, ReaderDirection.Entry, walkIns: true);
+        await world.Cluster.Grains.GetReaderGrain(reader).UpdateAsync(new ReaderChange("Desk", WalkIns: true));
         return reader;
     }
 

@@ -34,8 +34,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/check-out
             tally.write               GET    /api/campaigns/{slug}/codes.pdf
             tally.read                GET    /api/campaigns/{slug}/conflicts
-            tally.read                GET    /api/campaigns/{slug}/conflicts/open
-            tally.write               POST   /api/campaigns/{slug}/conflicts/{eventId}/resolve
+            tally.read                GET    /api/campaigns/{slug}/latest-scans
+            tally.write               POST   /api/campaigns/{slug}/conflicts/{conflictId}/resolve
             tally.desk                POST   /api/campaigns/{slug}/desk/search
             tally.desk                GET    /api/campaigns/{slug}/desk
             tally.desk@any            GET    /api/desks
@@ -46,7 +46,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               POST   /api/campaigns/{slug}/anonymise
             tally.admin               PUT    /api/campaigns/{slug}/archive
             tally.admin@all           POST   /api/campaigns/{slug}/copy
-            tally.admin               POST   /api/campaigns/{slug}/delete
+            tally.admin               DELETE /api/campaigns/{slug}/
             tally.read                GET    /api/campaigns/{slug}/lifecycle
             tally.admin               PUT    /api/campaigns/{slug}/postponement
             anyone                    GET    /api/campaigns/{slug}/keys
@@ -62,10 +62,11 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/mails/{certificateId}
             tally.read                GET    /api/campaigns/{slug}/metadata-names
             tally.read                GET    /api/campaigns/{slug}/presets
-            tally.admin               POST   /api/campaigns/{slug}/presets/{preset}
+            tally.admin               POST   /api/campaigns/{slug}/presets/{presetId}
             tally.read                GET    /api/campaigns/{slug}/readers
             tally.write               POST   /api/campaigns/{slug}/readers
-            tally.write               PUT    /api/campaigns/{slug}/readers/{readerId}/
+            tally.read                GET    /api/campaigns/{slug}/readers/{readerId}
+            tally.write               PATCH  /api/campaigns/{slug}/readers/{readerId}
             tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/end
             tally.write               GET    /api/campaigns/{slug}/readers/{readerId}/link
             tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/reopen
@@ -82,6 +83,9 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/zones
             tally.read                GET    /api/campaigns/{slug}/zones/{zone}
             tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
+            tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/close
+            tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/reopen
+            tally.admin+tally.write   POST   /api/sample-campaign
             anyone                    GET    /campaign/{slug}
             tally.read@any            GET    /console/campaigns
             tally.read                GET    /console/campaigns/{slug}

@@ -1,0 +1,18 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>A certificate that a reader has looked up.</summary>
+internal sealed record FoundCertificate(
+    Guid Certificate,
+    Dictionary<string, string> Data,
+    string? ValidityStart,
+    string? ValidityEnd,
+    bool Revoked,
+    long Version,
+    string? Type,
+    bool Blocked,
+    string? Note,
+    long Revision
+);
+
+/// <summary>The certificates that match a reader's search.</summary>
+internal sealed record FoundCertificates(IReadOnlyList<FoundCertificate> Certificates);
