@@ -79,7 +79,7 @@ public class ApiFactory : IAsyncDisposable
     public HttpClient CreateClient(WebApplicationFactoryClientOptions? options = null)
     {
         options ??= new();
-        var handler = Server.CreateHandler();
+        HttpMessageHandler handler = new ContractHandler(Server.CreateHandler());
         if (options.HandleCookies)
         {
             handler = new CookieContainerHandler { InnerHandler = handler };

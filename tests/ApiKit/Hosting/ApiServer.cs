@@ -70,7 +70,7 @@ public sealed class ApiServer : IAsyncDisposable
     /// <summary>Creates a client that sends the admin token, or no token.</summary>
     public HttpClient CreateClient(bool admin = true)
     {
-        var client = new HttpClient { BaseAddress = BaseAddress };
+        var client = new HttpClient(new ContractHandler()) { BaseAddress = BaseAddress };
         if (admin)
         {
             client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", ApiFactory.AdminToken);

@@ -9,7 +9,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Fixture server) : IC
     public async Task DemoConference_CanBeJoinedByLink_AndOnlyTheAgentCanEndIt()
     {
         using var admin = server.Api.CreateClient();
-        using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
+        using var visitor = new HttpClient(new ContractHandler()) { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
         using var created = await admin.PostAsJsonAsync(
             "/bbb/demo/meeting/".ToUri(),
@@ -61,7 +61,7 @@ public sealed class DemoConferenceTests(DemoConferenceTests.Fixture server) : IC
     [InlineData("/demo/bbb/room/nobody")]
     public async Task Room_WithoutASignedLink_CannotBeJoined(string path)
     {
-        using var visitor = new HttpClient { BaseAddress = server.Api.BaseAddress };
+        using var visitor = new HttpClient(new ContractHandler()) { BaseAddress = server.Api.BaseAddress };
         visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
 
         Assert.Contains("You have left", await visitor.GetStringAsync(path, Cancellation), StringComparison.Ordinal);

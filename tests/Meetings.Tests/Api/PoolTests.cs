@@ -14,7 +14,7 @@ public sealed class PoolTests
             new ManualBbbTimeouts().RegisterServices,
             [.. BuildPoolSettings(one, other, weightOfOne: 1, weightOfOther: 0)]
         );
-        using var visitor = new HttpClient();
+        using var visitor = new HttpClient(new ContractHandler());
         var old = await CreateMeetingAsync(api, "old");
         await JoinConferenceAsync(visitor, old);
         Assert.Contains((string)old["guid"]!, one.Conferences.Keys);
@@ -66,7 +66,7 @@ public sealed class PoolTests
 
         // The 13th meeting is placed on the first server. After its conference has ended, the next join selects a
         // server again. This time, it selects the second server.
-        using var visitor = new HttpClient();
+        using var visitor = new HttpClient(new ContractHandler());
         var meeting = await CreateMeetingAsync(api, "again");
         Assert.Contains((string)meeting["guid"]!, one.Conferences.Keys);
         await one.EndAsync((string)meeting["guid"]!);

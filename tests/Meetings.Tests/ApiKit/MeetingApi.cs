@@ -31,7 +31,9 @@ public sealed class MeetingApi : IAsyncLifetime
         StandaloneBbb = await BbbDouble.StartAsync();
         BbbPool = [await BbbDouble.StartAsync(), await BbbDouble.StartAsync()];
         Server = await ApiServer.StartAsync(ConfigureServices, [.. GetCommandLineSettings()]);
-        AnonymousClient = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        AnonymousClient = new HttpClient(
+            new ContractHandler(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false })
+        )
         {
             BaseAddress = Server.BaseAddress,
         };

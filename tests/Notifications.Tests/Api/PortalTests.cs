@@ -261,7 +261,7 @@ public sealed class PortalTests(PushApi api)
     [InlineData("GET", "/hubs/notifications?access_token=usr_AAAA.AAAA")]
     public async Task UserRoutes_WithoutAToken_ReturnUnauthorized(string method, string path)
     {
-        using var anonymous = new HttpClient { BaseAddress = api.BaseAddress };
+        using var anonymous = new HttpClient(new ContractHandler()) { BaseAddress = api.BaseAddress };
         using var response = await anonymous.SendAsync(
             new HttpRequestMessage(new HttpMethod(method), path),
             Cancellation

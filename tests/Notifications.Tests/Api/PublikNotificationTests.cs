@@ -110,7 +110,7 @@ public sealed class PublikNotificationTests(PushApi api)
 
     private async Task NotifyAsync(PublikSite site, string summary, params string[] users)
     {
-        using var client = new HttpClient { BaseAddress = api.BaseAddress };
+        using var client = new HttpClient(new ContractHandler()) { BaseAddress = api.BaseAddress };
         var body = $$"""
             {"summary":"{{summary}}","body":null,"url":"https://forms.example.org/parking/23/","origin":"",
             "id":"formdata:1-23","name_ids":{{JsonSerializer.Serialize(users)}} }

@@ -50,7 +50,7 @@ public abstract class PushFixture : IAsyncLifetime
 
     public HttpClient CreateClient(string token)
     {
-        var client = new HttpClient { BaseAddress = BaseAddress };
+        var client = new HttpClient(new ContractHandler()) { BaseAddress = BaseAddress };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
         return client;
     }

@@ -17,7 +17,9 @@ internal sealed partial class MarkerScenario
         var id = (string)invitation["accountId"]!;
         _staffAccounts.Add(id);
 
-        using var browser = new StaffBrowser(new HttpClient { BaseAddress = _visitor.BaseAddress });
+        using var browser = new StaffBrowser(
+            new HttpClient(new ContractHandler()) { BaseAddress = _visitor.BaseAddress }
+        );
         Assert.Null(await browser.TryUseLinkAsync((string)invitation["url"]!));
 
         using var authenticator = new SoftwareAuthenticator(Domain);

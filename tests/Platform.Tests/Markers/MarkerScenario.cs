@@ -12,8 +12,8 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
     private readonly MailServer _smtp;
     private readonly PushServiceDouble _push;
     private readonly WebhookReceiver _webhooks;
-    private readonly HttpClient _admin = new();
-    private readonly HttpClient _visitor = new();
+    private readonly HttpClient _admin = new(new ContractHandler());
+    private readonly HttpClient _visitor = new(new ContractHandler());
     private readonly DateTimeOffset _startedAt = TimeProvider.System.GetUtcNow();
 
     private MarkerScenario(MailServer smtp, BbbDouble bbb, PushServiceDouble push, WebhookReceiver webhooks)

@@ -5,7 +5,7 @@ internal sealed class Guest : IDisposable
 {
     public Guest(Uri server)
     {
-        Client = new HttpClient { BaseAddress = server };
+        Client = new HttpClient(new ContractHandler()) { BaseAddress = server };
         Client.DefaultRequestHeaders.Add("X-Guest-Key", Guid.NewGuid().ToString("N"));
     }
 

@@ -187,7 +187,7 @@ public sealed class MemberRouteTests(PrintApi api)
             new { name = "half", scopes = new[] { "print.user.create", "print.user.update" } },
             Cancellation
         );
-        using var half = new HttpClient { BaseAddress = api.BaseAddress };
+        using var half = new HttpClient(new ContractHandler()) { BaseAddress = api.BaseAddress };
         half.DefaultRequestHeaders.TryAddWithoutValidation(
             "Authorization",
             $"token {(string)(await created.ReadJsonAsync())["token"]!}"

@@ -122,8 +122,8 @@ public abstract class PrintFixture
     /// <summary>Creates the clients, and adds one union member and one student.</summary>
     protected async Task InitializeClientsAndMembersAsync(Uri address, string adminToken)
     {
-        AnonymousClient = new HttpClient { BaseAddress = address };
-        AdminClient = new HttpClient { BaseAddress = address };
+        AnonymousClient = new HttpClient(new ContractHandler()) { BaseAddress = address };
+        AdminClient = new HttpClient(new ContractHandler()) { BaseAddress = address };
         AdminClient.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", adminToken);
         var member = new
         {

@@ -55,7 +55,7 @@ internal sealed partial class MarkerScenario
             metadata = new { place = person.Mark($"{label}place") },
         };
         var meeting = (await PostAsync(MeetingsPath, appointment))["data"]!;
-        using var browser = new HttpClient { BaseAddress = _visitor.BaseAddress };
+        using var browser = new HttpClient(new ContractHandler()) { BaseAddress = _visitor.BaseAddress };
         browser.DefaultRequestHeaders.Accept.ParseAdd("text/html");
         await SendAsync(browser, HttpMethod.Get, new Uri((string)meeting["join_agent_url"]!).AbsolutePath, body: null);
         return $"{MeetingsPath}{meeting["guid"]}";

@@ -45,7 +45,7 @@ internal sealed partial class MarkerScenario
     private async Task PlantDevicesAsync(MarkedPerson person)
     {
         var token = (string)(await PostAsync($"/api/users/{person.Mark("user")}/tokens"))["token"]!;
-        using var browser = new HttpClient { BaseAddress = _visitor.BaseAddress };
+        using var browser = new HttpClient(new ContractHandler()) { BaseAddress = _visitor.BaseAddress };
         browser.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
 
         var added = await SendAsync(browser, HttpMethod.Post, "/push/subscriptions", _push.Subscribe().ToJson());
