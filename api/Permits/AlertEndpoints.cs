@@ -60,21 +60,11 @@ internal static class AlertEndpoints
     }
 
     private static async Task<NoContent> DeleteAllAsync(
-        HttpRequest request,
         Caller caller,
         PermitAlertService alerts,
         CancellationToken cancellationToken
     )
     {
-        // GET on this path takes filters. Ignoring one here would delete the comments of every department.
-        if (request.Query.Keys.FirstOrDefault() is { } parameter)
-        {
-            throw ProblemException.ForField(
-                parameter,
-                Translatable("This request deletes all alerts and takes no filter. Nothing was deleted.")
-            );
-        }
-
         await alerts.DeleteAlertsAsync(caller, cancellationToken);
         return TypedResults.NoContent();
     }

@@ -83,6 +83,7 @@ public static class ApiHost
         }
 
         app.UseEncodingValidation();
+        app.UseUnknownParameterRejection();
     }
 
     /// <summary>Maps the pages, routes and hubs.</summary>

@@ -1,5 +1,6 @@
 using System.Net.Mime;
 using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Mvc.ApiExplorer;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.OpenApi;
@@ -16,7 +17,7 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
     )
     {
         UseCamelCaseInQuery(operation);
-        AddUnboundPathParameters(operation, context.Description.RelativePath ?? "");
+        AddUnboundParameters(operation, context.Description);
         UnwrapOptionalBody(operation);
 
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
@@ -50,22 +51,28 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
         }
     }
 
-    /// <summary>ASP.NET Core lists only the path parameters that the handler takes as arguments.</summary>
-    private static void AddUnboundPathParameters(OpenApiOperation operation, string path)
+    /// <summary>ASP.NET Core lists only the parameters that the handler takes as arguments, even in the path.</summary>
+    private static void AddUnboundParameters(OpenApiOperation operation, ApiDescription route)
     {
-        foreach (var name in RoutePatternFactory.Parse(path).Parameters.Select(parameter => parameter.Name))
+        var unbound = RoutePatternFactory
+            .Parse(route.RelativePath ?? "")
+            .Parameters.Select(parameter => new RouteDescriptions.UnboundParameter(
+                parameter.Name,
+                ParameterLocation.Path
+            ))
+            .Concat(route.ActionDescriptor.EndpointMetadata.OfType<RouteDescriptions.UnboundParameter>());
+        foreach (var (name, location, description) in unbound)
         {
             operation.Parameters ??= [];
-            if (
-                !operation.Parameters.Any(parameter => parameter.In is ParameterLocation.Path && parameter.Name == name)
-            )
+            if (!operation.Parameters.Any(parameter => parameter.In == location && parameter.Name == name))
             {
                 operation.Parameters.Add(
                     new OpenApiParameter
                     {
                         Name = name,
-                        In = ParameterLocation.Path,
-                        Required = true,
+                        In = location,
+                        Description = description,
+                        Required = location is ParameterLocation.Path,
                         Schema = new OpenApiSchema { Type = JsonSchemaType.String },
                     }
                 );

@@ -20,6 +20,16 @@ public static class RouteDescriptions
     public static TBuilder ReadsBody<TBuilder>(this TBuilder builder, Type type, params string[] mediaTypes)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new UnboundBody(type, mediaTypes));
 
+    /// <summary>Declares an optional text parameter that a filter or the handler reads from the request itself.</summary>
+    public static TBuilder ReadsParameter<TBuilder>(
+        this TBuilder builder,
+        string name,
+        ParameterLocation location,
+        string description
+    )
+        where TBuilder : IEndpointConventionBuilder =>
+        builder.WithMetadata(new UnboundParameter(name, location, description));
+
     /// <summary>Declares that a 200 response can be a file, in addition to any JSON that the route declares.</summary>
     public static TBuilder ProducesFile<TBuilder>(this TBuilder builder, params string[] mediaTypes)
         where TBuilder : IEndpointConventionBuilder => builder.WithMetadata(new FileResponse(mediaTypes));
@@ -36,6 +46,8 @@ public static class RouteDescriptions
     internal sealed record JsonExample(string? Body, string? Response);
 
     internal sealed record ForeignProtocol;
+
+    internal sealed record UnboundParameter(string Name, ParameterLocation Location, string? Description = null);
 
     internal sealed record UnboundBody(Type Type, IReadOnlyList<string> MediaTypes);
 

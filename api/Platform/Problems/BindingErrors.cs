@@ -19,15 +19,11 @@ internal static class BindingErrors
             var declared = parameter.ParameterInfo.ParameterType;
             var element = declared.GetElementType() ?? declared;
             var type = Nullable.GetUnderlyingType(element) ?? element;
-            var attributes = parameter.ParameterInfo.GetCustomAttributes(inherit: false);
-            if ((!parameter.HasTryParse && type != typeof(string)) || attributes.OfType<IFromHeaderMetadata>().Any())
+            if (FindNameInUrl(parameter) is not { } name)
             {
                 continue;
             }
 
-            var name = attributes.OfType<IFromQueryMetadata>().FirstOrDefault()?.Name
-                ?? attributes.OfType<IFromRouteMetadata>().FirstOrDefault()?.Name
-                ?? JsonNamingPolicy.CamelCase.ConvertName(parameter.Name);
             var values = path[name] is string segment ? new(segment) : query[name];
             string?[] texts = declared.IsArray ? [.. values] : [values.ToString()];
             if (values.Count == 0 && !parameter.IsOptional && !declared.IsArray)
@@ -41,6 +37,22 @@ internal static class BindingErrors
         }
 
         return errors;
+    }
+
+    /// <summary>Returns the name of a path or query parameter, or null for a header, body or service.</summary>
+    public static string? FindNameInUrl(IParameterBindingMetadata parameter)
+    {
+        var type = parameter.ParameterInfo.ParameterType;
+        var attributes = parameter.ParameterInfo.GetCustomAttributes(inherit: false);
+        var isText = parameter.HasTryParse || (type.GetElementType() ?? type) == typeof(string);
+        if (!isText || attributes.OfType<IFromHeaderMetadata>().Any())
+        {
+            return null;
+        }
+
+        return attributes.OfType<IFromQueryMetadata>().FirstOrDefault()?.Name
+            ?? attributes.OfType<IFromRouteMetadata>().FirstOrDefault()?.Name
+            ?? JsonNamingPolicy.CamelCase.ConvertName(parameter.Name);
     }
 
     private static bool CanParse(Type type, string text)

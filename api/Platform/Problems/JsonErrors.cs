@@ -60,6 +60,9 @@ public static partial class JsonErrors
         return path.Length == 0 ? [] : new() { [path] = [DescribeMember(path, exception)] };
     }
 
+    internal static LocalizableText DescribeUnknown(string field) =>
+        Translatable("{field} is unknown. Check its spelling, or remove it.", field);
+
     internal static LocalizableText DescribeWrongValue(string field) =>
         Translatable("{field} has the wrong type or format. The API reference at /docs lists what is allowed.", field);
 
@@ -68,7 +71,7 @@ public static partial class JsonErrors
     {
         if (exception.Message.Contains("could not be mapped", StringComparison.Ordinal))
         {
-            return Translatable("{field} is unknown. Check its spelling, or remove it.", path);
+            return DescribeUnknown(path);
         }
 
         if (exception.Message.StartsWith("Duplicate propert", StringComparison.Ordinal))

@@ -25,32 +25,4 @@ internal static class PinRoutes
             ParameterLocation.Header,
             "Identifies a guest: the same 32 to 128 random characters in every request."
         );
-
-    private static TBuilder ReadsParameter<TBuilder>(
-        this TBuilder builder,
-        string name,
-        ParameterLocation location,
-        string description
-    )
-        where TBuilder : IEndpointConventionBuilder =>
-        builder.AddOpenApiOperationTransformer(
-            (operation, _, _) =>
-            {
-                operation.Parameters ??= [];
-                if (!operation.Parameters.Any(parameter => parameter.Name == name))
-                {
-                    operation.Parameters.Add(
-                        new OpenApiParameter
-                        {
-                            Name = name,
-                            In = location,
-                            Description = description,
-                            Schema = new OpenApiSchema { Type = JsonSchemaType.String },
-                        }
-                    );
-                }
-
-                return Task.CompletedTask;
-            }
-        );
 }

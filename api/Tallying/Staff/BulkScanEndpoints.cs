@@ -64,7 +64,6 @@ internal static class BulkScanEndpoints
     }
 
     private static async Task<Results<Ok<VoidProgress>, Accepted<VoidProgress>>> VoidScansAsync(
-        HttpContext http,
         Caller caller,
         BulkScanService bulk,
         ReaderService readers,
@@ -74,9 +73,8 @@ internal static class BulkScanEndpoints
         VoidScansRequest? body
     )
     {
-        // Voiding cannot be reversed, so never fall back to "all scans" because of a misplaced or empty value.
-        var isAmbiguous = http.Request.Query.ContainsKey("since") || body?.Since is "";
-        if (isAmbiguous || !Times.TryParse(body?.Since, await rules.GetTimeZoneAsync(slug), out var since))
+        // Voiding cannot be reversed, so never fall back to "all scans" because of an empty value.
+        if (body?.Since is "" || !Times.TryParse(body?.Since, await rules.GetTimeZoneAsync(slug), out var since))
         {
             throw ProblemException.ForField(
                 "since",

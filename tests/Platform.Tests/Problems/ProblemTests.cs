@@ -100,6 +100,21 @@ public sealed class ProblemTests(SharedApiFactory api)
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "malformed");
     }
 
+    [Theory]
+    [InlineData("POST", "/api/campaigns/fair/import?preveiw=true", "preveiw")]
+    [InlineData("POST", "/api/campaigns/fair/import?preview=false&format=xlsx", "format")]
+    [InlineData("POST", "/api/campaigns/fair/check-out?zones=vip", "zones")]
+    [InlineData("DELETE", "/api/groups/staff/members?user=ada", "user")]
+    public async Task Write_UnknownParameter_IsRefused(string method, string url, string field)
+    {
+        using var client = api.CreateClientWithToken();
+        using var request = new HttpRequestMessage(new HttpMethod(method), url);
+        using var response = await client.SendAsync(request, Cancellation);
+
+        var problem = await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+        Assert.Equal(field, Assert.Single(problem["errors"]!.AsObject()).Key);
+    }
+
     [Fact]
     public async Task Post_UnknownCharset_IsUnsupported()
     {
