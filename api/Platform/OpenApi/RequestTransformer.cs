@@ -16,7 +16,7 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
         CancellationToken cancellationToken
     )
     {
-        UseCamelCaseInQuery(operation);
+        CorrectQueryParameters(operation);
         AddUnboundParameters(operation, context.Description);
         UnwrapOptionalBody(operation);
 
@@ -41,13 +41,16 @@ internal sealed class RequestTransformer : IOpenApiOperationTransformer
         }
     }
 
-    /// <summary>Parameters that are bound with <c>[AsParameters]</c> have the names of C# properties.</summary>
-    private static void UseCamelCaseInQuery(OpenApiOperation operation)
+    private static void CorrectQueryParameters(OpenApiOperation operation)
     {
         var parameters = operation.Parameters?.OfType<OpenApiParameter>() ?? [];
         foreach (var parameter in parameters.Where(item => item.In is ParameterLocation.Query))
         {
+            // A parameter that is bound with [AsParameters] has the name of its C# property.
             parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name ?? "");
+
+            // An array that the request omits is bound as an empty one.
+            parameter.Required &= parameter.Schema?.Type is not JsonSchemaType.Array;
         }
     }
 
