@@ -125,9 +125,11 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         using var client = server.CreateClient();
         foreach (var route in Routes.GetAll(api).Where(route => !s_exemptRoutes.Contains(route.Pattern)))
         {
+            // A meeting's ID is a UUID, which is masked because of its form.
+            var isMeeting = route.Pattern.StartsWith("/api/meetings/", StringComparison.Ordinal);
             using var request = new HttpRequestMessage(
                 new HttpMethod(route.Method),
-                route.FillParameters(GetSampleValue)
+                route.FillParameters(name => GetSampleValue(isMeeting && name is "id" ? "guid" : name))
             );
             request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
             using var response = await client.SendAsync(request, Cancellation);
