@@ -53,6 +53,8 @@ internal static class MemberEndpoints
                 "Erases the members with this union or student number, and their files. A number that differs only in "
                     + "spaces, dashes or leading zeros also matches, but only if it identifies a single member."
             )
+            .WithDescription("Answers 409 if the number is also another member's ID. Use `members/by-id` then.")
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .Produces(StatusCodes.Status204NoContent);
         api.MapPost("/members", AddAsync)
             .RequireScope(PrintScopes.UserCreate)

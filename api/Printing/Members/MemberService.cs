@@ -115,6 +115,19 @@ internal sealed class MemberService(
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
         return await audit.DoAsync(caller, PrintScopes.UserDelete, about, async () =>
         {
+            // An erasure cannot be undone, and the caller may have sent a member's ID by mistake.
+            var isOtherMembersId =
+                long.TryParse(number, CultureInfo.InvariantCulture, out var asId)
+                && ids.Any(id => id != asId)
+                && await members.ListAsync([asId], cancellationToken) is [_];
+            if (isOtherMembersId)
+            {
+                throw new ProblemException(
+                    Problem.Conflict,
+                    Translatable("This number is also another member’s ID. Search for the member, and delete by ID.")
+                );
+            }
+
             var isDeleted = false;
             foreach (var id in ids)
             {

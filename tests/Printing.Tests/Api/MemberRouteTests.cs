@@ -272,6 +272,23 @@ public sealed class MemberRouteTests(PrintApi api)
     }
 
     [Fact]
+    public async Task Delete_NumberThatIsAnotherMembersId_ErasesNobody()
+    {
+        using var bob = await AddAsync("Bob", "mistaken-1");
+        var id = $"{(await bob.ReadJsonAsync())["id"]}";
+        using var eve = await AddAsync("Eve", id);
+
+        using var deleted = await api.AdminClient.DeleteAsync($"/api/print/members/{id}".ToUri(), Cancellation);
+
+        await deleted.ShouldBeProblemAsync(HttpStatusCode.Conflict, "conflict");
+        using var deletedById = await api.AdminClient.DeleteAsync(eve.Headers.Location, Cancellation);
+        Assert.Equal(HttpStatusCode.NoContent, deletedById.StatusCode);
+
+        Task<HttpResponseMessage> AddAsync(string surname, string unionNumber) =>
+            api.AdminClient.PostAsJsonAsync("/api/print/members", new { surname, unionNumber }, Cancellation);
+    }
+
+    [Fact]
     public async Task Add_Member_IsServedAndAuditedAtItsLocationUntilDeleted()
     {
         var body = new { surname = "Located", unionNumber = "located-1" };
