@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Http.Metadata;
 namespace Actors.Api.Problems;
 
 /// <summary>
-/// Refuses a write to our own API that has an unknown query parameter. Ignoring a misspelt <c>preview</c>, or a filter
-/// that the route lacks, would change more than the caller intended.
+/// Refuses an unknown query parameter in the writes and lists of our own API. Ignoring a misspelt <c>preview</c> would
+/// change more than the caller intended, and ignoring <c>page</c> would return the first page forever.
 /// </summary>
 internal static class UnknownParameters
 {
@@ -23,7 +23,6 @@ internal static class UnknownParameters
     {
         if (
             !http.Request.QueryString.HasValue
-            || HttpMethods.IsGet(http.Request.Method)
             || http.GetEndpoint()?.Metadata is not { } metadata
             || !IsOwnApi(metadata)
         )
@@ -36,8 +35,10 @@ internal static class UnknownParameters
             .Select(BindingErrors.FindNameInUrl)
             .Concat(metadata.GetOrderedMetadata<RouteDescriptions.UnboundParameter>().Select(unbound => unbound.Name))
             .Concat(metadata.GetMetadata<AcceptsSignedUrl>() is null ? [] : s_signedUrlParameters)
-            .Append("language");
-        return http.Request.Query.Keys.Except(known, StringComparer.OrdinalIgnoreCase).FirstOrDefault();
+            .Append("language")
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var isWriteOrList = !HttpMethods.IsGet(http.Request.Method) || known.Contains("limit");
+        return isWriteOrList ? http.Request.Query.Keys.FirstOrDefault(name => !known.Contains(name)) : null;
     }
 
     /// <remarks>Hubs and pages have no summary.</remarks>

@@ -72,6 +72,7 @@ public sealed class ProblemTests(SharedApiFactory api)
     [InlineData("limit=1&limit=2", "limit")]
     [InlineData("offset=99999999999", "offset")]
     [InlineData("descending=yes", "descending")]
+    [InlineData("page=2", "page")]
     [InlineData("sort=colour", "sort")]
     public async Task Get_WrongParameter_NamesItInErrors(string query, string field)
     {
