@@ -22,7 +22,7 @@ internal sealed class ErrorResponseTransformer : IOpenApiOperationTransformer, I
         var format = metadata.OfType<IErrorFormat>().LastOrDefault();
         var responses = operation.Responses ??= [];
         var declared = responses.Keys.Select(status => int.Parse(status, CultureInfo.InvariantCulture));
-        var common = GetCommonStatuses(operation, metadata);
+        var common = GetCommonStatuses(operation, context.Description.HttpMethod, metadata);
         foreach (var status in declared.Union(common).Where(status => status >= 400).ToList())
         {
             var key = status.ToString(CultureInfo.InvariantCulture);
@@ -60,11 +60,13 @@ internal sealed class ErrorResponseTransformer : IOpenApiOperationTransformer, I
         return Task.CompletedTask;
     }
 
-    private static HashSet<int> GetCommonStatuses(OpenApiOperation operation, IList<object> metadata)
+    private static HashSet<int> GetCommonStatuses(OpenApiOperation operation, string? method, IList<object> metadata)
     {
         HashSet<int> statuses = [500, 503];
         var parameters = operation.Parameters ?? [];
-        if (parameters.Count > 0)
+
+        // Even a write without parameters refuses an unknown one.
+        if (parameters.Count > 0 || method is not "GET")
         {
             statuses.Add(400);
         }

@@ -291,7 +291,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         );
         using var request = new HttpRequestMessage(
             new HttpMethod(route.Method),
-            $"{path}?uuid={reader}&certificate={known.Certificate}"
+            route.IsForReaders ? $"{path}?uuid={reader}&certificate={known.Certificate}" : path
         );
         request.Headers.Authorization = caller.Token is null
             ? null

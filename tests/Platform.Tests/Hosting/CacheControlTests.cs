@@ -38,9 +38,10 @@ public sealed class CacheControlTests(TallyApi api) : IClassFixture<TallyApi>
                     _ => "1",
                 }
             );
+            var url = route.IsForReaders ? $"{path}?uuid={reader}" : path;
             foreach (var token in (string?[])[ApiFactory.AdminToken, null])
             {
-                if (!await HasNoStoreHeaderAsync(route.Method, $"{path}?uuid={reader}", token))
+                if (!await HasNoStoreHeaderAsync(route.Method, url, token))
                 {
                     cacheable.Add(route.ToString());
                 }
