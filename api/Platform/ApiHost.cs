@@ -18,9 +18,9 @@ public static class ApiHost
         builder.Services.AddSingleton(modules);
         builder.AddKestrel();
         builder.AddApiTelemetry();
+        builder.Services.AddHealth();
         builder.AddOrleansSiloOrClient([.. modules.Select(module => module.Grains)], isServing);
         builder.Services.AddHttpPipeline();
-        builder.Services.AddHealth();
         builder.Services.AddProblems();
         builder.Services.AddPages();
         builder.Services.AddAuthenticationAndScopes(AccessCatalog.Create(modules));
@@ -41,6 +41,8 @@ public static class ApiHost
         builder.Services.AddPrivacyServices();
         builder.Services.AddDemo(modules, isServing);
         builder.Services.AddApiDocs();
+        builder.Services.AddSingleton<EndpointLoader>();
+        builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<EndpointLoader>());
     }
 
     /// <summary>Adds the middleware, in the order in which a request passes through it.</summary>
@@ -86,8 +88,11 @@ public static class ApiHost
         app.UseUnknownParameterRejection();
     }
 
-    /// <summary>Maps the pages, routes and hubs.</summary>
-    public static void MapActors(this WebApplication app)
+    /// <summary>Maps the pages, routes and hubs in the background. Call it last, before starting the host.</summary>
+    public static void MapActors(this WebApplication app) =>
+        app.Services.GetRequiredService<EndpointLoader>().Begin(app, MapEndpoints);
+
+    private static void MapEndpoints(WebApplication app)
     {
         var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
         app.MapPage("/", "index.html");

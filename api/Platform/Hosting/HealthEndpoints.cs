@@ -17,6 +17,7 @@ internal static class HealthEndpoints
     {
         services.AddSingleton<DatabaseHealthCheck>();
         services.AddSingleton<GrainsHealthCheck>();
+        services.AddHostedService<ReadinessDetailLoader>();
         services.AddHealthChecks().AddCheck<DatabaseHealthCheck>(StorageCheck).AddCheck<GrainsHealthCheck>(GrainsCheck);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Api.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -131,6 +132,8 @@ public class ApiFactory : IAsyncDisposable
         services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = 1_000);
         ProcessWideServices.AddTo(services);
         SkipKeyStretching(services);
+        // This service starts child processes, whose results few tests need.
+        services.Remove(services.Single(service => service.ImplementationType == typeof(ReadinessDetailLoader)));
         foreach (var module in ModuleDefaults.All)
         {
             module.AddApiServices(services);
