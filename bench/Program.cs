@@ -60,7 +60,8 @@ Scenario[] scenarios =
     ),
     new(
         "answer-on-screen",
-        "from the first camera frame with a code to the result on screen (argument: online or offline; default: both)",
+        "from the first camera frame with a code to the result on screen, also for ACTORS_BASELINE if it is set "
+            + "(arguments: online or offline, by default both; the number of tickets, by default 45)",
         ScanResultLatency.RunAsync
     ),
     new(

@@ -2,28 +2,40 @@ namespace Actors.Bench.Tallying;
 
 /// <summary>
 /// Measures the time from a QR code appearing in front of the camera to the scan result appearing on the phone's
-/// screen. The fake camera plays a video of many QR codes.
+/// screen. The fake camera plays a video of many QR codes. If <c>ACTORS_BASELINE</c> names the published programs of
+/// another commit, they are measured too.
 /// </summary>
 internal static class ScanResultLatency
 {
-    private const int QrCodeCount = 45;
-    private const int DecoderRounds = 240;
-    private static readonly TimeSpan s_runTimeout = TimeSpan.FromSeconds(100);
+    private const int DefaultTicketCount = 45;
+    private const int DecoderRoundsPerTicket = 5;
 
     public static async Task RunAsync(string[] arguments)
     {
-        foreach (var mode in arguments is [] ? ["online", "offline"] : arguments)
+        var number = arguments.FirstOrDefault(argument => argument.All(char.IsAsciiDigit));
+
+        // A frame has eight bits for the index of its ticket.
+        var ticketCount = number is null ? DefaultTicketCount : byte.Parse(number, CultureInfo.InvariantCulture);
+        var modes = arguments.Where(argument => argument is "online" or "offline").ToArray();
+        foreach (var mode in modes is [] ? ["online", "offline"] : modes)
         {
-            await MeasureAsync(isOffline: mode == "offline");
+            var isOffline = mode == "offline";
+            var current = await MeasureAsync(publishFolder: null, isOffline, ticketCount);
+            if (Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } baselineFolder)
+            {
+                var baseline = await MeasureAsync(baselineFolder, isOffline, ticketCount);
+                Console.WriteLine($"{mode}: p50 {current:0} ms against {baseline:0} ms, {current / baseline:0.00} ×");
+            }
         }
     }
 
-    private static async Task MeasureAsync(bool isOffline)
+    /// <summary>Prints the timings, and returns the median from capture to result, in milliseconds.</summary>
+    private static async Task<double> MeasureAsync(string? publishFolder, bool isOffline, int ticketCount)
     {
-        await using var api = await ApiProcess.StartAsync(CancellationToken.None);
+        await using var api = await ApiProcess.StartPublishedAsync(publishFolder, CancellationToken.None);
         using var door = await CampaignClient.CreateAsync(api, "bench", CancellationToken.None);
         var certificates = new List<(string Id, string QrText)>();
-        for (var i = 0; i < QrCodeCount; i++)
+        for (var i = 0; i < ticketCount; i++)
         {
             certificates.Add(await door.AddCertificateAsync($"Guest {i}", CancellationToken.None));
         }
@@ -48,26 +60,37 @@ internal static class ScanResultLatency
         await phone.Page.WaitForFunctionAsync(
             "count => Object.keys(answerOnScreen.shown).length === count && "
                 + "Object.keys(answerOnScreen.answers).length >= count - 1",
-            QrCodeCount,
-            new() { Timeout = (float)s_runTimeout.TotalMilliseconds, PollingInterval = 1_000 }
+            ticketCount,
+            new() { Timeout = 30_000 + (2_000 * ticketCount), PollingInterval = 1_000 }
         );
         await phone.Page.WaitForTimeoutAsync(1_000);
         var seen = await phone.Page.EvaluateAsync<JsonElement>("() => answerOnScreen");
-        PrintReport(isOffline ? "offline" : "online", [.. certificates.Select(certificate => certificate.Id)], seen);
+        var title = $"{publishFolder ?? "this commit"}, {(isOffline ? "offline" : "online")}";
+        var median = PrintReport(title, [.. certificates.Select(certificate => certificate.Id)], seen);
+        if (publishFolder is null)
+        {
+            await MeasureDecoderAsync(phone, DecoderRoundsPerTicket * ticketCount);
+        }
+
+        return median;
+    }
+
+    private static async Task MeasureDecoderAsync(Phone phone, int rounds)
+    {
         foreach (var thorough in new[] { false, true })
         {
             var alone = await phone.Page.EvaluateAsync<double[][]>(
                 ScanResultScripts.MeasureDecoderScript,
-                new { rounds = DecoderRounds, thorough }
+                new { rounds, thorough }
             );
             Console.WriteLine(
-                $"  baseline, the decoder alone, {(thorough ? "thorough" : "quick")}: {FormatPercentiles(alone[0])} "
+                $"  the decoder alone, {(thorough ? "thorough" : "quick")}: {FormatPercentiles(alone[0])} "
                     + $"with a code, {FormatPercentiles(alone[1])} without"
             );
         }
     }
 
-    private static void PrintReport(string mode, string[] certificates, JsonElement seen)
+    private static double PrintReport(string title, string[] certificates, JsonElement seen)
     {
         var shown = seen.GetProperty("shown");
         var answers = seen.GetProperty("answers");
@@ -77,6 +100,9 @@ internal static class ScanResultLatency
         var waiting = new List<double>();
         var decoding = new List<double>();
         var deciding = new List<double>();
+        var writeStarts = seen.GetProperty("writes").EnumerateArray().Select(span => span[0].GetDouble()).ToArray();
+        var writesBeforeResult = 0;
+        var firstDecodedAt = double.MaxValue;
         var missed = 0;
         var tones = new SortedDictionary<string, int>(StringComparer.Ordinal);
         for (var i = 0; i < certificates.Length; i++)
@@ -102,6 +128,8 @@ internal static class ScanResultLatency
             waiting.Add(sent - presented);
             decoding.Add(replied - sent);
             deciding.Add(drawn - replied);
+            writesBeforeResult += writeStarts.Count(start => start >= replied && start < drawn);
+            firstDecodedAt = Math.Min(firstDecodedAt, replied);
             if (frame.GetProperty("captured").ValueKind == JsonValueKind.Number)
             {
                 fromCapture.Add(drawn - frame.GetProperty("captured").GetDouble());
@@ -116,7 +144,7 @@ internal static class ScanResultLatency
         var seconds =
             (seen.GetProperty("lastFrameAt").GetDouble() - seen.GetProperty("firstFrameAt").GetDouble()) / 1_000;
         Console.WriteLine(
-            $"{mode}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; "
+            $"{title}: {string.Join(", ", tones.Select(tone => $"{tone.Value} {tone.Key}"))}, {missed} missed; "
                 + $"camera {seen.GetProperty("frames").GetDouble() / seconds:0.0} frames/s"
         );
         Console.WriteLine($"  first frame captured to result drawn:  {FormatPercentiles(fromCapture)}");
@@ -136,6 +164,13 @@ internal static class ScanResultLatency
         Console.WriteLine(
             $"      each call to the hub:               {FormatPercentiles(GetDurations(seen.GetProperty("asks")))}"
         );
+        double scanCount = deciding.Count;
+        var allWrites = writeStarts.Count(start => start >= firstDecodedAt);
+        Console.WriteLine(
+            $"  writes to the phone's database per scan: {allWrites / scanCount:0.0}, "
+                + $"of which {writesBeforeResult / scanCount:0.0} start between decoding and the result"
+        );
+        return fromCapture.Order().Skip(fromCapture.Count / 2).FirstOrDefault(double.NaN);
     }
 
     private static double[] GetDurations(JsonElement spans) =>

@@ -104,7 +104,7 @@ internal static class ScanResultScripts
             const pixels = context.getImageData(0, 0, width, height);
             const startedAt = performance.now();
             const reply = new Promise((resolve) => (worker.onmessage = ({ data }) => resolve(data)));
-            worker.postMessage({ id, pixels, thorough }, [pixels.data.buffer]);
+            worker.postMessage({ id, pixels, thorough, codeSet: 'qr' }, [pixels.data.buffer]);
             const { texts } = await reply;
             if (id > 2) times[texts.length > 0 ? 'withCode' : 'without'].push(performance.now() - startedAt);
           }
