@@ -11,7 +11,7 @@ import { CodeSelector } from './code-selector';
 import { isSoundOn, keepSoundAlive, toggleSound } from './feedback';
 import { askForPersistence } from './storage';
 
-/** How long a scan may take before the "checking" hint appears. */
+/** How long a scan may take before the "checking" hint appears, and decoding continues. */
 const checkingHintDelayMs = 400;
 /** A camera that fails again within this time of an automatic restart is left to the start button. */
 const minRestartIntervalMs = 15_000;
@@ -36,6 +36,7 @@ export class CameraView {
   private scanLoop: ScanLoop | null = null;
   private isStarting = false;
   private isPaused = false;
+  private isYieldingToScan = false;
   /** The error from the last camera start, or null. `render` describes it in the current language. */
   private startError: unknown = null;
   /** Whether the camera is off because an automatic restart did not help. */
@@ -121,11 +122,15 @@ export class CameraView {
     this.codeSelector.rejectLastScan();
   }
 
+  /**
+   * Reports whether a scan is being answered. Decoding stops meanwhile, because every step of the scan would wait
+   * behind a frame. It continues if the answer is slow, so that the next ticket is not missed.
+   */
   setBusy(busy: boolean): void {
-    this.root.dataset.busy = String(busy);
+    delete this.root.dataset.busy;
+    this.setYieldingToScan(busy);
     self.clearTimeout(this.checkingHintTimer);
-    const showCheckingHint = () => setText(this.hint, L('Checking…'));
-    if (busy) this.checkingHintTimer = self.setTimeout(showCheckingHint, checkingHintDelayMs);
+    if (busy) this.checkingHintTimer = self.setTimeout(() => this.handleSlowScan(), checkingHintDelayMs);
     else this.showHint();
   }
 
@@ -206,11 +211,27 @@ export class CameraView {
     for (const { text, alternatives } of scans) this.onCode(text, alternatives);
   }
 
-  /** Decodes only a live picture. A frozen one may still show the last ticket. */
+  private handleSlowScan(): void {
+    this.root.dataset.busy = 'true';
+    setText(this.hint, L('Checking…'));
+    this.setYieldingToScan(false);
+  }
+
+  private setYieldingToScan(isYielding: boolean): void {
+    if (isYielding === this.isYieldingToScan) return;
+    this.isYieldingToScan = isYielding;
+    this.startOrStopDecoding();
+  }
+
   private handlePictureChange(): void {
-    if (this.watchdog.state === 'live') this.scanLoop?.start();
-    else this.scanLoop?.stop();
+    this.startOrStopDecoding();
     this.showHint();
+  }
+
+  /** Decodes only a live picture. A frozen one may still show the last ticket. */
+  private startOrStopDecoding(): void {
+    if (this.watchdog.state === 'live' && !this.isYieldingToScan) this.scanLoop?.start();
+    else this.scanLoop?.stop();
   }
 
   /** Restarts a camera that delivers no frames. If that did not help last time, shows the start button. */

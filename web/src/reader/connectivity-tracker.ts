@@ -38,6 +38,7 @@ export class ConnectivityTracker {
       this.timeoutCount++;
       this.lastStatus = 'slow';
     } else {
+      if (this.lastStatus === 'online') return;
       this.timeoutCount = 0;
       this.skipApiUntil = 0;
       this.lastStatus = 'online';

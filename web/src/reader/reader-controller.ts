@@ -1,4 +1,5 @@
 import { L } from '../i18n';
+import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
@@ -15,7 +16,7 @@ import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './notic
 import type { ServiceWorkerState } from './offline-readiness';
 import { RecentScansView } from './recent-scans-view';
 import { ReviewList } from './review-list';
-import { isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
+import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
 import { ScanResultView } from './scan-result-view';
 import { ScanQueue } from './scan-queue';
 import { Screens } from './screens';
@@ -130,6 +131,7 @@ export class ReaderController {
     }
     this.isRefreshing = true;
     try {
+      await yieldToScans();
       const previous = this.status;
       this.status = await this.session.loadStatus();
       const { cursor, pending, openQuestions } = this.status;
@@ -269,12 +271,20 @@ export class ReaderController {
     notices.hide('undo-limit');
     installationOffer.handleScan();
     if (!result.certificate) this.cameraView.reportUnknownCode();
+    // Other doors learn of an offline entry only from this phone, so sharing it does not wait for the screen.
+    if (isAcceptedScan(result) && result.local) this.doorsView?.shareNewScans();
+    void this.followUpResult(result).catch(console.warn);
+  }
+
+  /** Does the work that can wait until the result is on the screen. */
+  private async followUpResult(result: ScanResult): Promise<void> {
+    await yieldToScans();
+    this.session.notifyDatabaseChanged();
     this.reloadLists();
     // Metadata is for staff, and a kiosk faces the attendees.
     if (result.tone !== 'refused' && !this.resultView.isKioskMode)
       void this.showMetadata(result.certificate.certificate);
-    void this.refresh();
-    void this.syncIfNeeded().catch(console.warn);
+    await this.syncIfNeeded();
   }
 
   /** Starts a sync if the scan has left anything to upload, or a question that may have to be withdrawn. */

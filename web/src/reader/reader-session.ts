@@ -26,6 +26,7 @@ import {
   type ReaderLastSeen,
   type ApiReply,
 } from '../shared/reader-api';
+import { yieldToScans } from '../shared/scan-priority';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import { getBackoffMs, syncCertificates, sendQuestion, type SyncResult } from '../shared/sync';
 import { findCertificate } from '../shared/tally/certificates';
@@ -39,7 +40,7 @@ import { isOwn } from '../shared/tally/readers';
 import { listRecentScans, type RecentScan } from '../shared/tally/recent-scans';
 import { deleteOldData } from '../shared/tally/retention';
 import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
-import { applyPush, recordReplies } from '../shared/tally/scan-log';
+import { applyPush } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
 import { exceedsUndoLimit } from '../shared/tally/undo-limit';
 import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally/walk-ins';
@@ -339,8 +340,8 @@ export class ReaderSession {
     if (!(await withTimeout(refreshTimeoutMs, downloads))) this.connectivity.recordResult('unknown');
   }
 
-  /** Sends a question over the hub, falling back to HTTP, and stores the API's reply. */
-  async ask(question: TallyRecord): Promise<'asked' | 'offline'> {
+  /** Sends a question over the hub, falling back to HTTP. See `ReaderSessionView.ask`. */
+  async ask(question: TallyRecord): Promise<EventReply | 'asked' | 'offline'> {
     if (this.isApiDown) return 'offline';
     const db = await openDatabase();
     // If other events are still unsent, skip SignalR and use HTTP. Only an HTTP request can include those of the
@@ -348,13 +349,10 @@ export class ReaderSession {
     const hasOtherUnsent = (await countPending(db, this.reader.uuid)) > 1;
     const hubReply = hasOtherUnsent ? null : await this.askOverHub(question);
     if (hubReply) {
-      await recordReplies(db, this.reader, [[question.event_uuid, hubReply]]);
       this.connectivity.recordResult('ok');
-      broadcastDatabaseChange();
-      return 'asked';
+      return hubReply;
     }
     const reply = await sendQuestion(db, this.reader, question, httpTimeoutMs);
-    broadcastDatabaseChange();
     if (reply.kind !== 'refused') this.connectivity.recordResult(reply.kind);
     if (reply.kind === 'ok' && reply.value.more) this.syncLoop.requestSync();
     // The API did not answer, perhaps because the Wi-Fi has no internet access. If every door's scans still
@@ -428,6 +426,7 @@ export class ReaderSession {
   }
 
   private async handleCountersMessage(message: unknown): Promise<void> {
+    await yieldToScans();
     await saveCounters(await openDatabase(), this.reader, parseCounters(message));
     this.onChange();
   }

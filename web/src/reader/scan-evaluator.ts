@@ -12,18 +12,14 @@ import {
   type TallyRecord,
 } from '../shared/database';
 import { hashBarcode } from '../shared/barcode-hash';
-import { loadSnapshot } from '../shared/snapshot/storage';
+import type { EventReply } from '../shared/reader-api';
+import { loadSnapshot, loadSnapshotAt } from '../shared/snapshot/storage';
 import { findCertificateByBarcode, rememberCertificate } from '../shared/tally/certificates';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';
-import {
-  closeQuestion,
-  isAnswered,
-  recordQuestion,
-  resumeQuestion,
-  withdrawQuestion,
-} from '../shared/tally/questions';
+import { recordAnswer, recordQuestion } from '../shared/tally/online-scan';
+import { isAnswered, resumeQuestion, withdrawQuestion } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
-import { previewScan, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
+import { hasUnconfirmedNote, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../shared/tally/visits';
 import { InterruptedScan } from './interrupted-scan';
 import type {
@@ -47,8 +43,11 @@ export interface ReaderSessionView {
   refreshRulesAndCertificates(): Promise<void>;
   /** Asks the API for the ticket that has another shop's barcode. */
   findByBarcode(barcode: string): Promise<StoredCertificate | BarcodeProblem>;
-  /** Sends a question to the API and stores any reply. Returns `offline` if this device should answer by itself. */
-  ask(question: TallyRecord): Promise<'asked' | 'offline'>;
+  /**
+   * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
+   * already, or `offline` if this device should answer by itself.
+   */
+  ask(question: TallyRecord): Promise<EventReply | 'asked' | 'offline'>;
 }
 
 /** Verifies a scanned code, records the scan and determines the result to display. */
@@ -99,9 +98,7 @@ export class ScanEvaluator {
   async evaluateAttempt(attempt: ScanAttempt): Promise<ScanResult> {
     if (!this.session.reader.tally) return this.verifyOnly(await this.checkCertificateIfPossible(attempt));
     try {
-      return await this.interruptedScan.runWithRetry(async (db) =>
-        this.recordAndDecide(db, await this.checkCertificate(db, attempt)),
-      );
+      return await this.interruptedScan.runWithRetry((db) => this.recordAndDecide(db, attempt));
     } catch (error) {
       // The scan could not be stored, so reject it.
       const detail = error instanceof Error ? error.message : String(error);
@@ -170,66 +167,78 @@ export class ScanEvaluator {
     const reason = findRefusal(checked);
     if (reason === 'duplicate') return { ...checked, tone: 'duplicate', first: null };
     if (reason) return { ...checked, tone: 'refused', reason };
-    return hasUnconfirmedNote(checked)
+    return hasUnconfirmedNote(checked.attempt, checked.certificate)
       ? { ...checked, tone: 'note', event: null }
       : { ...checked, tone: 'valid' };
   }
 
-  private async recordAndDecide(db: ActorsDb, checked: CheckedCertificate): Promise<ScanResult> {
+  private async recordAndDecide(db: ActorsDb, attempt: ScanAttempt): Promise<ScanResult> {
     const { reader } = this.session;
-    const scan = toScan(checked);
-    const openQuestion = await resumeQuestion(db, reader, scan);
-    if (checked.attempt.isDeclined) {
+    const [{ snapshot, incomplete }, openQuestion] = await Promise.all([
+      this.loadDownloadedData(db),
+      resumeQuestion(db, reader, attempt),
+    ]);
+    if (attempt.isDeclined) {
+      const checked = await this.checkCertificate(db, attempt);
       if (openQuestion) await withdrawQuestion(db, reader, openQuestion.event_uuid);
-      await recordRefusal(db, reader, scan.certificate.certificate, 'declined');
+      await recordRefusal(db, reader, attempt.certificate.certificate, 'declined');
       return { ...checked, tone: 'refused', reason: 'declined' };
     }
     if (openQuestion) {
       // A rescan repeats the question, including the refusals that a supervisor had waived.
-      const attempt = { ...checked.attempt, override: openQuestion.override ?? [] };
+      const repeated = { ...attempt, override: openQuestion.override ?? [] };
       const unconfirmedScanAt = attempt.confirmedNote === undefined ? openQuestion.time : null;
-      return this.askApi(db, { ...checked, attempt }, openQuestion, unconfirmedScanAt);
+      return this.askApi(db, repeated, openQuestion, unconfirmedScanAt);
     }
-    if (this.session.isApiDown || scan.certificate.isAwaitingIssue) return this.decideLocally(db, checked);
+    if (this.session.isApiDown) {
+      const certificate = await rememberCertificate(db, snapshot, attempt.certificate);
+      return this.decideLocally(db, this.toChecked(attempt, certificate, incomplete));
+    }
 
-    const { answer, dependsOnPeers } = await previewScan(db, reader, scan);
-    if (answer === 'admitted' && hasUnconfirmedNote(checked))
-      return { ...checked, tone: 'note', event: null };
-    if (dependsOnPeers) {
-      const mayBeStale = isRefusal(answer) && answer !== 'duplicate';
-      return this.decideLocally(
-        db,
-        mayBeStale ? await this.checkWithFreshData(db, checked.attempt) : checked,
-      );
+    const outcome = await recordQuestion(db, reader, snapshot, attempt);
+    const checked = this.toChecked(attempt, outcome.certificate, incomplete);
+    switch (outcome.kind) {
+      case 'recorded':
+        return this.askApi(db, attempt, outcome.question, null);
+      case 'note':
+        return { ...checked, tone: 'note', event: null };
+      case 'awaiting-issue':
+        return this.decideLocally(db, checked);
+      case 'depends-on-peers': {
+        const mayBeStale = isRefusal(outcome.answer) && outcome.answer !== 'duplicate';
+        return this.decideLocally(db, mayBeStale ? await this.checkWithFreshData(db, attempt) : checked);
+      }
     }
-    return this.askApi(db, checked, await recordQuestion(db, reader, scan), null);
   }
 
   private async askApi(
     db: ActorsDb,
-    checked: CheckedCertificate,
+    attempt: ScanAttempt,
     question: TallyRecord,
     unconfirmedScanAt: number | null,
   ): Promise<ScanResult> {
     const { reader } = this.session;
     const event = question.event_uuid;
     const delivery = isAnswered(question) ? 'asked' : await this.session.ask(question);
-    // A background sync may have received the answer too, so read it from the database.
-    const record = await db.get('pointage', event);
-    if (!record || !isAnswered(record)) {
-      if (delivery === 'asked') return { ...checked, tone: 'unconfirmed', event, unconfirmedScanAt };
-      await withdrawQuestion(db, reader, event);
-      return this.decideLocally(db, checked);
+    const reply = typeof delivery === 'string' ? null : delivery;
+    // The snapshot may have been replaced during the wait, or an attendee erased from it.
+    const { snapshot, incomplete } = await this.loadDownloadedData(db);
+    const onClosing = () => this.interruptedScan.track(event);
+    const outcome = await recordAnswer(db, reader, snapshot, { scan: attempt, event, reply }, onClosing);
+    const checked = this.toChecked(attempt, outcome.certificate, incomplete);
+    switch (outcome.kind) {
+      case 'closed':
+        return this.createResult(db, checked, outcome.record, unconfirmedScanAt);
+      case 'note':
+        return { ...checked, tone: 'note', event };
+      case 'withdrawn':
+        // The page was suspended while it waited, and a sync gave the question up.
+        return this.recordAndDecide(db, attempt);
+      case 'unanswered':
+        if (delivery !== 'offline') return { ...checked, tone: 'unconfirmed', event, unconfirmedScanAt };
+        await withdrawQuestion(db, reader, event);
+        return this.decideLocally(db, checked);
     }
-
-    // The reply has updated the certificate, and may have brought a note.
-    const current = await this.checkCertificate(db, checked.attempt);
-    if (record.decision === 'admitted' && hasUnconfirmedNote(current))
-      return { ...current, tone: 'note', event };
-    this.interruptedScan.track(event);
-    // If the page was suspended while it waited, a sync may have withdrawn the question.
-    if (!(await closeQuestion(db, reader, event))) return this.recordAndDecide(db, current);
-    return this.createResult(db, current, record, unconfirmedScanAt);
   }
 
   private async decideLocally(db: ActorsDb, checked: CheckedCertificate): Promise<ScanResult> {
@@ -237,7 +246,7 @@ export class ScanEvaluator {
       db,
       this.session.reader,
       toScan(checked),
-      !hasUnconfirmedNote(checked),
+      !hasUnconfirmedNote(checked.attempt, checked.certificate),
       (event) => this.interruptedScan.track(event),
     );
     return record ? this.createResult(db, checked, record, null) : { ...checked, tone: 'note', event: null };
@@ -313,15 +322,26 @@ export class ScanEvaluator {
 
   /** Combines the presented certificate with what this device knows about it. */
   private async checkCertificate(db: ActorsDb, attempt: ScanAttempt): Promise<CheckedCertificate> {
+    const { snapshot, incomplete } = await this.loadDownloadedData(db);
+    return this.toChecked(attempt, await rememberCertificate(db, snapshot, attempt.certificate), incomplete);
+  }
+
+  /** Call it before reading a certificate. A download that finished after the certificate was read must not count. */
+  private async loadDownloadedData(db: ActorsDb) {
     const { reader } = this.session;
-    const presented = attempt.certificate;
-    const { zone } = reader;
-    // Read the cursor first. A download that finished after the certificate was read must not count.
     const cursor = await loadCursor(db, reader.uuid);
-    const snapshot = await loadSnapshot(db, reader);
+    const snapshot = await loadSnapshotAt(db, reader, cursor);
     const hasLostSnapshot = cursor.snapshot !== undefined && snapshot.header === null;
-    const incomplete = hasLostSnapshot || isIncomplete(reader, cursor);
-    const certificate = await rememberCertificate(db, snapshot, presented);
+    return { snapshot, incomplete: hasLostSnapshot || isIncomplete(reader, cursor) };
+  }
+
+  private toChecked(
+    attempt: ScanAttempt,
+    certificate: StoredCertificate,
+    incomplete: boolean,
+  ): CheckedCertificate {
+    const presented = attempt.certificate;
+    const { zone } = this.session.reader;
     // A walk-in has version 0 until the API's version arrives. It has no QR code that could be outdated.
     const outdated = presented.version > 0 && !certificate.erased && certificate.version > presented.version;
     return { attempt, zone, certificate, outdated, incomplete };
@@ -340,6 +360,3 @@ export class ScanEvaluator {
 }
 
 const toScan = ({ attempt, certificate }: CheckedCertificate): Scan => ({ ...attempt, certificate });
-
-const hasUnconfirmedNote = ({ attempt, certificate: { note } }: CheckedCertificate): boolean =>
-  Boolean(note) && note !== attempt.confirmedNote;

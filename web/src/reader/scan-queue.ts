@@ -39,7 +39,13 @@ export class ScanQueue {
     private readonly session: Pick<ReaderSession, 'evaluator' | 'reader' | 'now' | 'correctForClockJump'>,
     private readonly view: Pick<
       ScanResultView,
-      'result' | 'isKioskMode' | 'show' | 'keepShowing' | 'showWaitingCount' | 'waitUntilReplaceable'
+      | 'result'
+      | 'isKioskMode'
+      | 'show'
+      | 'keepShowing'
+      | 'showWaitingCount'
+      | 'waitUntilReplaceable'
+      | 'waitUntilPainted'
     >,
     private readonly onBusy: (busy: boolean) => void,
     private readonly onResult: (result: ScanResult) => void,
@@ -97,17 +103,23 @@ export class ScanQueue {
       this.scanInProgress = input;
       this.onBusy(true);
       await this.session.correctForClockJump();
-      const result = await runWithPriority(() => this.evaluate(input));
+      await runWithPriority(() => this.answer(input));
       this.onBusy(false);
-      const isRefused = result.tone === 'refused' || result.tone === 'duplicate';
-      this.lastRefusal =
-        isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
-      this.scanInProgress = null;
-      this.reportWaitingScans();
-      this.view.show(result, this.session.reader, this.session.now);
-      this.onResult(result);
     }
     this.isRunning = false;
+  }
+
+  /** Evaluates a scan and waits until its result is on the screen. */
+  private async answer(input: ScanInput): Promise<void> {
+    const result = await this.evaluate(input);
+    const isRefused = result.tone === 'refused' || result.tone === 'duplicate';
+    this.lastRefusal =
+      isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
+    this.scanInProgress = null;
+    this.reportWaitingScans();
+    this.view.show(result, this.session.reader, this.session.now);
+    this.onResult(result);
+    await this.view.waitUntilPainted();
   }
 
   /** Reports the scans that came after the displayed one. Repeats of a refused code do not count. */

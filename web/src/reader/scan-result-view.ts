@@ -36,6 +36,8 @@ const refusedMinDisplayMs = 1_000;
 const problemMinDisplayMs = 2_000;
 /** How long the buttons are disabled after a choice has led to another result. */
 const doubleTapMs = 500;
+/** A hidden page paints nothing, so the wait for a frame needs a limit. */
+const maxPaintWaitMs = 100;
 
 /**
  * Shows a scan result full screen, with a colour, icon and text. Accepted scans are dismissed automatically.
@@ -90,6 +92,14 @@ export class ScanResultView {
     await new Promise<void>((resolve) => {
       this.onReplaceable = resolve;
       if (result.tone !== 'note') self.setTimeout(resolve, remainingMs);
+    });
+  }
+
+  /** Resolves in a task after the next frame. */
+  waitUntilPainted(): Promise<void> {
+    return new Promise((resolve) => {
+      self.requestAnimationFrame(() => self.setTimeout(resolve));
+      self.setTimeout(resolve, maxPaintWaitMs);
     });
   }
 

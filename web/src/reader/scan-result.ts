@@ -15,8 +15,6 @@ export type BarcodeProblem = 'unknown-barcode' | 'unsynced-barcode' | 'too-many-
 
 /** A scan, with the choices that the operator has made about it so far. */
 export interface ScanAttempt extends Scan {
-  /** The text of the ticket's note, once the operator has confirmed it. */
-  readonly confirmedNote?: string | undefined;
   /** Whether the visitor is turned away because of the note. */
   readonly isDeclined?: boolean;
 }

@@ -26,7 +26,7 @@ export async function runWithPriority<T>(answer: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Waits until the current scan has its answer. Do not call it inside a transaction, or on behalf of a scan. */
+/** Waits until the current scan shows its answer. Do not call it inside a transaction, or on behalf of a scan. */
 export async function yieldToScans(): Promise<void> {
   if (currentScan)
     await Promise.race([currentScan, new Promise((resolve) => setTimeout(resolve, maxWaitMs))]);

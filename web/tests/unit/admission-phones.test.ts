@@ -12,12 +12,13 @@ import { loadSnapshot } from '../../src/shared/snapshot/storage';
 import { syncReader } from '../../src/shared/sync';
 import { loadOccupancy } from '../../src/shared/tally/counters';
 import { applyPush } from '../../src/shared/tally/scan-log';
-import { previewScan, recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
+import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../../src/shared/tally/visits';
 import { Door, toAdmissionEvent } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { PassOffice, TestPhone } from '../kit/phones';
 import { record, scanOf } from '../kit/readers';
+import { loadPreview } from '../kit/scans';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -165,7 +166,7 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
     for (const { db, reader } of [...phones, ...phones]) await syncReader(db, reader);
     for (const phone of phones) {
       const answers = people.map(
-        async ({ ticket }) => (await previewScan(phone.db, phone.reader, scanOf(ticket))).answer,
+        async ({ ticket }) => (await loadPreview(phone.db, phone.reader, scanOf(ticket))).answer,
       );
       expect(await Promise.all(answers)).toEqual(
         people.map(({ isInside }) => (isInside ? 'duplicate' : 'admitted')),
@@ -209,7 +210,7 @@ describe('Admission on phones', { timeout: 300_000 }, () => {
     );
     expect(records.length).toBeLessThan(20);
     expect(computeVisit(reader, records, 'main').last).toMatchObject({ type: 'seen', time: 396 });
-    expect(await previewScan(db, reader, scanOf(certificate))).toMatchObject({ answer: 'duplicate' });
+    expect(await loadPreview(db, reader, scanOf(certificate))).toMatchObject({ answer: 'duplicate' });
   });
 });
 
@@ -230,7 +231,7 @@ describe('Linked phones with a snapshot', () => {
   const download = async () =>
     expect(await downloadSnapshot(receiver.db, receiver.reader, () => {})).toBe('stored');
   const getAnswer = async () =>
-    (await previewScan(receiver.db, receiver.reader, scanOf(scan.certificate_uuid))).answer;
+    (await loadPreview(receiver.db, receiver.reader, scanOf(scan.certificate_uuid))).answer;
   /** The fake API sends no counters, so this is what the phone would add to them. */
   const countUncounted = async () => (await loadOccupancy(receiver.db, receiver.reader, receiver.now)).inside;
   const voidScan = () =>
@@ -295,7 +296,7 @@ describe('Linked phones with a snapshot', () => {
     door.receive('rogue', { certificate, event, timestamp, type: 'exit', answer: 'absent' });
     await download();
     await forward(sender, receiver);
-    expect((await previewScan(receiver.db, receiver.reader, scanOf(certificate))).answer).toBe('duplicate');
+    expect((await loadPreview(receiver.db, receiver.reader, scanOf(certificate))).answer).toBe('duplicate');
     expect(await hasScansToRelay(receiver.db, receiver.reader)).toBe(true);
   });
 });

@@ -79,6 +79,19 @@ describe('the camera', () => {
     expect([scans, tracks.length, getText('stage-hint')]).toEqual([['AC1:A'], 1, pointAtCode]);
   });
 
+  it.each(['answered', 'slow'])('does not decode during a scan until that is %s', async (end) => {
+    codesInView = ['AC1:A'];
+    await startCamera();
+    view.setBusy(true);
+    codesInView = ['AC1:A', 'AC1:B'];
+    await wait(200);
+    expect(scans).toEqual(['AC1:A']);
+    if (end === 'answered') view.setBusy(false);
+    else await wait(200);
+    await wait(150);
+    expect(scans).toEqual(['AC1:A', 'AC1:B']);
+  });
+
   it('plays a paused video again without a restart', async () => {
     await startCamera();
     page.video.paused = true;

@@ -9,11 +9,11 @@ import { syncReader } from '../../src/shared/sync';
 import { findCertificateByBarcode } from '../../src/shared/tally/certificates';
 import { loadOccupancy } from '../../src/shared/tally/counters';
 import { countPending, listPending } from '../../src/shared/tally/outbox';
-import { previewScan } from '../../src/shared/tally/scans';
 import { dumpedAt, getVersion5Stores, type DumpedStore } from '../kit/database-version-5';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf } from '../kit/readers';
+import { loadPreview } from '../kit/scans';
 
 const { privateKey } = await createKeyPair();
 const version5 = getVersion5Stores(privateKey);
@@ -49,7 +49,7 @@ async function upgrade(version: number, stores: readonly DumpedStore[]): Promise
 }
 
 const preview = async (db: ActorsDb, certificate: string) =>
-  (await previewScan(db, reader, scanOf(certificate))).answer;
+  (await loadPreview(db, reader, scanOf(certificate))).answer;
 
 describe('a database of 1.0.0', () => {
   it('uploads its unsent scans and walk-ins, and the scans of linked phones', async () => {

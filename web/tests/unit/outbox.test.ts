@@ -3,11 +3,11 @@ import { closeDatabase, openDatabase, type ActorsDb } from '../../src/shared/dat
 import { sendQuestion, syncReader } from '../../src/shared/sync';
 import { updateCursor } from '../../src/shared/tally/cursors';
 import { countPending, listPending } from '../../src/shared/tally/outbox';
-import { recordQuestion } from '../../src/shared/tally/questions';
 import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork, type FakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, record, scanOf, south, storedReader } from '../kit/readers';
+import { addQuestion } from '../kit/scans';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -158,7 +158,7 @@ describe('the outbox', () => {
     const { event_uuid: entry } = await scan('a');
     await recordUndo(db, reader, entry);
     await recordUndo(db, reader, entry);
-    const question = await recordQuestion(db, reader, scanOf('a'));
+    const question = await addQuestion(db, reader, scanOf('a'));
     expect(await sendQuestion(db, reader, question, 2000)).toMatchObject({ kind: 'ok' });
     expect(network.posts[0]).toMatchObject({ protocol: 2, more: true, unsent: 1 });
     expect(network.posts[0]!.events).toHaveLength(3);

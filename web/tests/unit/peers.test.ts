@@ -18,12 +18,12 @@ import { syncReader } from '../../src/shared/sync';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { loadOccupancy } from '../../src/shared/tally/counters';
 import { listPending } from '../../src/shared/tally/outbox';
-import { recordQuestion } from '../../src/shared/tally/questions';
 import { applyPush } from '../../src/shared/tally/scan-log';
-import { previewScan, recordLocalScan, recordRefusal, recordUndo } from '../../src/shared/tally/scans';
+import { recordLocalScan, recordRefusal, recordUndo } from '../../src/shared/tally/scans';
 import { overridableRefusals } from '../../src/shared/admission/answers';
 import { scanOf } from '../kit/readers';
 import { PassOffice, passSeconds, TestPhone, until } from '../kit/phones';
+import { addQuestion, loadPreview } from '../kit/scans';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -50,7 +50,7 @@ const logOf = async (phone: TestPhone, at: TestPhone) =>
 const scansOf = async ({ ledger }: TestPhone) =>
   (await ledger.readScans(ledger.ownLog!, 0, 1_000)).map(({ signed }) => signed);
 const verdict = async (phone: TestPhone, certificate: string) =>
-  (await previewScan(phone.db, phone.reader, scanOf(certificate))).answer;
+  (await loadPreview(phone.db, phone.reader, scanOf(certificate))).answer;
 const countInside = async ({ db, reader, now }: TestPhone) => (await loadOccupancy(db, reader, now)).inside;
 const review = async ({ db, reader }: TestPhone) => listReviewItems(reader, await db.getAll('pointage'));
 
@@ -108,7 +108,7 @@ describe('gossip', () => {
     const { event_uuid: event, certificate_uuid: certificate, time: timestamp } = await a.scan();
     await a.link(b);
     await hears(b, 'A');
-    const preview = () => previewScan(b.db, b.reader, scanOf(certificate));
+    const preview = () => loadPreview(b.db, b.reader, scanOf(certificate));
     expect(await preview()).toEqual({ answer: 'duplicate', dependsOnPeers: true });
     await applyPush(b.db, b.reader, {
       events: [{ event, certificate, timestamp, reader: a.reader.id, answer: 'admitted' }],
@@ -120,7 +120,7 @@ describe('gossip', () => {
     const certificate = crypto.randomUUID();
     await a.db.put('certificates', { certificate, data: { name: 'Ada' } } as never);
     await recordRefusal(a.db, a.reader, crypto.randomUUID(), 'expired');
-    await recordQuestion(a.db, a.reader, scanOf(crypto.randomUUID()));
+    await addQuestion(a.db, a.reader, scanOf(crypto.randomUUID()));
     await a.scan(certificate);
     await a.link(b);
     await hears(b, 'A');

@@ -4,6 +4,7 @@ import { ScanQueue } from '../../src/reader/scan-queue';
 import { createOverrideAttempt, type ScanResult } from '../../src/reader/scan-result';
 import { parseRules } from '../../src/shared/admission/parsing';
 import type { ActorsDb } from '../../src/shared/database';
+import { yieldThread, yieldToScans } from '../../src/shared/scan-priority';
 import { Snapshot } from '../../src/shared/snapshot/snapshot';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
 import { rememberCertificate } from '../../src/shared/tally/certificates';
@@ -15,6 +16,7 @@ import type { FakeNetwork } from '../kit/fake-fetch';
 import { Issuer } from '../kit/issuer';
 import { north, record, scanOf, south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
+import { askOverHub } from '../kit/scans';
 
 const certificate = '33333333-3333-4333-8333-333333333333';
 let issuer: Issuer;
@@ -64,7 +66,62 @@ async function scanWithLostReply(): Promise<ScanResult> {
 const askAtAnotherDoor = () =>
   door.receive(south, { certificate, event: crypto.randomUUID(), type: 'seen', timestamp: 0, answer: 'ask' });
 
-describe('an online scan', () => {
+const useHub = () => void (session.ask = (question) => askOverHub(door, question));
+
+describe('a scan over the hub', () => {
+  beforeEach(useHub);
+
+  it('writes twice, both times durably', async () => {
+    door.tickets.set(certificate, { version: 100, revision: 2 });
+    const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
+    await scan();
+    const writes = transaction.mock.calls.filter(([, mode]) => mode === 'readwrite');
+    transaction.mockRestore();
+    expect(writes.map(([, , options]) => options?.durability)).toEqual(['strict', 'strict']);
+    expect(await db.getAll('pointage')).toMatchObject([
+      { decision: 'admitted', sent: 1, questionExpiresAt: undefined, unshared: north },
+    ]);
+    expect(await db.get('certificates', certificate)).toMatchObject({
+      revision: 2,
+      data: { name: 'Jeanne' },
+    });
+  });
+
+  it('is repeated with the same ID if the API could not confirm it', async () => {
+    door.undecided = true;
+    const unconfirmed = await scan();
+    door.undecided = false;
+    expect(await scan()).toMatchObject({ tone: 'admitted' });
+    expect(unconfirmed).toMatchObject({ tone: 'unconfirmed', event: door.log[0]!.event });
+  });
+
+  it('is asked anew if a sync withdrew it before the reply was stored', async () => {
+    session.ask = async (question) => {
+      useHub();
+      const reply = await askOverHub(door, question);
+      passTime(questionLifetimeSeconds + 1);
+      await sync();
+      return reply;
+    };
+    expect(await scan()).toMatchObject({ tone: 'admitted' });
+    expect(listLog().sort()).toEqual(['admitted', 'admitted', 'unconfirmed', 'undo']);
+  });
+
+  it('is admitted once if another tab repeats its question', async () => {
+    session.ask = async (question) => {
+      useHub();
+      expect(await new ScanEvaluator(session).evaluateCode(code)).toMatchObject({ tone: 'admitted' });
+      return askOverHub(door, question);
+    };
+    expect(await scan()).toMatchObject({ tone: 'duplicate' });
+  });
+});
+
+describe.each(['hub', 'HTTP'])('an online scan (%s)', (route) => {
+  beforeEach(() => {
+    if (route === 'hub') useHub();
+  });
+
   it('is answered by the API, duplicates included', async () => {
     expect(await scan()).toMatchObject({ tone: 'admitted', local: false });
     expect(await scan()).toMatchObject({ tone: 'duplicate', first: { mine: true, pending: false } });
@@ -83,6 +140,7 @@ describe('an online scan', () => {
 
   it("names another reader's entry", async () => {
     askAtAnotherDoor();
+    if (route === 'hub') await applyPush(db, session.reader, { events: door.log });
     expect(await scan()).toMatchObject({ tone: 'duplicate', first: { readerName: 'Sud', mine: false } });
   });
 
@@ -274,14 +332,15 @@ describe.each([false, true])('an override (offline: %s)', (isOffline) => {
   });
 });
 
-describe.each(['on the phone', 'on an offline phone', 'only to the API'])(
+describe.each(['on the phone', 'on an offline phone', 'only to the API', 'only to the hub'])(
   'a note that is known %s',
   (where) => {
     const note = 'Check the student card';
 
     beforeEach(async () => {
       door.tickets.set(certificate, { version: 100, revision: 2, note });
-      if (where !== 'only to the API')
+      if (where === 'only to the hub') useHub();
+      else if (where !== 'only to the API')
         await rememberCertificate(db, Snapshot.empty, {
           ...scanOf(certificate).certificate,
           revision: 2,
@@ -343,6 +402,7 @@ describe('ScanQueue', () => {
       keepShowing: () => {},
       waitingCounts: [] as number[],
       showWaitingCount: (count: number) => void view.waitingCounts.push(count),
+      waitUntilPainted: () => Promise.resolve(),
       waitUntilReplaceable: () => Promise.resolve(),
     };
     const shown: string[] = [];
@@ -368,6 +428,20 @@ describe('ScanQueue', () => {
     await waitForResults(3);
     expect(shown).toEqual(['admitted', 'duplicate', 'refused']);
     expect(listLog()).toEqual(['admitted', 'duplicate']);
+  });
+
+  it('holds background work back until the result is painted', async () => {
+    const { queue, view } = createQueue();
+    const paint = await new Promise<() => void>((onWaiting) => {
+      view.waitUntilPainted = () => new Promise((resolve) => onWaiting(resolve));
+      queue.enqueueCode(code);
+    });
+    const work = vi.fn();
+    const background = yieldToScans().then(work);
+    await yieldThread();
+    expect(work).not.toHaveBeenCalled();
+    paint();
+    await background;
   });
 
   it('reports how many scans came after the displayed one', async () => {

@@ -2,14 +2,17 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openDatabase, type ActorsDb, type TallyRecord } from '../../src/shared/database';
 import { parseEventReply } from '../../src/shared/reader-api';
 import { listReviewItems } from '../../src/shared/review';
+import { Snapshot } from '../../src/shared/snapshot/snapshot';
 import { syncReader } from '../../src/shared/sync';
+import { recordAnswer } from '../../src/shared/tally/online-scan';
 import { listPending } from '../../src/shared/tally/outbox';
-import { closeQuestion, recordQuestion, withdrawQuestion } from '../../src/shared/tally/questions';
+import { withdrawQuestion } from '../../src/shared/tally/questions';
 import { applyPush, recordReplies } from '../../src/shared/tally/scan-log';
-import { previewScan, recordLocalScan, recordResolve, recordUndo } from '../../src/shared/tally/scans';
+import { recordLocalScan, recordResolve, recordUndo } from '../../src/shared/tally/scans';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf, south, storedReader } from '../kit/readers';
+import { addQuestion, loadPreview } from '../kit/scans';
 
 const reader = storedReader(north, 'Nord');
 let db: ActorsDb;
@@ -25,7 +28,7 @@ afterEach(() => {
 });
 
 const admit = async () => (await recordLocalScan(db, reader, scanOf('a')))!;
-const preview = async () => (await previewScan(db, reader, scanOf('a'))).answer;
+const preview = async () => (await loadPreview(db, reader, scanOf('a'))).answer;
 const review = async () => listReviewItems(reader, await db.getAll('pointage'));
 const push = (...events: object[]) => applyPush(db, reader, { events });
 const toRow = ({ event_uuid: event, type, time: timestamp }: TallyRecord) => ({
@@ -94,21 +97,27 @@ it.each(['unknown', 'foreign', 'direction'] as const)(
 );
 
 describe('a question', () => {
+  const close = ({ event_uuid: event }: TallyRecord) =>
+    recordAnswer(db, reader, Snapshot.empty, { scan: scanOf('a'), event, reply: null });
+
   it('takes a refusal from its row if the reply was lost', async () => {
-    const question = await recordQuestion(db, reader, scanOf('a'));
+    const question = await addQuestion(db, reader, scanOf('a'));
     await push({ ...toRow(question), received: question.time + 8, answer: 'duplicate' });
-    expect(await closeQuestion(db, reader, question.event_uuid)).toMatchObject({ decision: 'duplicate' });
+    expect(await close(question)).toMatchObject({ kind: 'closed', record: { decision: 'duplicate' } });
   });
 
   it('is closed durably', async () => {
-    const question = await recordQuestion(db, reader, scanOf('a'));
+    const question = await addQuestion(db, reader, scanOf('a'));
+    await push({ ...toRow(question), answer: 'duplicate' });
     const transaction = vi.spyOn(IDBDatabase.prototype, 'transaction');
-    await closeQuestion(db, reader, question.event_uuid);
-    expect(transaction.mock.calls).toEqual([['pointage', 'readwrite', { durability: 'strict' }]]);
+    expect(await close(question)).toMatchObject({ kind: 'closed' });
+    expect(transaction.mock.calls).toEqual([
+      [['pointage', 'certificates'], 'readwrite', { durability: 'strict' }],
+    ]);
   });
 
   async function rejectWithdrawal(answer: string): Promise<TallyRecord> {
-    const question = await recordQuestion(db, reader, scanOf('a'));
+    const question = await addQuestion(db, reader, scanOf('a'));
     await withdrawQuestion(db, reader, question.event_uuid);
     const [undo] = await listPending(db, north);
     await push({ ...toRow(question), answer });

@@ -13,11 +13,12 @@ import { isIncomplete, loadCursor, updateCursor } from '../../src/shared/tally/c
 import { countPending } from '../../src/shared/tally/outbox';
 import { deleteOldData } from '../../src/shared/tally/retention';
 import { loadReviewItems } from '../../src/shared/tally/review-items';
-import { previewScan, recordLocalScan } from '../../src/shared/tally/scans';
+import { recordLocalScan } from '../../src/shared/tally/scans';
 import { toAdmissionEvent } from '../kit/door';
 import { scanOf, south } from '../kit/readers';
 import { createScanner, type Scanner } from '../kit/scanner';
 import { entryLimit, spare } from '../kit/snapshot';
+import { loadPreview } from '../kit/scans';
 
 const ticket = '33333333-3333-4333-8333-333333333333';
 const otherTicket = '44444444-4444-4444-8444-444444444444';
@@ -34,7 +35,7 @@ const download = (onProgress: (fraction: number) => void = () => {}) =>
 const sync = () => syncReader(scanner.db, scanner.session.reader);
 const getCursor = () => loadCursor(scanner.db, scanner.session.reader.uuid);
 const preview = async (certificate = ticket) =>
-  (await previewScan(scanner.db, scanner.session.reader, scanOf(certificate))).answer;
+  (await loadPreview(scanner.db, scanner.session.reader, scanOf(certificate))).answer;
 
 /** Logs an event of the south door, and returns its ID. */
 function logAtSouth(type: string, timestamp: number, related?: string, certificate = ticket): string {

@@ -7,9 +7,11 @@ import { reopenDatabase } from '../../src/reader/storage-recovery';
 import { onDatabaseTrouble, openDatabase } from '../../src/shared/database';
 import { DatabaseConnection } from '../../src/shared/database-connection';
 import { sendQuestion, syncReader } from '../../src/shared/sync';
+import { countPending } from '../../src/shared/tally/outbox';
 import { Door } from '../kit/door';
 import { fakeNetwork } from '../kit/fake-fetch';
 import { freshDatabase, north, scanOf, storedReader } from '../kit/readers';
+import { askOverHub } from '../kit/scans';
 
 const reader = { ...storedReader(north, 'Nord'), id: 'public-north' };
 const lostError = new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
@@ -62,17 +64,20 @@ function loseConnection(fault: Fault, position: number, onLoss = () => {}): () =
   };
 }
 
-describe.each([false, true])('a scan that loses its connection (offline: %s)', (isApiDown) => {
+describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)', (route) => {
   let door: Door;
   let evaluator: ScanEvaluator;
   const session: ReaderSessionView = {
     reader,
     direction: 'entry',
-    isApiDown,
+    isApiDown: route === 'offline',
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: () => Promise.resolve(),
     findByBarcode: () => Promise.resolve('unknown-barcode'),
     async ask(question) {
+      // Like the page, use HTTP if an undo has to go with the question.
+      if (route === 'hub' && (await countPending(await openDatabase(), north)) === 1)
+        return askOverHub(door, question);
       await sendQuestion(await openDatabase(), reader, question, 60_000);
       return 'asked';
     },

@@ -19,7 +19,15 @@ export const getDataVersion = ({ snapshot, redactionCount = 0 }: StoredCursor): 
 
 /** Returns the reader's current snapshot, or the empty one. Reads its pages only if it has changed. */
 export async function loadSnapshot(db: ActorsDb, reader: StoredReader): Promise<Snapshot> {
-  const cursor = await loadCursor(db, reader.uuid);
+  return loadSnapshotAt(db, reader, await loadCursor(db, reader.uuid));
+}
+
+/** Like `loadSnapshot`, for a caller that has just read the reader's cursor. */
+export async function loadSnapshotAt(
+  db: ActorsDb,
+  reader: StoredReader,
+  cursor: StoredCursor,
+): Promise<Snapshot> {
   if (!cursor.snapshot) return Snapshot.empty;
   const version = getDataVersion(cursor);
   const cached = loaded.get(reader.uuid);

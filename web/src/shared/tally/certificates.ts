@@ -173,10 +173,11 @@ export async function mergeCertificate(
   store: Store<'certificates'>,
   snapshot: Snapshot,
   entry: StoredCertificate,
+  ...updates: readonly StoredCertificate[]
 ): Promise<StoredCertificate> {
   const stored = await store.get(entry.certificate);
   const known = mergeWithSnapshot(snapshot, entry.certificate, stored);
-  const merged = known ? merge(known, entry) : entry;
+  const merged = updates.reduce(merge, known ? merge(known, entry) : entry);
   const holdsErasedData = merged.erased && stored && hasPersonalData(stored);
   if (!known || holdsErasedData || !isUnchanged(known, merged)) await store.put(merged);
   return merged;

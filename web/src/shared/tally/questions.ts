@@ -38,17 +38,8 @@ const isExpired = (reader: StoredReader, { questionExpiresAt = 0 }: TallyRecord)
 export const countOpenQuestions = (db: ActorsDb, reader: string): Promise<number> =>
   db.countFromIndex('pointage', 'questions', getOpenRange(reader));
 
-/** Stores a new question durably, so that it can be withdrawn even if the page crashes after sending it. */
-export async function recordQuestion(db: ActorsDb, reader: StoredReader, scan: Scan): Promise<TallyRecord> {
-  const question = withIndexKeys({
-    ...createScanRecord(reader, scan),
-    decision: 'ask',
-    questionExpiresAt: getExpiry(reader),
-  });
-  const tx = db.transaction('pointage', 'readwrite', durable);
-  await Promise.all([tx.store.add(question), tx.done]);
-  return question;
-}
+export const createQuestion = (reader: StoredReader, scan: Scan): TallyRecord =>
+  withIndexKeys({ ...createScanRecord(reader, scan), decision: 'ask', questionExpiresAt: getExpiry(reader) });
 
 /** Returns the open question that a scan repeats, or null. Gives up any other question about the same ticket. */
 export async function resumeQuestion(
@@ -82,17 +73,12 @@ export function keepQuestionOpen(
   );
 }
 
-/** Records that the operator is shown the API's answer. Returns null if the question was already withdrawn. */
-export function closeQuestion(
-  db: ActorsDb,
-  reader: StoredReader,
-  event: string,
-): Promise<TallyRecord | null> {
-  return changeOpenQuestion(db, event, (store, question) => {
-    const unshared = isPassageRecord(question) ? reader.uuid : undefined;
-    return store.put({ ...question, questionExpiresAt: undefined, unshared });
-  });
-}
+/** Returns a question as it is stored once the operator is shown the API's answer. */
+export const asClosed = (reader: StoredReader, question: TallyRecord): TallyRecord => ({
+  ...question,
+  questionExpiresAt: undefined,
+  unshared: isPassageRecord(question) ? reader.uuid : undefined,
+});
 
 /** Withdraws a question, so that the door can record its own answer instead. */
 export async function withdrawQuestion(db: ActorsDb, reader: StoredReader, event: string): Promise<void> {
@@ -109,10 +95,7 @@ export async function giveUpExpiredQuestions(db: ActorsDb, reader: StoredReader)
   }
 }
 
-/**
- * Runs `change` in one transaction if the question is still open. Returns the question as it was before.
- * The change is durable. A closed question that reopened after a power loss would expire and undo a real entry.
- */
+/** Runs `change` in one durable transaction if the question is still open. Returns the question as it was before. */
 async function changeOpenQuestion(
   db: ActorsDb,
   event: string,

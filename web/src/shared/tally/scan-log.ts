@@ -83,21 +83,24 @@ async function storeReply(
     const { certificate_uuid: certificate, campaign } = record;
     await mergeCertificate(certificates, snapshot, { ...reply.ticket, certificate, campaign });
   }
+  await tally.put(withReply(record, reply));
+}
+
+/** Returns an own event as the API has confirmed it. */
+export function withReply(record: TallyRecord, reply: EventReply): TallyRecord {
   const stored =
     reply.time === undefined ? {} : { time: reply.time, terms: reply.terms, override: reply.override };
-  await tally.put(
-    withIndexKeys({
-      ...record,
-      ...stored,
-      occupancyChanges: undefined,
-      sent: 1,
-      doorDecision: record.doorDecision ?? getDoorDecision(record),
-      zone: reply.zone ?? record.zone,
-      decision: getAnswerAfterReply(record, reply),
-      first: reply.first ?? record.first,
-      returning: reply.returning,
-    }),
-  );
+  return withIndexKeys({
+    ...record,
+    ...stored,
+    occupancyChanges: undefined,
+    sent: 1,
+    doorDecision: record.doorDecision ?? getDoorDecision(record),
+    zone: reply.zone ?? record.zone,
+    decision: getAnswerAfterReply(record, reply),
+    first: reply.first ?? record.first,
+    returning: reply.returning,
+  });
 }
 
 /** Returns whether this device let the attendee through without the API. */

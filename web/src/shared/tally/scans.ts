@@ -16,7 +16,12 @@ export interface Scan {
   readonly direction: Direction;
   /** The refusals that a supervisor has waived. */
   readonly override: readonly OverridableRefusal[];
+  /** The text of the ticket's note, once the operator has confirmed it. */
+  readonly confirmedNote?: string | undefined;
 }
+
+export const hasUnconfirmedNote = ({ confirmedNote }: Scan, { note }: StoredCertificate): boolean =>
+  Boolean(note) && note !== confirmedNote;
 
 /**
  * The options of a transaction that must reach the disk before the operator sees a result. Data from the API is
@@ -40,7 +45,7 @@ function decideScan(reader: StoredReader, scan: Scan, visit: Visit, occupancy: n
 }
 
 /** Returns the occupancy of the reader's zone if the answer depends on it, and otherwise 0. */
-async function loadOccupancyIfEnforced(db: ActorsDb, reader: StoredReader): Promise<number> {
+export async function loadOccupancyIfEnforced(db: ActorsDb, reader: StoredReader): Promise<number> {
   if (!getZone(reader.rules, reader.zone).refuseWhenFull) return 0;
   return (await loadOccupancy(db, reader, estimateApiTime(reader))).inside;
 }
@@ -48,22 +53,15 @@ async function loadOccupancyIfEnforced(db: ActorsDb, reader: StoredReader): Prom
 /**
  * Returns the answer that this device would give, without recording it. `dependsOnPeers` is true if the API could
  * answer wrongly, because it lacks scans of this ticket that linked phones have reported.
+ * @param known The result of `readVisitRecords` for the ticket and the reader's zone.
  */
-export async function previewScan(
-  db: ActorsDb,
+export function previewScan(
   reader: StoredReader,
   scan: Scan,
-): Promise<{ readonly answer: Answer; readonly dependsOnPeers: boolean }> {
+  known: readonly TallyRecord[],
+  occupancy: number,
+): { readonly answer: Answer; readonly dependsOnPeers: boolean } {
   const { zone } = reader;
-  const occupancy = await loadOccupancyIfEnforced(db, reader);
-  const snapshot = await loadSnapshot(db, reader);
-  const known = await readVisitRecords(
-    db.transaction('pointage').store,
-    reader,
-    snapshot,
-    scan.certificate.certificate,
-    zone,
-  );
   const visit = computeVisit(reader, known, zone);
   const event = decideScan(reader, scan, visit, occupancy);
 
