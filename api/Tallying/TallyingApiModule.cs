@@ -57,7 +57,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SnapshotKeyLookup>();
         services.AddSingleton<SnapshotDownloadLimiter>();
         services.AddSingleton<TallySync>();
-        services.AddSingleton<RecoveringSync>();
+        services.AddSingleton<ScanRecovery>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<WalkInService>();
         services.AddSingleton<AttendanceExportLimiter>();

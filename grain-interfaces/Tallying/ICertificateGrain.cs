@@ -29,8 +29,9 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// Decides a scan and stores it durably before returning. A retry with the same event ID returns
     /// the original decision.
     /// </summary>
+    /// <returns>The decision, or null if the campaign is closed. Nothing is stored then.</returns>
     [Alias("scan"), Idempotent]
-    Task<ScanResponse> ScanAsync(Scan scan);
+    Task<ScanResponse?> ScanAsync(Scan scan);
 
     /// <summary>Changes the ticket type, the block, the note or the barcodes. The QR code stays the same.</summary>
     /// <returns>

@@ -23,9 +23,12 @@ public interface IReaderGrain : IWatchedGrain
     /// Processes a batch of scans and returns once the decisions are durable. A scan that could not be decided in time
     /// has no <see cref="ScanResult.Summary"/>.
     /// </summary>
+    /// <param name="cancellationToken">
+    /// The caller's deadline. It removes a waiting batch from the grain's queue, and stops a running one.
+    /// </param>
     /// <exception cref="ArgumentException">The batch has more than 1,000 scans.</exception>
     [Alias("sync"), Idempotent]
-    Task<SyncOutcome> SyncAsync(SyncScans command);
+    Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken);
 
     /// <summary>
     /// Receives scan events from another silo. The events are not only for this reader: they are pushed to the pages of

@@ -16,6 +16,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="BarcodeOwner">For a scan of a known barcode, its certificate. The API process sets it.</param>
 /// <param name="IsQrText">Whether the barcode was the text of a QR code of Actors. The API process sets it.</param>
+/// <param name="CanRetry">Whether the scan is unconfirmed because of a transient fault or a lack of time.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.scan-result")]
 public sealed record ScanResult(
     Guid EventId,
@@ -25,7 +26,8 @@ public sealed record ScanResult(
     Scan? Stored = null,
     CertificateChange? Certificate = null,
     Guid? BarcodeOwner = null,
-    bool IsQrText = false
+    bool IsQrText = false,
+    bool CanRetry = false
 )
 {
     public bool IsConfirmed => Summary is not null;

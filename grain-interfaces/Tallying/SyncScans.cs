@@ -9,8 +9,8 @@ namespace Actors.Tallying;
 /// The number of scans that the page has yet to upload after this batch, or null if not reported.
 /// </param>
 /// <param name="Relayed">
-/// Whether another reader's phone uploaded the scans on this reader's behalf. Such a batch does not update this
-/// reader's last sync time.
+/// Whether another reader's phone uploaded the scans on this reader's behalf, or they are being sent again. Such a batch
+/// does not update this reader's last sync time.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sync-scans")]
 public sealed record SyncScans(

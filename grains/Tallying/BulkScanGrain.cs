@@ -21,9 +21,6 @@ internal sealed partial class BulkScanGrain(
 {
     private const string ResumeReminder = "resume";
 
-    /// <summary>The number of attempts that do not wait for the reminder. Most failures are brief.</summary>
-    private const int ImmediateAttempts = 2;
-
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_callTimeout = TimeSpan.FromSeconds(5);
 
@@ -182,10 +179,7 @@ internal sealed partial class BulkScanGrain(
     /// <returns>False if the walk-in had no valid certificate.</returns>
     private async Task<bool> RevokeWalkInAsync(string campaign, Guid certificate)
     {
-        var wasValid = await GrainFactory
-            .GetAttendeeGrain(certificate)
-            .RevokeAsync(campaign)
-            .WaitAsync(s_callTimeout, TimeProvider.System);
+        var wasValid = await CallAsync(() => GrainFactory.GetAttendeeGrain(certificate).RevokeAsync(campaign));
         await walkIns.AdvanceAsync(certificate, WalkInState.Revoked, CancellationToken.None);
         return wasValid;
     }
@@ -200,20 +194,16 @@ internal sealed partial class BulkScanGrain(
             return;
         }
 
-        var status = intent.Attempt < ImmediateAttempts ? BulkScanStatus.Running : BulkScanStatus.Retrying;
+        // Transient faults have been retried already, so the rest waits for the reminder.
         var retry = intent with
         {
-            Progress = intent.Progress with { Status = status },
+            Progress = intent.Progress with { Status = BulkScanStatus.Retrying },
             Cursor = retryCursor,
             RetryCursor = null,
             WalkInCursor = null,
             Attempt = intent.Attempt + 1,
         };
         await SaveAsync(retry);
-        if (status == BulkScanStatus.Running)
-        {
-            ScheduleStep();
-        }
     }
 
     /// <summary>Writes the staff events for a page, and returns the intent with the new counts.</summary>
@@ -303,10 +293,13 @@ internal sealed partial class BulkScanGrain(
 
     private async Task WriteAsync(Guid certificate, Scan staffEvent)
     {
-        var response = await GrainFactory
-            .GetCertificateGrain(certificate)
-            .ScanAsync(staffEvent)
-            .WaitAsync(s_callTimeout, TimeProvider.System);
+        var response = await CallAsync(() => GrainFactory.GetCertificateGrain(certificate).ScanAsync(staffEvent));
+        if (response is null)
+        {
+            // The campaign is closed, so the next step clears the intent.
+            return;
+        }
+
         var effect = response.Decision.Effect;
         var answer = response.Stored?.Answer;
         if (
@@ -317,6 +310,9 @@ internal sealed partial class BulkScanGrain(
             throw new InvalidOperationException($"The staff event was rejected: effect {effect}, answer {answer}.");
         }
     }
+
+    private static Task<T> CallAsync<T>(Func<Task<T>> call) =>
+        Retry.ExecuteAsync(_ => call(), s_callTimeout, TimeProvider.System, CancellationToken.None);
 
     private async Task SaveAsync(BulkScanIntent next)
     {

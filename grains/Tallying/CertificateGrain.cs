@@ -38,13 +38,12 @@ internal sealed partial class CertificateGrain(
         activations.Track(GrainContext);
     }
 
-    public async Task<ScanResponse> ScanAsync(Scan scan)
+    public async Task<ScanResponse?> ScanAsync(Scan scan)
     {
         var rules = await entryRules.GetAsync(scan.Campaign);
         if (rules.IsClosed)
         {
-            // The scan stays unconfirmed. The campaign's readers are ended within seconds.
-            throw new InvalidOperationException($"Campaign {scan.Campaign} is closed.");
+            return null;
         }
 
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
@@ -198,7 +197,7 @@ internal sealed partial class CertificateGrain(
 
     /// <remarks>
     /// A closed campaign is erased in bulk, without calling its certificate grains. This filter keeps an activation
-    /// from returning the content that it cached before, and from writing that content back.
+    /// from returning the content that it cached before, and from writing that content back. A scan does neither.
     /// </remarks>
     Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context) =>
         _cached?.Content is { } certificate ? ReloadAndInvokeAsync(certificate.Campaign, context) : context.Invoke();
@@ -337,7 +336,7 @@ internal sealed partial class CertificateGrain(
 
     private async Task ReloadAndInvokeAsync(string campaign, IIncomingGrainCallContext context)
     {
-        if (await IsClosedAsync(campaign))
+        if (await IsClosedAsync(campaign) && context.MethodName != nameof(ScanAsync))
         {
             _cached = await store.FindAsync(Id);
         }

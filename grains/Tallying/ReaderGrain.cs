@@ -86,7 +86,7 @@ internal sealed partial class ReaderGrain(
         return SaveReaderStatus.Saved;
     }
 
-    public async Task<SyncOutcome> SyncAsync(SyncScans command)
+    public async Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken)
     {
         if (command.Events.Length > MaxScansPerBatch)
         {
@@ -108,32 +108,39 @@ internal sealed partial class ReaderGrain(
             _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
         }
 
-        var responses = await sync.ProcessScansAsync(this, _reader!, _syncTracker, speed, _gossip!, command, now);
+        ImmutableArray<ScanResult> results = [];
+        if (command.Events.IsEmpty)
+        {
+            sync.ProcessEmptyBatch(_syncTracker, speed, command, now);
+        }
+        else
+        {
+            results = await sync.ProcessScansAsync(
+                this,
+                _reader!,
+                _syncTracker,
+                speed,
+                _gossip!,
+                command,
+                now,
+                cancellationToken
+            );
+        }
+
         if (command.Unsent is { } notInBatch)
         {
             // Unconfirmed scans stay queued on the page, so count them as unsent too.
-            var unconfirmed = command.Events.Count(report =>
-                !responses.ContainsKey((report.EventId, report.CertificateId))
-            );
-            _unsentScanCount = notInBatch + unconfirmed;
+            _unsentScanCount = notInBatch + results.Count(static result => !result.IsConfirmed);
             _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsentScanCount));
         }
 
-        var results = command
-            .Events.Select(report =>
-                sync.CreateResult(
-                    _reader!,
-                    _gossip!,
-                    report,
-                    responses.GetValueOrDefault((report.EventId, report.CertificateId))
-                )
-            )
-            .ToImmutableArray();
         var counters = _gossip!.Counters;
 
         // Every scan reads the log, so these reads share a query. A reader that only polls gets the current end.
         var source = command.Events.IsEmpty ? LogSource.Cache : LogSource.LaggingCache;
-        var events = command.List is { } list ? await sync.ReadEventsAsync(_reader!, _gossip, list, source) : null;
+        var events = command.List is { } list
+            ? await sync.ReadEventsAsync(_reader!, _gossip, list, source).WaitAsync(cancellationToken)
+            : null;
         return new(status, results, counters, events, _reader!.ZoneId);
     }
 

@@ -18,7 +18,7 @@ public sealed class TallyingOptions : ISettings
     public int MetadataReadsPerMinute { get; set; } = 120;
 
     /// <summary>
-    /// The timeout for deciding one scan, including retries. After it, the scan is reported as unconfirmed.
+    /// The timeout for one attempt to decide a scan. A waiting door gets a response at most 1.25 seconds later.
     /// Default: 1.5 seconds.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.1000000", "00:01:00")]

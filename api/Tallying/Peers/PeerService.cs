@@ -119,7 +119,7 @@ internal sealed class PeerService(
                 IsRelayed: true
             );
             var outcome = readers.TryGetValue(batch.Key.Reader, out var reader)
-                ? await sync.RunAsync(reader, request, cancellationToken)
+                ? await sync.RelayAsync(reader, request, cancellationToken)
                 : new SyncOutcome(ReaderStatus.Unknown, []);
             var confirmed = outcome
                 .Results.Where(result => result.IsConfirmed)

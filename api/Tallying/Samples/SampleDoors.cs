@@ -75,7 +75,9 @@ internal sealed class SampleDoors(IGrainFactory grains, TimeProvider time, ILogg
             Type: type,
             Answer: ScanAnswer.Ask
         ));
-        return grains.GetReaderGrain(reader).SyncAsync(new SyncScans([.. scans], now, Unsent: 0));
+        return grains
+            .GetReaderGrain(reader)
+            .SyncAsync(new SyncScans([.. scans], now, Unsent: 0), CancellationToken.None);
     }
 
     private sealed record Run(SampleEvent Sample, DateTimeOffset Until);

@@ -109,6 +109,13 @@ internal sealed class TicketService(
             Override = certificate.Erased ? null : waived,
         };
         var response = await grains.GetCertificateGrain(certificate.Id).ScanAsync(scan);
+        if (response is null)
+        {
+            // The campaign was closed after the check above.
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            throw new ProblemException(TallyProblems.CampaignDeleted);
+        }
+
         cache.Invalidate(caller);
 
         if (response.Stored is not { Answer: { } answer } stored || !IsSameAction(stored, scan))

@@ -21,9 +21,7 @@ internal static class PointageEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .WithTags("Scanning");
         pages
-            .MapPost("/pointage/", (HttpContext http, TallySync sync, RecoveringSync recovering, string? uuid) =>
-                SyncAsync(http, sync, recovering, uuid)
-            )
+            .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .ReadsBody(typeof(SyncRequestSchema), "application/json")
             .Produces<Enveloped<SyncResponseSchema>>()
@@ -41,10 +39,8 @@ internal static class PointageEndpoints
                     + QrTextHint.Message
             );
         pages
-            .MapPost(
-                "/qrcode/{campaign}/tally/{reader}",
-                (HttpContext http, TallySync sync, RecoveringSync recovering, string reader) =>
-                    SyncAsync(http, sync, recovering, reader)
+            .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
+                SyncAsync(http, sync, reader)
             )
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .ReadsBody(typeof(SyncRequestSchema), "application/json")
@@ -107,30 +103,29 @@ internal static class PointageEndpoints
         pages.MapWalkIns();
     }
 
-    private static async Task<IResult> SyncAsync(
-        HttpContext http,
-        TallySync sync,
-        RecoveringSync recovering,
-        string? uuid
-    )
+    private static async Task<IResult> SyncAsync(HttpContext http, TallySync sync, string? uuid)
     {
         if (!Uuids.TryParse(uuid, out var reader))
         {
             return TallyProblems.ReaderUnknown.ToResult();
         }
 
+        var time = http.RequestServices.GetRequiredService<TimeProvider>();
+        var startedAt = time.GetTimestamp();
         if (await sync.AuthorizeAsync(reader, http.RequestAborted) is { } problem)
         {
             return problem.ToResult();
         }
 
+        // A slow upload of the body does not count, or a door with a bad network could never get an answer.
+        var waited = time.GetElapsedTime(startedAt);
         BodyLease.ChargeToDevice(http, reader);
         var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
             SyncRequestParser.TryParse(body, out var read, out var error)
                 ? read
                 : throw new ProblemException(Problem.Invalid, Verbatim(error))
         );
-        var reply = await recovering.RunAsync(reader, request, http, http.RequestAborted);
+        var reply = await sync.RunAsync(reader, request, http, waited, http.RequestAborted);
         var recipient = SyncRecipient.Create(reader, request, reply.Outcome);
         return TallyProblems.FromStatus(reply.Outcome.Status)?.ToResult()
             ?? Envelope.WriteSuccess(json => SyncResponseWriter.WriteProperties(json, reply, recipient, "timestamp"));

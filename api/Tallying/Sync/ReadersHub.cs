@@ -7,7 +7,7 @@ namespace Actors.Api.Tallying;
 /// of its own: the grains and the scan log are the source of truth.
 /// </summary>
 internal sealed class ReadersHub(
-    RecoveringSync sync,
+    TallySync sync,
     PushGroups groups,
     IGrainFactory grains,
     ReaderConfiguration configurations,
@@ -77,7 +77,13 @@ internal sealed class ReadersHub(
 
     private async Task<SyncReply> RunAsync(SyncRequest request)
     {
-        var reply = await sync.RunAsync(Page.Reader, request, Context.GetHttpContext()!, Context.ConnectionAborted);
+        var reply = await sync.RunAsync(
+            Page.Reader,
+            request,
+            Context.GetHttpContext()!,
+            TimeSpan.Zero,
+            Context.ConnectionAborted
+        );
         if (TallyProblems.FromStatus(reply.Outcome.Status) is { } problem)
         {
             throw HubProblems.CreateException(problem);

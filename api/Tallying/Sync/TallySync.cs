@@ -3,21 +3,24 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Actors.Api.Tallying;
 
 /// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
-internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeResolver, TimeProvider time) : IDisposable
+internal sealed class TallySync(
+    IGrainFactory grains,
+    BarcodeResolver barcodeResolver,
+    ScanRecovery recovery,
+    IOptions<TallyingOptions> options,
+    TimeProvider time
+) : IDisposable
 {
     private const int MaxScansPerCall = 1_000;
 
     /// <summary>
     /// The maximum number of scans of the same certificate in one batch. Each of them waits for its own disk write, so
-    /// a much larger number could exceed <see cref="s_syncTimeout"/>.
+    /// a much larger number could exceed <see cref="UploadTimeout"/>.
     /// </summary>
     private const int MaxScansPerCertificate = 100;
 
-    /// <summary>
-    /// The timeout for one batch of scans, including retries. It is shorter than the reader page's timeout, so that the
-    /// page receives an error response before it gives up.
-    /// </summary>
-    private static readonly TimeSpan s_syncTimeout = TimeSpan.FromSeconds(10);
+    /// <summary>A larger batch is a backlog, even if it contains a question.</summary>
+    private const int MaxScansOfWaitingDoor = 10;
 
     private static readonly MemoryCacheEntryOptions s_authorizationCacheOptions = new()
     {
@@ -25,7 +28,14 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
         Size = 1,
     };
 
+    /// <summary>The campaign of each reader that was recently allowed to record scans.</summary>
     private readonly MemoryCache _authorizedReaders = new(new MemoryCacheOptions { SizeLimit = 100_000 });
+
+    /// <summary>The deadline while an attendee waits: one attempt and time to retry. By default, under 3 seconds.</summary>
+    private TimeSpan DoorTimeout => options.Value.CallTimeout + TimeSpan.FromSeconds(1.25);
+
+    /// <summary>The deadline of any other batch. By default, it is shorter than the reader page's 15 seconds.</summary>
+    private TimeSpan UploadTimeout => options.Value.CallTimeout * 7;
 
     public void Dispose() => _authorizedReaders.Dispose();
 
@@ -41,58 +51,48 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
         }
 
         var reader = await FindReaderAsync(readerId, cancellationToken);
-        var problem = TallyProblems.FromStatus(ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()));
-        if (problem is null)
-        {
-            _authorizedReaders.Set(readerId, true, s_authorizationCacheOptions);
-        }
-
-        return problem;
+        return TallyProblems.FromStatus(ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()));
     }
 
-    /// <summary>Runs a request that may contain barcodes.</summary>
+    /// <summary>Runs a reader's own request.</summary>
     /// <param name="http">The client's request or connection, whose address is audited with unknown barcodes.</param>
-    public Task<SyncOutcome> RunAsync(
+    /// <param name="alreadyWaited">The time that <see cref="AuthorizeAsync"/> took, which counts for the deadline.</param>
+    public async Task<SyncReply> RunAsync(
         Guid readerId,
         SyncRequest request,
         HttpContext http,
+        TimeSpan alreadyWaited,
         CancellationToken cancellationToken
-    ) =>
-        request.Barcodes is null
-            ? RunAsync(readerId, request, cancellationToken)
-            : RunWithBarcodesAsync(readerId, request, http, cancellationToken);
-
-    /// <summary>Runs a request without barcodes.</summary>
-    public async Task<SyncOutcome> RunAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken)
+    )
     {
-        var reader = grains.GetReaderGrain(readerId);
-        var results = ImmutableArray.CreateBuilder<ScanResult>(request.Scans.Length);
-        var remaining = request.Scans;
-        while (true)
-        {
-            // Send the scans to the grain in batches. Request the campaign's new events only with the last batch.
-            var batch = GetNextBatch(remaining);
-            remaining = remaining[batch.Length..];
-            var list = remaining.IsEmpty ? request.ToEventQuery() : null;
-            var command = new SyncScans(
-                batch,
-                request.ReaderNow,
-                request.HasMoreScans || !remaining.IsEmpty,
-                list,
-                request.UnsentScanCount + remaining.Length,
-                request.IsRelayed
-            );
-            var outcome = await SendBatchAsync(reader, command, cancellationToken);
-            results.AddRange(outcome.Results);
-            if (!remaining.IsEmpty && outcome.Status == ReaderStatus.Usable)
-            {
-                continue;
-            }
+        var startedAt = time.GetTimestamp() - (long)(alreadyWaited.TotalSeconds * time.TimestampFrequency);
 
-            ThrowIfUnconfirmedForNumericCursor(request, results);
-            return outcome with { Results = results.DrainToImmutable() };
+        // A receipt that could not be checked must not be replaced, because it may be the only evidence of a loss.
+        CertificateSecret? secret = null;
+        if (request.Receipt is { } receipt && await FindCampaignAsync(readerId, cancellationToken) is { } campaign)
+        {
+            secret = await recovery.TryCheckReceiptAsync(campaign, receipt, cancellationToken);
         }
+
+        // Read the epoch before the scans are stored. The client must not take them for safe in a later epoch.
+        var epoch = recovery.CurrentEpoch;
+        var outcome = request switch
+        {
+            { IsResent: true } => await RecoverAsync(readerId, request, cancellationToken),
+            { Barcodes: null } => await SendAsync(readerId, request, startedAt, cancellationToken),
+            _ => await SendWithBarcodesAsync(readerId, request, http, startedAt, cancellationToken),
+        };
+        ThrowIfUnconfirmedForNumericCursor(request, outcome.Results);
+        return new SyncReply(
+            outcome,
+            epoch,
+            secret is null ? null : ScanRecovery.CreateReceipt(outcome)?.Format(secret)
+        );
     }
+
+    /// <summary>Stores scans on a reader's behalf. They must have no barcodes.</summary>
+    public Task<SyncOutcome> RelayAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken) =>
+        SendAsync(readerId, request, time.GetTimestamp(), cancellationToken);
 
     /// <summary>
     /// Returns the next batch from the start of the list: at most 1,000 scans, and at most 100 per certificate.
@@ -121,10 +121,64 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
         return scans[..length];
     }
 
-    private async Task<SyncOutcome> RunWithBarcodesAsync(
+    private static bool IsDoorWaiting(SyncRequest request) =>
+        request is { IsRelayed: false, Scans.Length: <= MaxScansOfWaitingDoor }
+        && request.Scans.Any(static scan => scan is { Answer: ScanAnswer.Ask } or { Answer: null, Offline: false });
+
+    /// <summary>Sends the scans in batches, and requests the campaign's new events with the last one.</summary>
+    /// <param name="startedAt">The timestamp from which a waiting door's deadline counts.</param>
+    private async Task<SyncOutcome> SendAsync(
+        Guid readerId,
+        SyncRequest request,
+        long startedAt,
+        CancellationToken cancellationToken
+    )
+    {
+        var reader = grains.GetReaderGrain(readerId);
+        var isDoorWaiting = IsDoorWaiting(request);
+        var timeout = isDoorWaiting ? DoorTimeout - time.GetElapsedTime(startedAt) : UploadTimeout;
+        ImmutableArray<ScanResult> results = [];
+        var remaining = request.Scans;
+        while (true)
+        {
+            var scans = GetNextBatch(remaining);
+            remaining = remaining[scans.Length..];
+            var command = new SyncScans(
+                scans,
+                request.ReaderNow,
+                request.HasMoreScans || !remaining.IsEmpty,
+                remaining.IsEmpty ? request.ToEventQuery() : null,
+                request.UnsentScanCount + remaining.Length,
+                request.IsRelayed
+            );
+            var batch = new ScanBatch(reader.SyncAsync, command, time);
+            var outcome =
+                request.UsesNumericCursor && !isDoorWaiting
+                    ? await batch.SendWhileProgressingAsync(timeout, cancellationToken)
+                    : await batch.SendAsync(timeout);
+            results = results.AddRange(outcome.Results);
+            if (remaining.IsEmpty || outcome.Status != ReaderStatus.Usable)
+            {
+                return outcome with { Results = results };
+            }
+
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
+
+    private Task<SyncOutcome> RecoverAsync(Guid readerId, SyncRequest request, CancellationToken cancellationToken) =>
+        recovery.RecoverAsync(
+            readerId,
+            request,
+            missing => RelayAsync(readerId, missing, cancellationToken),
+            cancellationToken
+        );
+
+    private async Task<SyncOutcome> SendWithBarcodesAsync(
         Guid readerId,
         SyncRequest request,
         HttpContext http,
+        long startedAt,
         CancellationToken cancellationToken
     )
     {
@@ -137,58 +191,39 @@ internal sealed class TallySync(IGrainFactory grains, BarcodeResolver barcodeRes
 
         var owners = await barcodeResolver.ResolveAllAsync(reader!, request.Barcodes!.Values, http, cancellationToken);
         var scans = new BarcodeScans(request, owners);
-        var outcome = await RunAsync(readerId, scans.ToCertificateRequest(), cancellationToken);
+        var outcome = await SendAsync(readerId, scans.ToCertificateRequest(), startedAt, cancellationToken);
         if (outcome.Status != ReaderStatus.Usable)
         {
             return outcome;
         }
 
-        var results = scans.ToOriginalResults(outcome.Results);
-        ThrowIfUnconfirmedForNumericCursor(request, results);
-        return outcome with { Results = results };
+        return outcome with
+        {
+            Results = scans.ToOriginalResults(outcome.Results),
+        };
     }
+
+    private async ValueTask<string?> FindCampaignAsync(Guid readerId, CancellationToken cancellationToken) =>
+        _authorizedReaders.Get<string>(readerId) ?? (await FindReaderAsync(readerId, cancellationToken))?.Campaign;
 
     private async Task<ReaderInfo?> FindReaderAsync(Guid readerId, CancellationToken cancellationToken)
     {
         var grain = grains.GetReaderGrain(readerId);
-        return await Retry.ExecuteAsync(_ => grain.GetAsync(), s_syncTimeout, time, cancellationToken);
+        var reader = await Retry.ExecuteAsync(_ => grain.GetAsync(), DoorTimeout, time, cancellationToken);
+        if (ReaderRules.CheckCanRecordScans(reader, time.GetUtcNow()) == ReaderStatus.Usable)
+        {
+            _authorizedReaders.Set(readerId, reader!.Campaign, s_authorizationCacheOptions);
+        }
+
+        return reader;
     }
 
     /// <remarks>Passerelle's page treats any successful response as confirmation that every scan was stored.</remarks>
-    private static void ThrowIfUnconfirmedForNumericCursor(SyncRequest request, IEnumerable<ScanResult> results)
+    private static void ThrowIfUnconfirmedForNumericCursor(SyncRequest request, ImmutableArray<ScanResult> results)
     {
         if (request.UsesNumericCursor && results.Any(static result => !result.IsConfirmed))
         {
             throw new DependencyUnavailableException("Not every scan could be stored.");
         }
-    }
-
-    /// <summary>
-    /// Sends one batch of scans to the reader grain, and retries once if any scan is not confirmed as stored. That
-    /// often happens just after a silo starts, when the first calls to certificate grains can time out.
-    /// </summary>
-    private async Task<SyncOutcome> SendBatchAsync(
-        IReaderGrain reader,
-        SyncScans command,
-        CancellationToken cancellationToken
-    )
-    {
-        var started = time.GetTimestamp();
-        var outcome = await SendAsync();
-        var hasUnconfirmed = outcome.Results.Any(static result => !result.IsConfirmed);
-        if (hasUnconfirmed && time.GetElapsedTime(started) < s_syncTimeout / 2)
-        {
-            return await SendAsync();
-        }
-
-        return outcome;
-
-        Task<SyncOutcome> SendAsync() =>
-            Retry.ExecuteAsync(
-                _ => reader.SyncAsync(command),
-                s_syncTimeout - time.GetElapsedTime(started),
-                time,
-                cancellationToken
-            );
     }
 }

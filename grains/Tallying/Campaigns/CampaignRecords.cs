@@ -33,10 +33,10 @@ internal sealed class CampaignRecords(
         // There is no need to notify the readers. Their silos poll the scan log and will find the resolution there.
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         var resolution = Scan.CreateForStaff(Guid.NewGuid(), slug, TallyEventType.Resolve, now);
-        await grains
+        var response = await grains
             .GetCertificateGrain(conflict.CertificateId)
             .ScanAsync(resolution with { RelatedEventId = eventId });
-        return conflict with { ResolvedAt = now };
+        return response is null ? null : conflict with { ResolvedAt = now };
     }
 
     public Task<CertificateChanges> ReadChangesAsync(string slug, long after, int limit) =>

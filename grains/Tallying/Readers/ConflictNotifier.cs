@@ -20,6 +20,11 @@ internal sealed class ConflictNotifier(IGrainFactory grains, TallyingInstruments
         Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses
     )
     {
+        if (!responses.Values.Any(static response => response.Opened is [_, ..]))
+        {
+            return;
+        }
+
         var conflictsByReader = responses
             .Where(response => response.Value is { Place: not null, Opened: not null })
             .SelectMany(response => GetConflictNotices(response.Key.Certificate, response.Value.Opened!))

@@ -4,6 +4,7 @@ namespace Actors.Tallying;
 /// Sends a batch of scans to their certificate grains. Different certificates are processed concurrently. Scans of the
 /// same certificate are sent one at a time, oldest first, because a scan that arrives in order needs no read.
 /// </summary>
+/// <remarks>An instance serves one batch. It sends each scan once, because only the API retries (ADR 84).</remarks>
 internal sealed partial class ScanDispatcher(
     IGrainFactory grains,
     ITallyLog tallyLog,
@@ -12,26 +13,27 @@ internal sealed partial class ScanDispatcher(
     ILogger logger
 )
 {
-    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(50);
-
     /// <summary>
-    /// Sends the scans and returns the response to each one. Scans that failed or timed out are omitted.
+    /// No scan is started after this many call timeouts. A slow machine then reports its progress before the deadline.
     /// </summary>
-    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> DispatchAsync(
-        IReadOnlyList<ReceivedScan> scans
-    )
+    private const int CallTimeoutsPerBatch = 3;
+
+    private readonly long _startedAt = time.GetTimestamp();
+    private HashSet<Guid>? _retryableCertificates;
+
+    /// <summary>The response to each scan. Unconfirmed scans are omitted.</summary>
+    public Dictionary<(Guid Event, Guid Certificate), ScanResponse> Responses { get; } = [];
+
+    /// <summary>Returns whether another attempt could confirm the certificate's remaining scans.</summary>
+    public bool CanRetry(Guid certificate) => _retryableCertificates?.Contains(certificate) is true;
+
+    /// <summary>Sends the scans. At the deadline, it returns at once and leaves the rest unconfirmed.</summary>
+    public Task DispatchAsync(List<ReceivedScan> scans, CancellationToken deadline) =>
+        scans is [var only] ? TrySendAsync(only, deadline) : FanOutAsync(scans, deadline);
+
+    private async Task FanOutAsync(List<ReceivedScan> scans, CancellationToken deadline)
     {
-        var responses = new Dictionary<(Guid Event, Guid Certificate), ScanResponse>(scans.Count);
-        if (scans is [var only])
-        {
-            if (await DispatchAsync(only) is { } response)
-            {
-                responses[only.Key] = response;
-            }
-
-            return responses;
-        }
-
+        Responses.EnsureCapacity(scans.Count);
         var certificates = new Queue<IEnumerable<ReceivedScan>>(
             scans
                 .GroupBy(received => received.Certificate)
@@ -45,67 +47,73 @@ internal sealed partial class ScanDispatcher(
         await Task.WhenAll(
             Enumerable
                 .Range(0, Math.Min(FanOut.DefaultLimit, certificates.Count))
-                .Select(_ => RunWorkerAsync(certificates, responses))
+                .Select(_ => RunWorkerAsync(certificates, deadline))
         );
-        return responses;
     }
 
-    private async Task RunWorkerAsync(
-        Queue<IEnumerable<ReceivedScan>> certificates,
-        Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses
-    )
+    private async Task RunWorkerAsync(Queue<IEnumerable<ReceivedScan>> certificates, CancellationToken deadline)
     {
         while (certificates.TryDequeue(out var scans))
         {
             foreach (var received in scans)
             {
-                if (await DispatchAsync(received) is not { } response)
+                if (!await TrySendAsync(received, deadline))
                 {
-                    // Skip this certificate's remaining scans, which would probably time out too.
+                    // Skip this certificate's remaining scans, whose answers depend on this one.
                     break;
                 }
-
-                responses[received.Key] = response;
             }
         }
     }
 
-    private async Task<ScanResponse?> DispatchAsync(ReceivedScan received)
+    private async Task<bool> TrySendAsync(ReceivedScan received, CancellationToken deadline)
     {
-        var startedAt = time.GetTimestamp();
-        while (true)
+        var isOutOfTime = time.GetElapsedTime(_startedAt) >= options.CallTimeout * CallTimeoutsPerBatch;
+        if (isOutOfTime || deadline.IsCancellationRequested)
         {
-            try
-            {
-                var deciding =
-                    received.Scan.Type == TallyEventType.Refused
-                        ? AppendRefusedAsync(received)
-                        : grains.GetCertificateGrain(received.Certificate).ScanAsync(received.Scan);
-                return await deciding.WaitAsync(options.CallTimeout - time.GetElapsedTime(startedAt), time);
-            }
-            catch (Exception exception)
-                when (exception is not (OutOfMemoryException or IOException or TimeoutException)
-                    && time.GetElapsedTime(startedAt) + s_retryDelay < options.CallTimeout
-                )
-            {
-                // The grain's silo is probably stopping or has failed, and the grain will be reactivated elsewhere.
-                // Retrying is safe because scans are deduplicated by event ID.
-                await Task.Delay(s_retryDelay, TimeProvider.System);
-            }
-            catch (Exception exception) when (exception is not OutOfMemoryException)
-            {
-                // The scan may or may not be stored. The reader page keeps the scan and uploads it again.
-                LogUnconfirmed(exception, new MaskedUuid(received.Certificate), received.Scan.EventId);
-                return null;
-            }
+            AllowRetry(received);
+            return false;
         }
+
+        try
+        {
+            var deciding =
+                received.Scan.Type == TallyEventType.Refused
+                    ? AppendRefusedAsync(received)
+                    : grains.GetCertificateGrain(received.Certificate).ScanAsync(received.Scan);
+            if (await deciding.WaitAsync(options.CallTimeout, time, deadline) is not { } response)
+            {
+                // The campaign is closed, and its readers are ended within seconds.
+                return false;
+            }
+
+            Responses[received.Key] = response;
+            return true;
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The scan may or may not be stored. Sending it again is safe, because event IDs are unique.
+            LogUnconfirmed(exception, new MaskedUuid(received.Certificate), received.Scan.EventId);
+            if (Retry.IsTransient(exception) || deadline.IsCancellationRequested)
+            {
+                AllowRetry(received);
+            }
+
+            return false;
+        }
+    }
+
+    private void AllowRetry(ReceivedScan received)
+    {
+        _retryableCertificates ??= [];
+        _retryableCertificates.Add(received.Certificate);
     }
 
     /// <summary>
     /// Writes a refused scan directly to the scan log. It bypasses the certificate grain, because the certificate may
     /// not exist.
     /// </summary>
-    private async Task<ScanResponse> AppendRefusedAsync(ReceivedScan received)
+    private async Task<ScanResponse?> AppendRefusedAsync(ReceivedScan received)
     {
         var row = new TallyRow(
             received.Certificate,
@@ -128,7 +136,7 @@ internal sealed partial class ScanDispatcher(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Certificate {Certificate} did not decide event {EventId}. The reader will retry the scan."
+        Message = "Certificate {Certificate} did not decide event {EventId}. The scan will be sent again."
     )]
     private partial void LogUnconfirmed(Exception exception, MaskedUuid certificate, Guid eventId);
 }

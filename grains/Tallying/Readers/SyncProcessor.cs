@@ -22,43 +22,43 @@ internal sealed partial class SyncProcessor(
     /// </summary>
     private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>Returns the response to each scan. Unconfirmed scans are omitted.</summary>
-    public async Task<Dictionary<(Guid Event, Guid Certificate), ScanResponse>> ProcessScansAsync(
+    /// <summary>Returns one result per scan, in the order of the command.</summary>
+    public async Task<ImmutableArray<ScanResult>> ProcessScansAsync(
         IReaderGrain grain,
         ReaderInfo reader,
         LastSyncTracker tracker,
         SpeedMonitor speed,
         CampaignGossip gossip,
         SyncScans command,
-        DateTimeOffset now
+        DateTimeOffset now,
+        CancellationToken deadline
     )
     {
         instruments.ScansPerBatch.Record(command.Events.Length);
-        if (!tracker.IsInitialized && !command.Events.IsEmpty)
+        if (!tracker.IsInitialized)
         {
-            tracker.SetLastSync(await tallyLog.FindLastSyncAsync(reader.Id));
+            tracker.SetLastSync(await tallyLog.FindLastSyncAsync(reader.Id).WaitAsync(deadline));
             speed.MarkCaughtUp(tracker.LastSyncAt ?? DateTimeOffset.MinValue);
         }
 
         var loss = command.Events.Any(report => report.Resent)
-            ? await recovery.FindPossibleLossAsync(reader, CancellationToken.None)
+            ? await recovery.FindPossibleLossAsync(reader, deadline)
             : null;
         var offset = TimeCorrection.GetClockOffset(now, command.ReaderNow);
         var lastSync = command.Relayed ? tracker.LastSyncAt : tracker.BeginBatch(now);
-        var scans = command
-            .Events.DistinctBy(report => (report.EventId, report.CertificateId))
-            .Select(Receive)
-            .ToList();
+        List<ReceivedScan> scans = command.Events is [var only]
+            ? [Receive(only)]
+            : [.. command.Events.DistinctBy(report => (report.EventId, report.CertificateId)).Select(Receive)];
         TimeCorrection.SeparateClampedScans(scans);
-        var responses = await new ScanDispatcher(grains, tallyLog, time, options.Value, logger).DispatchAsync(scans);
+        var dispatcher = new ScanDispatcher(grains, tallyLog, time, options.Value, logger);
+        await dispatcher.DispatchAsync(scans, deadline);
+        var responses = dispatcher.Responses;
         if (!command.Relayed)
         {
-            // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
-            var hasMore = command.More || (command.Events.IsEmpty && command.Unsent > 0);
-            tracker.EndBatch(now, hasMore, areAllScansConfirmed: responses.Count == scans.Count);
+            tracker.EndBatch(now, command.More, areAllScansConfirmed: responses.Count == scans.Count);
         }
 
-        if (scans.Count > 0 && tracker.TakeTimeToSave() is { } finishedAt)
+        if (tracker.TakeTimeToSave() is { } finishedAt)
         {
             tallyLog.SaveLastSyncAsync(reader.Id, finishedAt).Ignore();
         }
@@ -78,7 +78,7 @@ internal sealed partial class SyncProcessor(
         gossip.Publish([.. decided.SelectMany(row => row.ToEvents())]);
         conflicts.Notify(grain, reader.Id, responses);
         speed.Check(reader, command, scans, responses, now);
-        return responses;
+        return ImmutableArray.CreateRange(command.Events, report => CreateResult(reader, gossip, report, dispatcher));
 
         ReceivedScan Receive(ScanReport report)
         {
@@ -92,17 +92,46 @@ internal sealed partial class SyncProcessor(
         }
     }
 
+    /// <summary>Records a sync without scans, which can finish an upload.</summary>
+    public void ProcessEmptyBatch(LastSyncTracker tracker, SpeedMonitor speed, SyncScans command, DateTimeOffset now)
+    {
+        instruments.ScansPerBatch.Record(0);
+        if (command.Relayed)
+        {
+            return;
+        }
+
+        // An empty batch that announces scans must not take the place of the stored last sync, which limits them.
+        var hasMore = command.More || command.Unsent > 0;
+        tracker.BeginBatch(now);
+        tracker.EndBatch(now, hasMore, areAllScansConfirmed: true);
+        if (!hasMore)
+        {
+            speed.MarkCaughtUp(now);
+        }
+    }
+
     /// <summary>
     /// Builds the result of a scan. If the certificate grain did not respond, the scan is unconfirmed. The result
     /// then includes any check-in found in this silo's event cache, as a hint for the reader page.
     /// </summary>
-    public ScanResult CreateResult(ReaderInfo reader, CampaignGossip gossip, ScanReport report, ScanResponse? response)
+    private ScanResult CreateResult(
+        ReaderInfo reader,
+        CampaignGossip gossip,
+        ScanReport report,
+        ScanDispatcher dispatcher
+    )
     {
-        if (response is null)
+        if (!dispatcher.Responses.TryGetValue((report.EventId, report.CertificateId), out var response))
         {
             instruments.CountScan(summary: null);
             var known = gossip.FindFirstScan(report.CertificateId, reader.ZoneId);
-            return new ScanResult(report.EventId, Summary: null, known);
+            return new ScanResult(
+                report.EventId,
+                Summary: null,
+                known,
+                CanRetry: dispatcher.CanRetry(report.CertificateId)
+            );
         }
 
         var summary = response.Stored is { } stored

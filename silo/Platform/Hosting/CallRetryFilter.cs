@@ -6,7 +6,7 @@ namespace Actors.Silo.Hosting;
 
 /// <summary>
 /// Retries an API process's grain calls that failed because a silo joined or left. Only methods marked with
-/// <see cref="IdempotentAttribute"/> are retried.
+/// <see cref="IdempotentAttribute"/> are retried, and only if the caller does not use <see cref="Retry"/> itself.
 /// </summary>
 /// <remarks>
 /// Calls can fail even when a silo shuts down gracefully. Orleans rejects some calls to migrating grains, and drops
@@ -19,8 +19,6 @@ internal sealed class CallRetryFilter(SiloLossMonitor losses, IServiceProvider s
     /// receives an error response before it gives up.
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
-
-    private static readonly AsyncLocal<bool> s_isRetrying = new();
 
     public async Task Invoke(IOutgoingGrainCallContext context)
     {
@@ -37,9 +35,7 @@ internal sealed class CallRetryFilter(SiloLossMonitor losses, IServiceProvider s
                 && CanRetry(context)
             )
         {
-            // Retry with a new grain call, because this call context cannot be invoked twice. The new call passes
-            // through this filter too, so set a flag that prevents nested retries.
-            s_isRetrying.Value = true;
+            // Retry with a new grain call, because this call context cannot be invoked twice.
             var runtime = services.GetRequiredService<IGrainReferenceRuntime>();
             context.Result = await Retry.ExecuteAsync(
                 _ =>
@@ -58,7 +54,7 @@ internal sealed class CallRetryFilter(SiloLossMonitor losses, IServiceProvider s
     }
 
     private bool CanRetry(IOutgoingGrainCallContext call) =>
-        !s_isRetrying.Value
+        !Retry.IsActive
         && losses.HasSilos
         && !call.TargetId.IsSystemTarget()
         && !((IRequest)call.Request).Options.HasFlag(InvokeMethodOptions.OneWay)

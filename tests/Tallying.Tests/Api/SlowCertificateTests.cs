@@ -38,12 +38,11 @@ public sealed class SlowCertificateTests
             await database.OpenAsync(Cancellation);
             await using var writing = await database.BeginTransactionAsync(Cancellation);
 
-            // Ignore the timers that already exist. One of them could match the range below and be fired by mistake.
+            // Ignore the timers that already exist. One of them could match the delay below and be fired by mistake.
             clock.IgnoreExistingTimers();
             scanning = ScanAsync();
-            // Make the 44-second Tally:CallTimeout expire now. Match a range, because part of the timeout has already
-            // elapsed when its timer is created.
-            await clock.FireTimersAsync(due => due.TotalSeconds is > 35 and <= 44);
+            // Make the 44-second Tally:CallTimeout expire now.
+            await clock.FireTimersAsync(due => due == TimeSpan.FromSeconds(44));
             await Eventually.TrueAsync(() =>
                 server.Log[logLength..].Contains("did not decide", StringComparison.Ordinal)
             );

@@ -109,7 +109,8 @@ public sealed class TallyWorld : IAsyncDisposable
         params ScanReport[] scans
     )
     {
-        var outcome = await GetReaderGrain(reader).SyncAsync(new SyncScans([.. scans], readerNow));
+        var outcome = await GetReaderGrain(reader)
+            .SyncAsync(new SyncScans([.. scans], readerNow), TestContext.Current.CancellationToken);
         Assert.Equal(ReaderStatus.Usable, outcome.Status);
         Assert.Equal(scans.Select(scan => scan.EventId), outcome.Results.Select(result => result.EventId));
         return outcome.Results;
@@ -125,7 +126,10 @@ public sealed class TallyWorld : IAsyncDisposable
     public async Task<EventPage> ReadEventsAsync(Guid reader, long after, int limit) =>
         (
             await GetReaderGrain(reader)
-                .SyncAsync(new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)))
+                .SyncAsync(
+                    new SyncScans([], ReaderNow: null, List: new ListEvents(after, limit)),
+                    TestContext.Current.CancellationToken
+                )
         ).Events!;
 
     /// <summary>Returns all of the campaign's events in the scan log.</summary>

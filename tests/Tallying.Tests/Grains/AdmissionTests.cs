@@ -107,7 +107,9 @@ public sealed class AdmissionTests
         var yesterday = world.CreateScan(certificate) with { Offline = true, Answer = ScanAnswer.Admitted };
         world.Advance(TimeSpan.FromDays(1));
         var other = world.CreateScan(await world.CreateCertificateAsync());
-        await world.GetReaderGrain(door).SyncAsync(new SyncScans([other], ReaderNow: null, More: true));
+        await world
+            .GetReaderGrain(door)
+            .SyncAsync(new SyncScans([other], ReaderNow: null, More: true), TestContext.Current.CancellationToken);
         world.Advance(TimeSpan.FromMinutes(11));
 
         await world.SyncAsync(door, yesterday);

@@ -261,6 +261,7 @@ public sealed class FaultTests
 
                 var response = await world.GetCertificateGrain(id).ScanAsync(scan);
 
+                Assert.NotNull(response);
                 if (isRepeat)
                 {
                     Assert.Equal(stored[scan.EventId].Answer, response.Stored!.Answer);

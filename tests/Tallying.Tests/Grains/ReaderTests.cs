@@ -12,13 +12,30 @@ public sealed class ReaderTests
         var early = await world.CreateReaderAsync(start: world.Now.AddSeconds(1));
         var command = new SyncScans([world.CreateScan(Guid.NewGuid())], ReaderNow: null);
 
-        Assert.Equal(ReaderStatus.Unknown, (await world.GetReaderGrain(Guid.NewGuid()).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.NotTallying, (await world.GetReaderGrain(notTallying).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.Expired, (await world.GetReaderGrain(expired).SyncAsync(command)).Status);
-        Assert.Equal(ReaderStatus.Early, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
+        Assert.Equal(
+            ReaderStatus.Unknown,
+            (
+                await world.GetReaderGrain(Guid.NewGuid()).SyncAsync(command, TestContext.Current.CancellationToken)
+            ).Status
+        );
+        Assert.Equal(
+            ReaderStatus.NotTallying,
+            (await world.GetReaderGrain(notTallying).SyncAsync(command, TestContext.Current.CancellationToken)).Status
+        );
+        Assert.Equal(
+            ReaderStatus.Expired,
+            (await world.GetReaderGrain(expired).SyncAsync(command, TestContext.Current.CancellationToken)).Status
+        );
+        Assert.Equal(
+            ReaderStatus.Early,
+            (await world.GetReaderGrain(early).SyncAsync(command, TestContext.Current.CancellationToken)).Status
+        );
         Assert.Empty(await world.ReadScanLogAsync());
         world.AdvanceSeconds(1);
-        Assert.Equal(ReaderStatus.Usable, (await world.GetReaderGrain(early).SyncAsync(command)).Status);
+        Assert.Equal(
+            ReaderStatus.Usable,
+            (await world.GetReaderGrain(early).SyncAsync(command, TestContext.Current.CancellationToken)).Status
+        );
     }
 
     [Fact]
@@ -114,7 +131,10 @@ public sealed class ReaderTests
         world.AdvanceSeconds(600);
         await world
             .GetReaderGrain(reader)
-            .SyncAsync(new SyncScans([world.CreateScan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true));
+            .SyncAsync(
+                new SyncScans([world.CreateScan(Guid.NewGuid(), scannedAt)], ReaderNow: null, More: true),
+                TestContext.Current.CancellationToken
+            );
         world.AdvanceSeconds(5);
 
         await world.ScanAsync(reader, world.CreateScan(certificate, scannedAt));

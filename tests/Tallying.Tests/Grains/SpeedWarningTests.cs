@@ -63,7 +63,9 @@ public sealed class SpeedWarningTests : IAsyncLifetime
         await ScanAndSaveSyncAsync(_reader);
         await _world.Cluster.DeactivateAllAsync();
 
-        await _world.GetReaderGrain(_reader).SyncAsync(new SyncScans([], _world.Now, Unsent: 1));
+        await _world
+            .GetReaderGrain(_reader)
+            .SyncAsync(new SyncScans([], _world.Now, Unsent: 1), TestContext.Current.CancellationToken);
         await _world.SyncAsync(_reader, [.. CreateBacklog(isResent: false)]);
 
         await WaitForWarningAsync();
@@ -90,7 +92,11 @@ public sealed class SpeedWarningTests : IAsyncLifetime
         ];
 
     private async Task<ImmutableArray<ScanResult>> ResendAsync(ImmutableArray<ScanReport> scans) =>
-        (await _world.GetReaderGrain(_reader).SyncAsync(new SyncScans(scans, ReaderNow: null, Relayed: true))).Results;
+        (
+            await _world
+                .GetReaderGrain(_reader)
+                .SyncAsync(new SyncScans(scans, ReaderNow: null, Relayed: true), TestContext.Current.CancellationToken)
+        ).Results;
 
     private async Task ScanAndSaveSyncAsync(Guid reader)
     {

@@ -83,16 +83,19 @@ public sealed class StaffActionTests
         world.Advance(TimeSpan.FromMinutes(30));
 
         // One page is relayed and then repeated. The reader's page does not announce that more pages follow.
-        await reader.SyncAsync(new SyncScans(pages[1], ReaderNow: null, More: true, Relayed: true));
+        await reader.SyncAsync(
+            new SyncScans(pages[1], ReaderNow: null, More: true, Relayed: true),
+            TestContext.Current.CancellationToken
+        );
         foreach (var page in pages.Take(3))
         {
-            await reader.SyncAsync(new SyncScans(page, world.Now));
+            await reader.SyncAsync(new SyncScans(page, world.Now), TestContext.Current.CancellationToken);
         }
 
-        await reader.SyncAsync(new SyncScans([], world.Now));
+        await reader.SyncAsync(new SyncScans([], world.Now), TestContext.Current.CancellationToken);
         var backlogEnd = world.Now;
         world.AdvanceSeconds(1);
-        await reader.SyncAsync(new SyncScans(pages[3], world.Now));
+        await reader.SyncAsync(new SyncScans(pages[3], world.Now), TestContext.Current.CancellationToken);
 
         // A warning for the backlog would have the earlier time, and would suppress this one.
         await Poll.UntilAsync(

@@ -1,17 +1,15 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Adds the recovery of lost scans to <see cref="TallySync"/> (ADR 67). It names the database's epoch, checks and issues
-/// receipts, and accepts the scans that a reader sends again.
+/// Recovers lost scans (ADR 67). It names the database's epoch, checks and issues receipts, and selects the resent
+/// scans that the log lacks.
 /// </summary>
-internal sealed partial class RecoveringSync(
-    TallySync sync,
+internal sealed partial class ScanRecovery(
     EpochStore epochs,
     RecoveryStore store,
     CertificateSecrets secrets,
-    IGrainFactory grains,
     TimeProvider time,
-    ILogger<RecoveringSync> logger
+    ILogger<ScanRecovery> logger
 )
 {
     /// <summary>A sync must still work while the database is unavailable, so it does not wait long for the check.</summary>
@@ -19,42 +17,25 @@ internal sealed partial class RecoveringSync(
 
     private readonly DateTimeOffset _startedAt = time.GetUtcNow();
 
-    public async Task<SyncReply> RunAsync(
-        Guid readerId,
-        SyncRequest request,
-        HttpContext http,
-        CancellationToken cancellationToken
-    )
-    {
-        // A receipt that could not be checked must not be replaced, because it may be the only evidence of a loss.
-        var secret = request.Receipt is { } receipt
-            ? await TryCheckReceiptAsync(readerId, receipt, cancellationToken)
-            : null;
-
-        // Read the epoch before the scans are stored. The client must not take them for safe in a later epoch.
-        var epoch = epochs.Current;
-        var outcome = request.IsResent
-            ? await RecoverAsync(readerId, request, cancellationToken)
-            : await sync.RunAsync(readerId, request, http, cancellationToken);
-        return new SyncReply(outcome, epoch?.Id, secret is null ? null : FindNewestEvent(outcome)?.Format(secret));
-    }
+    /// <summary>The ID of the database's epoch, or null if this process has not read it yet.</summary>
+    public Guid? CurrentEpoch => epochs.Current?.Id;
 
     /// <remarks>A reorder event has no row of its own.</remarks>
-    private static LogReceipt? FindNewestEvent(SyncOutcome outcome) =>
+    public static LogReceipt? CreateReceipt(SyncOutcome outcome) =>
         outcome.Events?.Events.LastOrDefault(logged => logged.Type != TallyEventType.Reorder) is { } newest
             ? new LogReceipt(newest.EventId, newest.ReceivedAt)
             : null;
 
     /// <returns>The secret that signs the reader's receipts, or null if the check was not possible.</returns>
-    private async Task<CertificateSecret?> TryCheckReceiptAsync(
-        Guid readerId,
+    public async Task<CertificateSecret?> TryCheckReceiptAsync(
+        string campaign,
         string text,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await CheckReceiptAsync(readerId, text, cancellationToken)
+            return await CheckReceiptAsync(campaign, text, cancellationToken)
                 .WaitAsync(s_receiptTimeout, time, cancellationToken);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
@@ -64,15 +45,12 @@ internal sealed partial class RecoveringSync(
     }
 
     private async Task<CertificateSecret?> CheckReceiptAsync(
-        Guid readerId,
+        string campaign,
         string text,
         CancellationToken cancellationToken
     )
     {
-        if (
-            await grains.GetReaderGrain(readerId).GetAsync() is not { } reader
-            || await secrets.FindAsync(reader.Campaign) is not { } secret
-        )
+        if (await secrets.FindAsync(campaign) is not { } secret)
         {
             return null;
         }
@@ -83,7 +61,7 @@ internal sealed partial class RecoveringSync(
             && await epochs.ReportMissingWriteAsync(receipt.ReceivedAt, cancellationToken)
         )
         {
-            LogScanMissing(reader.Campaign, receipt.ReceivedAt);
+            LogScanMissing(campaign, receipt.ReceivedAt);
         }
 
         return secret;
@@ -102,9 +80,11 @@ internal sealed partial class RecoveringSync(
     /// Stores the scans that the log lacks. The others are answered from one query, so that a failover that lost
     /// nothing does not activate every certificate grain.
     /// </summary>
-    private async Task<SyncOutcome> RecoverAsync(
+    /// <param name="send">Sends the missing scans to the reader grain.</param>
+    public async Task<SyncOutcome> RecoverAsync(
         Guid readerId,
         SyncRequest request,
+        Func<SyncRequest, Task<SyncOutcome>> send,
         CancellationToken cancellationToken
     )
     {
@@ -117,16 +97,14 @@ internal sealed partial class RecoveringSync(
         var missing = scans[true].Select(scan => scan with { Resent = true });
 
         // Like relayed scans, these have times by the API's clock, and say nothing about the phone's unsent scans.
-        var outcome = await sync.RunAsync(
-            readerId,
+        var outcome = await send(
             request with
             {
                 Scans = [.. missing],
                 ReaderNow = null,
                 UnsentScanCount = null,
                 IsRelayed = true,
-            },
-            cancellationToken
+            }
         );
         if (outcome.Status != ReaderStatus.Usable)
         {
