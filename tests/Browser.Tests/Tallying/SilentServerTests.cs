@@ -31,7 +31,7 @@ public sealed class SilentServerTests
     }
 
     [Fact]
-    public async Task Scan_AfterTwoTimeouts_IsDecidedOfflineUntilTheApiResponds()
+    public async Task Scan_AfterAnUnansweredQuestion_IsDecidedOfflineUntilTheApiResponds()
     {
         await using var api = await ApiProcess.StartAsync(Cancellation);
         using var door = await CampaignClient.CreateAsync(api, "concert", Cancellation);
@@ -45,7 +45,6 @@ public sealed class SilentServerTests
         await page.WaitUntilSynchronisedAsync();
 
         await api.FreezeAsync();
-        await page.ScanAsync(ada, "unconfirmed");
         await page.ScanAsync(ada, "unconfirmed");
         await page.ScanAsync(ada, "admitted");
         // Waking the phone must not make the next scan wait again.

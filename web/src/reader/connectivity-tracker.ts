@@ -46,6 +46,12 @@ export class ConnectivityTracker {
     this.onChange(this.status);
   }
 
+  /** Skips the API at once, because an attendee has already waited for the whole timeout. */
+  recordUnansweredQuestion(): void {
+    this.timeoutCount = timeoutsBeforeSkippingApi;
+    this.recordResult('unknown');
+  }
+
   /** Handles the browser's online and offline events. */
   handleNetworkChange(): void {
     if (navigator.onLine) this.skipApiUntil = 0;

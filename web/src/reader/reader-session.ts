@@ -353,7 +353,13 @@ export class ReaderSession {
       return hubReply;
     }
     const reply = await sendQuestion(db, this.reader, question, httpTimeoutMs);
-    if (reply.kind !== 'refused') this.connectivity.recordResult(reply.kind);
+    if (reply.kind === 'unknown') {
+      this.connectivity.recordUnansweredQuestion();
+      // If only this request was lost, the sync brings the phone back online.
+      this.syncLoop.requestSync();
+    } else if (reply.kind !== 'refused') {
+      this.connectivity.recordResult(reply.kind);
+    }
     if (reply.kind === 'ok' && reply.value.more) this.syncLoop.requestSync();
     // The API did not answer, perhaps because the Wi-Fi has no internet access. If every door's scans still
     // arrive phone to phone, this phone can detect duplicates itself, so treat the scan as offline.

@@ -48,6 +48,13 @@ describe('LinkState', () => {
     expect(link.isKnownToBeDown).toBe(false);
   });
 
+  it('skips the API after one unanswered question until it answers', () => {
+    link.recordUnansweredQuestion();
+    expect([link.status, link.isKnownToBeDown]).toEqual(['slow', true]);
+    link.recordResult('synced');
+    expect([link.status, link.isKnownToBeDown]).toEqual(['online', false]);
+  });
+
   it('skips the API after a network error until a request succeeds', () => {
     link.recordResult('offline');
     expect([link.status, link.isKnownToBeDown]).toEqual(['offline', true]);
