@@ -14,9 +14,8 @@ Scenario[] scenarios =
 [
     new(
         "tally-http",
-        "durable tally events acknowledged per second over HTTP, 50 readers, batches of 1 and of 100, in one "
-            + "campaign and in 20, refused and admitted (arguments: rounds; postgres, for an API process and a silo "
-            + "on PostgreSQL)",
+        "scans per second and CPU time per scan over HTTP, for first and repeated scans (arguments: rounds; "
+            + "postgres, for an API process and a silo on PostgreSQL)",
         TallyOverHttp.RunAsync
     ),
     new(

@@ -47,13 +47,7 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
 
             if (scansPerSecond is { } rate)
             {
-                var dueAt = TimeSpan.FromSeconds((double)Interlocked.Increment(ref sent) / rate);
-                if (dueAt - Stopwatch.GetElapsedTime(started) is { Ticks: > 0 } wait)
-                {
-#pragma warning disable RS0030 // Each reader has a thread of its own, which blocks between its requests.
-                    Thread.Sleep(wait);
-#pragma warning restore RS0030
-                }
+                ClosedLoop.WaitForTurn(started, Interlocked.Increment(ref sent), rate);
             }
 
             if (!readers[index].TryScan(connection))

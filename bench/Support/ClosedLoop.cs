@@ -8,6 +8,18 @@ internal static class ClosedLoop
 {
     private const int StackBytes = 256 << 10;
 
+    /// <summary>Blocks until the request with this number is due, counting from the timestamp of the start.</summary>
+    public static void WaitForTurn(long startedAt, long number, int perSecond)
+    {
+        var dueAt = TimeSpan.FromSeconds((double)number / perSecond);
+        if (dueAt - Stopwatch.GetElapsedTime(startedAt) is { Ticks: > 0 } wait)
+        {
+#pragma warning disable RS0030 // Each connection has a thread of its own, which blocks between its requests.
+            Thread.Sleep(wait);
+#pragma warning restore RS0030
+        }
+    }
+
     /// <summary>Calls <paramref name="step"/> repeatedly on each connection, until it returns false.</summary>
     /// <param name="connections">The connections. Each gets its own thread.</param>
     /// <param name="step">

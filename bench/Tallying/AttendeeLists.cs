@@ -90,7 +90,7 @@ internal static class AttendeeLists
     {
         using var load = new TallyLoad(door);
         var next = -1;
-        _ = load.MeasureSyncs("scans", ScanBatchSize, TimeSpan.MaxValue, certificates.Length, _ =>
+        _ = load.MeasureSyncs(ScanBatchSize, TimeSpan.MaxValue, certificates.Length, _ =>
             certificates[Interlocked.Increment(ref next)]
         );
     }

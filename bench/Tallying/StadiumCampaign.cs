@@ -70,7 +70,7 @@ internal sealed class StadiumCampaign : IAsyncDisposable
         Task.Run(() =>
         {
             using var load = new TallyLoad(_fixture);
-            load.MeasureSyncs("scans", ScanBatchSize, TimeSpan.MaxValue, count, _ => TakeUnusedTicket().Id);
+            load.MeasureSyncs(ScanBatchSize, TimeSpan.MaxValue, count, _ => TakeUnusedTicket().Id);
         });
 
     /// <summary>Restarts the API process, which empties its caches.</summary>

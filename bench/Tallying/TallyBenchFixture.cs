@@ -22,6 +22,8 @@ internal sealed class TallyBenchFixture(
 
     public HttpClient Client => client;
 
+    public string FirstCampaign => campaigns[0];
+
     public string[] Readers => readers;
 
     /// <summary>Kills and restarts the processes, which clears all in-memory state.</summary>

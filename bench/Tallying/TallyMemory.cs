@@ -74,10 +74,10 @@ internal sealed class TallyMemory(ApiProcess api)
 
         using var load = new TallyLoad(fixture);
         var next = -1;
-        _ = load.MeasureSyncs("scans", ScansPerRequest, s_maxScanDuration, ticketCount, _ =>
+        var result = load.MeasureSyncs(ScansPerRequest, s_maxScanDuration, ticketCount, _ =>
             tickets[Interlocked.Increment(ref next)]
         );
-        PrintMemory($"event {number}: {next + 1:N0} scanned, {load.Rates[0].Rate:N0} per second");
+        PrintMemory($"event {number}: {next + 1:N0} scanned, {result.PerSecond:N0} per second");
 
         await DownloadSnapshotAsync(fixture);
         PrintMemory($"event {number}: snapshot downloaded");

@@ -1,201 +1,77 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures scan throughput over HTTP with 50 readers. Each reader sends its next request as soon as it gets a
-/// response. The API acknowledges a scan only after storing it durably.
+/// Measures scans over HTTP from 50 readers. The headline figures are those of first scans, because a real door sees
+/// each ticket for the first time. The API acknowledges a scan only after storing it durably.
 /// </summary>
 /// <remarks>
-/// The load generator and the API process compete for the same cores, so the CPU time of both is printed.
+/// <c>ACTORS_BASELINE</c> can list the published programs of other commits. The versions then take turns at each
+/// measurement, so that a change in the machine's speed affects them alike.
 /// </remarks>
 internal static class TallyOverHttp
 {
-    private const int ReaderCount = 50;
-    private const int CampaignCount = 20;
-    private const int GroupSize = 100;
-    private const int ColdCertificateCount = 80_000;
-    private const int ColdWarmUpScans = 30_000;
-    private static readonly TimeSpan s_measurementDuration = TimeSpan.FromSeconds(5);
-
-    // A new process spends about 20 s under load on JIT compilation. That phase is measured separately.
-    private static readonly TimeSpan s_warmUpDuration = TimeSpan.FromSeconds(10);
-
     public static async Task RunAsync(string[] arguments)
     {
         var rounds = arguments is [var count, ..] ? int.Parse(count, CultureInfo.InvariantCulture) : 3;
-        var usesPostgres = arguments is [_, "postgres"];
-        await using var door = usesPostgres
-            ? await TallyBenchFixture.StartOnPostgresAsync(ReaderCount)
-            : await TallyBenchFixture.StartAsync(ReaderCount);
-        var warm = await door.CreateCertificatesAsync(2_000);
-        await using var spread = await door.SpreadOverCampaignsAsync(CampaignCount);
-        var spreadWarm = await spread.CreateCertificatesAsync(2_000);
-        using (var load = new TallyLoad(door))
-        using (var spreadLoad = new TallyLoad(spread))
+        var usesPostgres = arguments.Contains("postgres");
+        var baselines = Environment.GetEnvironmentVariable("ACTORS_BASELINE")?.Split(Path.PathSeparator) ?? [];
+        if (usesPostgres && baselines.Length > 0)
         {
-            Console.WriteLine(TallyLoad.TableHeader);
-            DiskSync.MeasureAndPrint(door.Api.DataPath);
-            Console.WriteLine(
-                load.MeasureSyncs("a new process: batches of 1", 1, s_measurementDuration, int.MaxValue, _ =>
-                    PickRandom(warm)
-                )
-            );
-            Console.WriteLine(
-                load.MeasureSyncs("a new process: then batches of 100", 100, s_measurementDuration, int.MaxValue, _ =>
-                    PickRandom(warm)
-                )
-            );
-            WarmUp(load, warm);
-            _ = spreadLoad.MeasureSyncs(
-                "warm-up",
-                100,
-                s_measurementDuration,
-                int.MaxValue,
-                PickCertificateOfReadersCampaign
-            );
-            _ = load.MeasureRequests("warm-up", "/healthz", s_measurementDuration);
-            for (var round = 1; round <= rounds; round++)
-            {
-                Console.WriteLine(
-                    load.MeasureRequests($"baseline: GET /healthz ({round})", "/healthz", s_measurementDuration)
-                );
-                Console.WriteLine(
-                    load.MeasureSyncs(
-                        $"baseline: a synchronisation without scans ({round})",
-                        0,
-                        s_measurementDuration,
-                        int.MaxValue,
-                        _ => PickRandom(warm)
-                    )
-                );
-                Console.WriteLine(
-                    load.MeasureSyncs(
-                        $"batches of 1, warm certificates ({round})",
-                        1,
-                        s_measurementDuration,
-                        int.MaxValue,
-                        _ => PickRandom(warm)
-                    )
-                );
-                Console.WriteLine(
-                    spreadLoad.MeasureSyncs(
-                        $"batches of 1, {CampaignCount} campaigns ({round})",
-                        1,
-                        s_measurementDuration,
-                        int.MaxValue,
-                        PickCertificateOfReadersCampaign
-                    )
-                );
-                Console.WriteLine(
-                    load.MeasureSyncs(
-                        $"batches of 100, warm certificates ({round})",
-                        100,
-                        s_measurementDuration,
-                        int.MaxValue,
-                        _ => PickRandom(warm)
-                    )
-                );
-                Console.WriteLine(
-                    spreadLoad.MeasureSyncs(
-                        $"batches of 100, {CampaignCount} campaigns ({round})",
-                        100,
-                        s_measurementDuration,
-                        int.MaxValue,
-                        PickCertificateOfReadersCampaign
-                    )
-                );
-            }
-
-            foreach (
-                var same in load
-                    .Rates.Concat(spreadLoad.Rates)
-                    .Where(line => line.What.EndsWith(')'))
-                    .GroupBy(line => line.What.Split(" (")[0], line => line.Rate)
-            )
-            {
-                Console.WriteLine(
-                    $"{"median, " + same.Key, -50} {same.Order().ElementAt((rounds - 1) / 2), 9:0}   "
-                        + $"({same.Min():0} to {same.Max():0})"
-                );
-            }
+            throw new InvalidOperationException("ACTORS_BASELINE works only on SQLite. Use ACTORS_PROGRAMS instead.");
         }
 
-        await MeasurePassagesAsync(door, rounds);
-        await MeasureColdCertificatesAsync(door, warm);
-        MeasureNumericCursor(door, warm);
-
-        Guid PickCertificateOfReadersCampaign(int reader) =>
-            spreadWarm[
-                (Random.Shared.Next(spreadWarm.Length / CampaignCount) * CampaignCount) + (reader % CampaignCount)
-            ];
-    }
-
-    /// <summary>Measures scans that are all accepted. In the other lines, nearly all scans are duplicates.</summary>
-    private static async Task MeasurePassagesAsync(TallyBenchFixture door, int rounds)
-    {
-        await using var twoWay = await door.CreateTwoWayCampaignAsync();
-        using var load = new TallyLoad(twoWay);
-        foreach (var batch in (int[])[1, GroupSize])
+        var versions = new List<TallyWorkloads>();
+        try
         {
-            var certificates = await twoWay.CreateCertificatesAsync(ReaderCount * GroupSize);
-            AttendeeGroup[] groups = [.. certificates.Chunk(GroupSize).Select(group => new AttendeeGroup(group))];
-            _ = load.MeasurePassages("warm-up", batch, s_measurementDuration, groups);
-            for (var round = 1; round <= rounds; round++)
+            foreach (var folder in (string?[])[null, .. baselines])
             {
-                var label = $"batches of {batch}, entries and exits ({round})";
-                Console.WriteLine(load.MeasurePassages(label, batch, s_measurementDuration, groups));
+                var fixture = usesPostgres
+                    ? await TallyBenchFixture.StartOnPostgresAsync(TallyWorkloads.ReaderCount)
+                    : await TallyBenchFixture.StartAsync(TallyWorkloads.ReaderCount, folder);
+                versions.Add(new(folder ?? "this commit", fixture));
+                await versions[^1].PrepareAsync(rounds);
+            }
+
+            DiskSync.MeasureAndPrint(Path.GetTempPath());
+            await CompareAsync(versions, rounds);
+        }
+        finally
+        {
+            foreach (var version in versions)
+            {
+                await version.DisposeAsync();
             }
         }
     }
 
-    /// <summary>
-    /// Measures repeated scans from the oldest clients. Each one opens a conflict, so this runs last: indexing the
-    /// conflicts would slow down later measurements.
-    /// </summary>
-    private static void MeasureNumericCursor(TallyBenchFixture door, Guid[] warm)
+    private static async Task CompareAsync(List<TallyWorkloads> versions, int rounds)
     {
-        using var load = new TallyLoad(door);
-        Console.WriteLine(
-            load.MeasureSyncs(
-                "batches of 1, numeric cursor",
-                1,
-                s_measurementDuration,
-                int.MaxValue,
-                _ => PickRandom(warm),
-                usesNumericCursor: true
-            )
-        );
+        Console.WriteLine("Medians and ranges. CPU is the API process's, including the update of the attendee list.");
+        foreach (var label in versions[0].Labels)
+        {
+            var results = versions.ToDictionary(version => version, _ => new List<(double Rate, double Cpu)>());
+            for (var round = 0; round < rounds; round++)
+            {
+                foreach (var version in versions)
+                {
+                    results[version].Add(await version.MeasureAsync(label));
+                }
+            }
+
+            Console.WriteLine(label);
+            foreach (var (version, samples) in results)
+            {
+                var rate = Summarise(samples.Select(sample => sample.Rate), "a second");
+                var cpu = Summarise(samples.Select(sample => sample.Cpu), "µs CPU");
+                Console.WriteLine($"{rate, -36} {cpu, -32} {version.Name}");
+            }
+        }
     }
 
-    /// <summary>
-    /// Measures scans of certificates whose grains are not active yet. Restarts the API process to deactivate all
-    /// grains, then warms it up with other certificates.
-    /// </summary>
-    private static async Task MeasureColdCertificatesAsync(TallyBenchFixture door, Guid[] warm)
+    private static string Summarise(IEnumerable<double> samples, string unit)
     {
-        var untouched = await door.CreateCertificatesAsync(ColdCertificateCount);
-        await door.RestartAsync();
-        using var load = new TallyLoad(door);
-        WarmUp(load, warm);
-        var next = -1;
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUpDuration, ColdWarmUpScans, _ => Next());
-        Console.WriteLine(
-            load.MeasureSyncs(
-                "batches of 100, untouched certificates",
-                100,
-                s_measurementDuration,
-                untouched.Length - ColdWarmUpScans,
-                _ => Next()
-            )
-        );
-
-        Guid Next() => untouched[Interlocked.Increment(ref next)];
+        var sorted = samples.Order().ToList();
+        var median = (sorted[(sorted.Count - 1) / 2] + sorted[sorted.Count / 2]) / 2;
+        return $"{median, 8:0} {unit} ({sorted[0]:0} to {sorted[^1]:0})";
     }
-
-    private static void WarmUp(TallyLoad load, Guid[] warm)
-    {
-        _ = load.MeasureSyncs("warm-up", 1, s_warmUpDuration, int.MaxValue, _ => PickRandom(warm));
-        _ = load.MeasureSyncs("warm-up", 100, s_warmUpDuration, int.MaxValue, _ => PickRandom(warm));
-    }
-
-    private static Guid PickRandom(Guid[] certificates) => certificates[Random.Shared.Next(certificates.Length)];
 }
