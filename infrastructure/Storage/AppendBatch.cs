@@ -34,5 +34,5 @@ public sealed record AppendBatch(
     public string? Partition { get; init; }
 
     /// <summary>The comma-separated column names, with the position column last.</summary>
-    public string ColumnNames { get; } = $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";
+    public string ColumnNames => $"{Tables.GetColumnNames(Columns)}, {PositionColumn}";
 }

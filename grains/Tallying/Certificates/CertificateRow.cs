@@ -35,8 +35,8 @@ public record CertificateRow : ReaderCertificateRow
         new(
             Certificate,
             Campaign,
-            ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
-            ColumnTypes.FromJson<ImmutableArray<TextPair>>(Metadata),
+            TextPairColumn.Parse(Data),
+            TextPairColumn.Parse(Metadata),
             ValidityStart,
             ValidityEnd,
             Version,

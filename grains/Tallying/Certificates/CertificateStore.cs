@@ -13,6 +13,7 @@ public class CertificateStore : IDisposable
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
+    private readonly string _lookupSql;
     private readonly Batcher<Guid, StoredCertificate> _readBatcher;
     private readonly Batcher<PendingWrite, bool> _writeBatcher;
 
@@ -20,6 +21,13 @@ public class CertificateStore : IDisposable
     {
         _tables = tables;
         _time = time;
+        _lookupSql = $"""
+            SELECT item.certificate, {CertificateRow.OuterJoinColumns}, newest.number, newest.state
+            FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
+            LEFT JOIN tally_certificate c ON c.certificate = item.certificate
+            LEFT JOIN tally_event newest ON newest.certificate = item.certificate
+              AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
+            """;
         _readBatcher = new Batcher<Guid, StoredCertificate>(ReadAsync);
         _writeBatcher = new Batcher<PendingWrite, bool>(WriteAsync);
     }
@@ -94,13 +102,7 @@ public class CertificateStore : IDisposable
     {
         var found = await _tables
             .ListAsync<CertificateLookupRow>(
-                $"""
-                SELECT item.certificate, {CertificateRow.OuterJoinColumns}, newest.number, newest.state
-                FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
-                LEFT JOIN tally_certificate c ON c.certificate = item.certificate
-                LEFT JOIN tally_event newest ON newest.certificate = item.certificate
-                  AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
-                """,
+                _lookupSql,
                 new { certificates = ColumnTypes.ToJson(certificates.Select(certificate => new { certificate })) },
                 CancellationToken.None
             )

@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.ObjectPool;
 using SQLitePCL;
 
 namespace Actors.Storage;
@@ -17,19 +19,22 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     /// <summary>The size of the write-ahead log, in pages, that triggers a checkpoint.</summary>
     private const int CheckpointPages = 16_000;
 
-    private readonly string _connectionString;
+    /// <summary>Each connection has a page cache of 2 MiB, and opening one parses the whole schema.</summary>
+    private const int MaxIdleReaders = 12;
+
+    private readonly ObjectPool<SqliteConnection> _readConnections;
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly SqliteConnection _writeConnection;
+    private readonly ConcurrentDictionary<(string Table, string Columns), string> _insertSql = [];
     private readonly Dictionary<(string Table, string Columns), SqliteInsert> _preparedInserts = [];
 
     /// <param name="maxPages">A limit on the file's size, for tests of a full disk.</param>
     public SqliteTables(string connectionString, StorageHealth health, int? maxPages = null)
         : base(health)
     {
-        _connectionString = connectionString;
-        // The writer is not pooled, so that its PRAGMA settings do not leak to other connections.
-        _writeConnection = new SqliteConnection(
-            new SqliteConnectionStringBuilder(connectionString) { Pooling = false }.ToString()
+        _writeConnection = new CachingSqliteConnection(connectionString);
+        _readConnections = new DefaultObjectPoolProvider { MaximumRetained = MaxIdleReaders }.Create(
+            new ReadConnectionPolicy(connectionString)
         );
         _writeConnection.Open();
         _writeConnection.Execute(
@@ -70,19 +75,14 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     /// </summary>
     public override ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
-        return this.TraceAsync("SQL write", BuildInsertSql(rows), () =>
-            WriteAsync(InsertRowsAsync, CancellationToken.None)
-        );
+        var sql = _insertSql.GetOrAdd((rows.Table, rows.Columns), static (_, batch) => BuildInsertSql(batch), rows);
+        return this.TraceAsync("SQL write", sql, () => WriteAsync(InsertRowsAsync, CancellationToken.None));
 
         async Task<AppendResult> InsertRowsAsync(DbConnection connection)
         {
-            await connection.ExecuteAsync(
-                rows.Counter.AdvanceSql,
-                new { now = rows.Now, count = (long)rows.Values.Count }
-            );
             var ranges = await connection.QueryRowsAsync<LogRangeRow>(
-                rows.Counter.SelectRangeSql,
-                parameters: null,
+                $"{rows.Counter.AdvanceSql}; {rows.Counter.SelectRangeSql}",
+                new { now = rows.Now, count = (long)rows.Values.Count },
                 CancellationToken.None
             );
             var (end, previous) = ranges.Single();
@@ -118,6 +118,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             insert.Dispose();
         }
 
+        ((IDisposable)_readConnections).Dispose();
         _writeConnection.Dispose();
         _writeLock.Dispose();
     }
@@ -128,15 +129,19 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
+        var connection = _readConnections.Get();
         try
         {
-            await using var connection = new SqliteConnection(_connectionString);
             await connection.OpenAsync(cancellationToken);
             return await read(connection);
         }
         catch (SqliteException exception)
         {
             throw ToIOException(exception);
+        }
+        finally
+        {
+            _readConnections.Return(connection);
         }
     }
 
@@ -223,6 +228,14 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             ),
             _ => new DependencyUnavailableException($"Database error: {exception.Message}", exception),
         };
+
+    /// <remarks>The driver's own pool discards a connection's prepared statements when it is returned.</remarks>
+    private sealed class ReadConnectionPolicy(string connectionString) : PooledObjectPolicy<SqliteConnection>
+    {
+        public override SqliteConnection Create() => new CachingSqliteConnection(connectionString);
+
+        public override bool Return(SqliteConnection obj) => true;
+    }
 
     private sealed record LogRangeRow(long Place, long Previous);
 }
