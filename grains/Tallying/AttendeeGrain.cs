@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 /// too, its grain moves them on. A passage therefore has one owner and cannot be copied twice.
 /// </para>
 /// </remarks>
+[CampaignPlacement]
 internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
     AttendanceStore attendance,
@@ -234,6 +235,7 @@ internal sealed class AttendeeGrain(
                 Type = change.Type ?? old.Type,
                 Blocked = change.Blocked ?? old.Blocked,
             };
+        CampaignHint.Set(replacementId, content.Campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
         var saved = await replacement.SaveAsync(content with { Ticket = ticket });
         if (saved.Status == SaveCertificateStatus.BarcodeTaken)

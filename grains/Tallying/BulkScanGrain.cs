@@ -8,6 +8,7 @@ namespace Actors.Tallying;
 /// Repeating a page is safe: event IDs are deterministic, and the query skips the passages that have been handled.
 /// After the scan log, a void revokes the reader's walk-ins, also one page per tick.
 /// </remarks>
+[CampaignPlacement]
 internal sealed partial class BulkScanGrain(
     [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
     BulkScanStore store,
@@ -293,6 +294,7 @@ internal sealed partial class BulkScanGrain(
 
     private async Task WriteAsync(Guid certificate, Scan staffEvent)
     {
+        CampaignHint.Set(certificate, staffEvent.Campaign);
         var response = await CallAsync(() => GrainFactory.GetCertificateGrain(certificate).ScanAsync(staffEvent));
         if (response is null)
         {

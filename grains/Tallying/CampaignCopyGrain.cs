@@ -5,6 +5,7 @@ namespace Actors.Tallying;
 /// The grain stores the command before it starts. After a failure, a reminder runs all steps again. Each step only
 /// creates what is missing.
 /// </remarks>
+[CampaignPlacement]
 internal sealed class CampaignCopyGrain(
     [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> intent,
     CampaignStore campaigns,
@@ -108,7 +109,9 @@ internal sealed class CampaignCopyGrain(
                 ValidityStart = reader.ValidityStart is { } start ? shift.Move(start) : null,
                 ValidityEnd = reader.ValidityEnd is { } end ? shift.Move(end) : null,
             };
-            var status = await GrainFactory.GetReaderGrain(secret.GetReplacementId(reader.Id)).CreateAsync(copy);
+            var id = secret.GetReplacementId(reader.Id);
+            CampaignHint.Set(id, copy.Campaign);
+            var status = await GrainFactory.GetReaderGrain(id).CreateAsync(copy);
             return status == SaveReaderStatus.Saved;
         }
     }

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignGrain"/>
+[CampaignPlacement]
 internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
     [PersistentState("campaign-zone-counts")] IPersistentState<CampaignCounts> counts,
@@ -11,7 +12,7 @@ internal sealed partial class CampaignGrain(
     LifecycleTracker lifecycle,
     TimeProvider time,
     ILogger<CampaignGrain> logger
-) : Grain, ICampaignGrain, IMayBeEmpty
+) : Grain, ICampaignGrain, IMayBeEmpty, IMovesWithCampaign, IGrainMigrationParticipant
 {
     /// <summary>
     /// How often the statistics are saved while scans arrive. After a crash, the rest is counted again from the log.
@@ -27,6 +28,8 @@ internal sealed partial class CampaignGrain(
     private IGrainTimer? _storeCountsTimer;
 
     private string Slug => this.GetId();
+
+    string? IMovesWithCampaign.Campaign => Slug;
 
     bool IMayBeEmpty.IsEmpty => _savedState is null;
 
@@ -51,6 +54,12 @@ internal sealed partial class CampaignGrain(
         _signingKey?.Dispose();
         return Task.CompletedTask;
     }
+
+    public void OnDehydrate(IDehydrationContext dehydrationContext) =>
+        occupancy.Reservations.OnDehydrate(dehydrationContext);
+
+    public void OnRehydrate(IRehydrationContext rehydrationContext) =>
+        occupancy.Reservations.OnRehydrate(rehydrationContext);
 
     public Task<CampaignInfo?> GetAsync() =>
         Task.FromResult(_savedState is null ? null : _savedState.ToInfo(Slug) with { Lifecycle = lifecycle.Current });

@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 /// </remarks>
 // Most tickets are scanned once, and activating one again costs a single read.
 [CollectionAgeLimit(Minutes = 2)]
+[CampaignPlacement]
 internal sealed partial class CertificateGrain(
     CertificateStore store,
     ITallyLog tallyLog,
@@ -20,7 +21,7 @@ internal sealed partial class CertificateGrain(
     ActivationLimiter activations,
     TimeProvider time,
     ILogger<CertificateGrain> logger
-) : Grain, ICertificateGrain, IMayBeEmpty, IIncomingGrainCallFilter
+) : Grain, ICertificateGrain, IMayBeEmpty, IMovesWithCampaign, IIncomingGrainCallFilter
 {
     private const int MaxAttempts = 5;
 
@@ -29,6 +30,8 @@ internal sealed partial class CertificateGrain(
     private readonly PassageCache _passages = decider.CreatePassageCache();
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
+
+    string? IMovesWithCampaign.Campaign => _cached.Content?.Campaign;
 
     bool IMayBeEmpty.IsEmpty => _cached.Content is null;
 
@@ -108,7 +111,7 @@ internal sealed partial class CertificateGrain(
 
         if (command.IsImport && _cached.Content is null)
         {
-            // The first scan is usually days away. It activates the grain again, on the silo of its reader.
+            // The first scan is usually days away. It activates the grain again.
             DeactivateOnIdle();
         }
 

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IEntryRulesGrain"/>
+[CampaignPlacement]
 internal sealed partial class EntryRulesGrain(
     [PersistentState("entry-rules")] IPersistentState<EntryRulesHistory> state,
     CampaignLifecycleStore lifecycles,
@@ -8,13 +9,13 @@ internal sealed partial class EntryRulesGrain(
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<EntryRulesGrain> logger
-) : Grain, IEntryRulesGrain
+) : Grain, IEntryRulesGrain, IMovesWithCampaign, IGrainMigrationParticipant
 {
     private static readonly TimeSpan s_subscriptionLifetime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_notificationTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The subscribed silos, each with the time at which its subscription expires.</summary>
-    private readonly Dictionary<IEntryRulesObserver, DateTimeOffset> _observers = [];
+    private Dictionary<IEntryRulesObserver, DateTimeOffset> _observers = [];
 
     /// <summary>
     /// The rules as last saved. Interleaved calls read this copy, so they never see a change that is still being
@@ -24,12 +25,31 @@ internal sealed partial class EntryRulesGrain(
 
     private string Slug => this.GetId();
 
+    string? IMovesWithCampaign.Campaign => Slug;
+
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _saved = state.RecordExists ? state.State : CreateDefault(revision: 0);
         if ((await lifecycles.GetAsync(Slug, cancellationToken)).Stage != CampaignStage.Open)
         {
             await CloseAsync();
+        }
+    }
+
+    /// <summary>Keeps the subscriptions, so that a change just after a move still reaches every silo at once.</summary>
+    public void OnDehydrate(IDehydrationContext dehydrationContext) =>
+        dehydrationContext.TryAddValue(nameof(_observers), _observers);
+
+    public void OnRehydrate(IRehydrationContext rehydrationContext)
+    {
+        if (
+            rehydrationContext.TryGetValue(
+                nameof(_observers),
+                out Dictionary<IEntryRulesObserver, DateTimeOffset>? observers
+            )
+        )
+        {
+            _observers = observers!;
         }
     }
 

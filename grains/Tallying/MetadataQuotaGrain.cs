@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IMetadataQuotaGrain"/>
+[CampaignPlacement]
 internal sealed class MetadataQuotaGrain(TimeProvider time, IOptions<TallyingOptions> options)
     : Grain,
         IMetadataQuotaGrain

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IPeerDirectoryGrain"/>
+[CampaignPlacement]
 internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IPeerDirectoryGrain
 {
     private const int MaxPhones = 2_000;

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IReaderDirectoryGrain"/>
+[CampaignPlacement]
 internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IReaderDirectoryGrain
 {
     private const int MaxContacts = 10_000;

@@ -1,6 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>Owns one reader: its settings, its connected pages, and the order of its uploads.</summary>
+[CampaignPlacement]
 internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
     CampaignStore campaigns,
@@ -11,7 +12,7 @@ internal sealed partial class ReaderGrain(
     SpeedMonitor speed,
     TimeProvider time,
     ILogger<ReaderGrain> logger
-) : Grain, IReaderGrain, IMayBeEmpty
+) : Grain, IReaderGrain, IMayBeEmpty, IMovesWithCampaign
 {
     private const int MaxScansPerBatch = 1_000;
 
@@ -31,6 +32,8 @@ internal sealed partial class ReaderGrain(
     private DateTimeOffset _useSavedAt;
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
+
+    string? IMovesWithCampaign.Campaign => _reader?.Campaign;
 
     bool IMayBeEmpty.IsEmpty => _reader is null;
 

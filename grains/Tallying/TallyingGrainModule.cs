@@ -36,6 +36,8 @@ public sealed class TallyingGrainModule : IGrainModule
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<CertificateSecrets>();
         services.AddInstruments<TallyingInstruments>();
+        services.AddPlacementDirector<CampaignPlacement, CampaignPlacementDirector>();
+        services.AddSingleton<IIncomingGrainCallFilter, RegroupingFilter>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanDecider>();
         services.AddSingleton<CertificateWriter>();

@@ -34,6 +34,7 @@ internal sealed class CertificateService(
                 var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
                 await grains.EnsureCampaignIsEditableAsync(campaign);
                 var command = await certificate.ToCommandAsync(campaign, secrets, expected);
+                CampaignHint.Set(id, command.Campaign);
                 var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
                 cache.Invalidate(caller);
                 TallyProblems.ThrowIfRejected(outcome);

@@ -103,6 +103,7 @@ internal sealed class BatchImport(
     {
         var (campaign, body, expected) = row.Request!;
         var command = await body.ToCommandAsync(campaign, secrets, expected);
+        CampaignHint.Set(row.Id, command.Campaign);
         var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(command with { IsImport = true });
         if (TallyProblems.FromOutcome(outcome) is { } problem)
         {

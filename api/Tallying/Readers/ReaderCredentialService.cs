@@ -18,6 +18,7 @@ internal sealed class ReaderCredentialService(IGrainFactory grains, AuditTrail a
             await grains.EnsureCampaignIsEditableAsync(campaign);
             var grain = grains.GetReaderGrain(id);
             var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
+            CampaignHint.Set(id, campaign);
             var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
             if (TallyProblems.FromStatus(status) is { } problem)
             {

@@ -165,6 +165,7 @@ public sealed class ReaderService(
             FollowsCampaign: true
         );
         var change = await ParseChangeAsync(request.ToChange(), defaults);
+        CampaignHint.Set(id, slug);
         var status = await grains.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
         if (TallyProblems.FromStatus(status) is { } problem)
         {

@@ -81,6 +81,7 @@ internal sealed class SampleEventContent(
             ValidityEnd: null,
             Ticket: new TicketChange(GetTicketType(index))
         );
+        CampaignHint.Set(sample.GetTicket(index), command.Campaign);
         var outcome = await grains.GetCertificateGrain(sample.GetTicket(index)).SaveAsync(command);
         return TallyProblems.FromOutcome(outcome) is { } problem ? throw new ProblemException(problem) : true;
     }

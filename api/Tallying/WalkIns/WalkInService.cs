@@ -65,6 +65,7 @@ internal sealed partial class WalkInService(
         var command = new IssueWalkIn(reader.Campaign, reader.Id, name, item.Email, item.Type, isMailed);
         try
         {
+            CampaignHint.Set(id, reader.Campaign);
             var status = await grains
                 .GetCertificateGrain(id)
                 .IssueWalkInAsync(command)

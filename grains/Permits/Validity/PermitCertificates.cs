@@ -36,6 +36,7 @@ internal sealed class PermitCertificates(
             permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
+        CampaignHint.Set(certificate.Id, command.Campaign);
         var status = (await grains.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
         if (status is SaveCertificateStatus.Revoked)
         {

@@ -20,12 +20,13 @@ internal sealed class CampaignScanCounter
     private readonly SortedDictionary<string, GateCount> _gates = new(StringComparer.Ordinal);
     private readonly SortedDictionary<DateTimeOffset, long> _insideChanges = [];
     private readonly ZoneCounter _zones;
-    private readonly PlaceReservations _reservations = new();
+    private readonly PlaceReservations _reservations;
     private long _entryScanCount;
     private long _reorderCount;
 
-    public CampaignScanCounter(CampaignCounts? stored)
+    public CampaignScanCounter(CampaignCounts? stored, PlaceReservations reservations)
     {
+        _reservations = reservations;
         if (stored is null)
         {
             _zones = new ZoneCounter([]);

@@ -31,6 +31,13 @@ public sealed class CampaignStore(Tables tables)
             cancellationToken
         );
 
+    internal async Task<string?> FindCampaignOfReaderAsync(Guid reader) =>
+        await tables.FindAsync<string>(
+            "SELECT campaign FROM tally_reader_list WHERE reader = @reader",
+            new { reader },
+            CancellationToken.None
+        );
+
     /// <summary>
     /// Adds or updates a campaign's row in the campaign list, unless the row has this version or a newer one.
     /// </summary>

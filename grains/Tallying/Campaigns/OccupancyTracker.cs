@@ -14,7 +14,9 @@ internal sealed partial class OccupancyTracker(
     /// <summary>The counts as of the last update. Call <see cref="Reset"/> first.</summary>
     public CampaignScanCounter Counter { get; private set; } = null!;
 
-    public void Reset(CampaignCounts? stored) => Counter = new CampaignScanCounter(stored);
+    public PlaceReservations Reservations { get; } = new();
+
+    public void Reset(CampaignCounts? stored) => Counter = new CampaignScanCounter(stored, Reservations);
 
     /// <summary>Adds new scans from the scan log to the counts. Concurrent callers share one update.</summary>
     public async Task CatchUpAsync(string slug)

@@ -1,12 +1,13 @@
 namespace Actors.Tallying;
 
 /// <summary>The places that entries have been given, but that the counts do not include yet.</summary>
-internal sealed class PlaceReservations
+/// <remarks>They move with the campaign grain, so that a move does not give a place away twice.</remarks>
+internal sealed class PlaceReservations : IGrainMigrationParticipant
 {
     /// <summary>A reservation expires in case its entry is never stored. Storing a scan takes much less time.</summary>
     private static readonly TimeSpan s_lifetime = TimeSpan.FromSeconds(5);
 
-    private readonly Dictionary<Guid, (string Zone, DateTimeOffset Until)> _byEvent = [];
+    private Dictionary<Guid, (string Zone, DateTimeOffset Until)> _byEvent = [];
 
     /// <summary>Reserves a place for an entry, if there is one left.</summary>
     /// <param name="inside">The number of attendees in the zone, according to the counts.</param>
@@ -36,4 +37,20 @@ internal sealed class PlaceReservations
 
     /// <summary>Ends the reservation of an event that has been counted.</summary>
     public void Release(Guid eventId) => _byEvent.Remove(eventId);
+
+    public void OnDehydrate(IDehydrationContext dehydrationContext) =>
+        dehydrationContext.TryAddValue(nameof(PlaceReservations), _byEvent);
+
+    public void OnRehydrate(IRehydrationContext rehydrationContext)
+    {
+        if (
+            rehydrationContext.TryGetValue(
+                nameof(PlaceReservations),
+                out Dictionary<Guid, (string, DateTimeOffset)>? byEvent
+            )
+        )
+        {
+            _byEvent = byEvent!;
+        }
+    }
 }

@@ -77,6 +77,7 @@ internal sealed partial class ScanDispatcher(
 
         try
         {
+            CampaignHint.Set(received.Certificate, received.Scan.Campaign);
             var deciding =
                 received.Scan.Type == TallyEventType.Refused
                     ? AppendRefusedAsync(received)

@@ -141,6 +141,7 @@ public static class SiloHosting
                     storage.DeleteStateOnClear = true;
                 }
             ));
+        silo.Services.Decorate<IPersistentStateFactory>((factory, _) => new ReloadingStateFactory(factory));
         silo.UseAdoNetReminderService(options =>
             options.Configure<OrleansDatabase>(
                 (reminders, database) =>

@@ -1,3 +1,4 @@
+using Actors.TestSilo;
 using Npgsql;
 
 namespace Actors.SystemTests.Cluster;
@@ -30,6 +31,7 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             ReaderCount,
             deadline.Token
         );
+        await SplitCampaignAsync(venue, deadline.Token);
         var history = new ScanHistory();
         await using (
             var load = ScanLoad.Start(venue, [.. Cluster.Apis.Select(api => api.Process.BaseAddress)], history)
@@ -50,6 +52,17 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
             await Cluster.WaitUntilHealthyAsync(deadline.Token);
             await WaitUntilReadersHaveAllScansAsync(venue, stored, deadline.Token);
         }
+    }
+
+    private async Task SplitCampaignAsync(TestCampaign venue, CancellationToken cancellationToken)
+    {
+        using var client = AlarmHost.Build(
+            ["--ConnectionStrings:Actors", Cluster.DatabaseConnectionString, "--Logging:LogLevel:Default", "None"],
+            isSilo: false
+        );
+        await client.StartAsync(cancellationToken);
+        await client.Services.GetRequiredService<IGrainFactory>().SpreadReadersAsync(venue.Readers);
+        await client.StopAsync(cancellationToken);
     }
 
     /// <summary>

@@ -5,6 +5,9 @@ public sealed class TallyWorld : IAsyncDisposable
 {
     public const string CampaignSlug = "fair";
 
+    private int _readerCount;
+    private int _certificateCount;
+
     private TallyWorld(GrainCluster cluster) => Cluster = cluster;
 
     public GrainCluster Cluster { get; }
@@ -23,6 +26,7 @@ public sealed class TallyWorld : IAsyncDisposable
     }
 
     /// <summary>Starts a world for a test of what silos cache, or send to each other.</summary>
+    /// <remarks>Its campaign is split: new readers and certificates are placed on the silos in turn.</remarks>
     public static Task<TallyWorld> StartOnTwoSilosAsync(Action<GrainClusterOptions>? configure = null) =>
         StartAsync(options =>
         {
@@ -41,6 +45,7 @@ public sealed class TallyWorld : IAsyncDisposable
     )
     {
         var id = Guid.NewGuid();
+        await SpreadAsync(Interlocked.Increment(ref _certificateCount), GetCertificateGrain(id).GetAsync);
         var saved = await GetCertificateGrain(id)
             .SaveAsync(
                 new SaveCertificate(
@@ -65,6 +70,7 @@ public sealed class TallyWorld : IAsyncDisposable
     )
     {
         var id = Guid.NewGuid();
+        await SpreadAsync(Interlocked.Increment(ref _readerCount), GetReaderGrain(id).GetAsync);
         var saved = await GetReaderGrain(id)
             .SaveAsync(
                 new ReaderInfo(
@@ -150,4 +156,13 @@ public sealed class TallyWorld : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();
+
+    private async Task SpreadAsync(int number, Func<Task> activate)
+    {
+        var silos = Cluster.SiloServices.Select(silo => silo.GetRequiredService<ILocalSiloDetails>()).ToList();
+        if (silos.Count > 1)
+        {
+            await SiloPlacement.CallOnAsync(silos[number % silos.Count].SiloAddress, activate);
+        }
+    }
 }

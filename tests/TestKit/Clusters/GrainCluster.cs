@@ -138,6 +138,9 @@ public sealed class GrainCluster : IAsyncDisposable
         }
     }
 
+    /// <summary>Starts one more silo, and returns its address.</summary>
+    public async Task<SiloAddress> AddSiloAsync() => (await _cluster.StartAdditionalSiloAsync()).SiloAddress;
+
     /// <summary>Stops the silos gracefully, or kills them.</summary>
     public async Task StopAsync(bool graceful = true)
     {
