@@ -11,6 +11,7 @@ internal static class ScaleOut
     private const int CampaignCount = 20;
     private const int ReadersPerCampaign = 4;
     private const int ReadersOfOneCampaign = 20;
+    private const int AttendeesPerReader = 50;
 
     /// <summary>Four silos with this quota leave one of two cores to the API process, the database and the load.</summary>
     private const double CoresPerSilo = 0.25;
@@ -29,22 +30,49 @@ internal static class ScaleOut
         var numbers = Array.ConvertAll(arguments, argument => int.Parse(argument, CultureInfo.InvariantCulture));
         var duration = TimeSpan.FromSeconds(numbers is [var seconds, ..] ? seconds : 20);
         int[] siloCounts = numbers is [_, _, ..] ? numbers[1..] : [1, 2, 3, 4];
-        Console.WriteLine(ScaleOutLoad.TableHeader);
+        Console.WriteLine(ScaleOutResult.TableHeader);
+        var results = new List<ScaleOutResult>();
         foreach (var siloCount in siloCounts)
         {
             if (s_silosForOneCampaign.Contains(siloCount))
             {
-                await MeasureAsync(siloCount, campaignCount: 1, ReadersOfOneCampaign, duration);
+                results.AddRange(await MeasureAsync(siloCount, campaignCount: 1, ReadersOfOneCampaign, duration));
             }
 
             if (s_silosForManyCampaigns.Contains(siloCount) || !s_silosForOneCampaign.Contains(siloCount))
             {
-                await MeasureAsync(siloCount, CampaignCount, CampaignCount * ReadersPerCampaign, duration);
+                results.AddRange(
+                    await MeasureAsync(siloCount, CampaignCount, CampaignCount * ReadersPerCampaign, duration)
+                );
             }
         }
+
+        PrintRatios(results);
     }
 
-    private static async Task MeasureAsync(int siloCount, int campaignCount, int readerCount, TimeSpan duration)
+    private static void PrintRatios(List<ScaleOutResult> results)
+    {
+        Console.WriteLine();
+        foreach (var baseline in results.Where(result => result.SiloCount == 1))
+        {
+            foreach (var result in results.Where(other => other.SiloCount > 1 && other.Label == baseline.Label))
+            {
+                Console.WriteLine(result.FormatRatios(baseline));
+            }
+        }
+
+        Console.WriteLine(
+            "Goals for 4 silos: at most 1.2 x the CPU and statements at a fixed rate, and 3 x the throughput with a quota."
+        );
+        Console.WriteLine("Goal for 1 campaign on 3 silos: at least 0.9 x the throughput at full speed.");
+    }
+
+    private static async Task<List<ScaleOutResult>> MeasureAsync(
+        int siloCount,
+        int campaignCount,
+        int readerCount,
+        TimeSpan duration
+    )
     {
         await using var cluster = await ScaleOutCluster.StartAsync(siloCount);
         await using var fixture = await TallyBenchFixture.CreateTwoWayAsync(
@@ -52,27 +80,37 @@ internal static class ScaleOut
             readerCount,
             [.. Enumerable.Range(0, campaignCount).Select(i => $"campaign-{i}")]
         );
-        using var load = await ScaleOutLoad.CreateAsync(cluster, fixture);
+
+        // Twice a reader's share of the scans, so that none of these tickets is scanned again.
+        var newTicketsPerReader = (int)(2 * FixedScansPerSecond * duration.TotalSeconds / readerCount);
+        var newcomers = await ScaleOutLoad.CreateAttendeesAsync(fixture, newTicketsPerReader);
+        var regulars = await ScaleOutLoad.CreateAttendeesAsync(fixture, AttendeesPerReader);
+        using var load = new ScaleOutLoad(cluster, fixture);
+        var results = new List<ScaleOutResult>();
         var label = campaignCount == 1 ? "1 campaign" : $"{campaignCount} campaigns";
 
         // Each process compiles its own code, and they all share the same cores. The fixed rate comes first, because
         // full speed leaves a backlog for the indexer.
-        load.Run(duration * (2 + siloCount), FixedScansPerSecond);
-        Console.WriteLine(await load.MeasureAsync($"{label}, fixed rate", duration, FixedScansPerSecond));
-        Console.WriteLine(await load.MeasureAsync($"{label}, full speed", duration));
+        load.Run(regulars, duration * (2 + siloCount), FixedScansPerSecond);
+        results.Add(await load.MeasureAsync($"{label}, fixed rate", regulars, duration, FixedScansPerSecond));
+        results.Add(
+            await load.MeasureAsync($"{label}, fixed rate, first scans", newcomers, duration, FixedScansPerSecond)
+        );
+        results.Add(await load.MeasureAsync($"{label}, full speed", regulars, duration));
         if (campaignCount == 1)
         {
-            return;
+            return results;
         }
 
         label += $", {CoresPerSilo:0.00} cores per silo";
         if (!CpuQuota.IsAvailable)
         {
             Console.WriteLine($"{label}: skipped, because it needs root and the cgroup controller for the CPU");
-            return;
+            return results;
         }
 
         using var quota = new CpuQuota(cluster.SiloProcessIds, CoresPerSilo);
-        Console.WriteLine(await load.MeasureAsync(label, duration));
+        results.Add(await load.MeasureAsync(label, regulars, duration));
+        return results;
     }
 }

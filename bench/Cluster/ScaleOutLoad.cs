@@ -3,37 +3,38 @@ using Actors.Bench.Tallying;
 namespace Actors.Bench.Cluster;
 
 /// <summary>Lets all readers of a fixture scan, and measures the cost per confirmed scan.</summary>
-internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] readers) : IDisposable
+internal sealed class ScaleOutLoad(ScaleOutCluster cluster, TallyBenchFixture fixture) : IDisposable
 {
-    private const int AttendeesPerReader = 50;
-
-    public static readonly string TableHeader =
-        $"{"per scan", -36} {"silos", 5} {"scans/s", 8} {"silos, us", 10} {"API, us", 8} "
-        + $"{"database, us", 13} {"total, us", 10} {"statements", 11} {"rows", 6} {"unconfirmed", 12}";
+    private readonly FollowingReader[] _readers =
+    [
+        .. fixture.Readers.Select(reader => new FollowingReader(cluster.Api.BaseAddress, reader)),
+    ];
 
     private readonly RawConnection[] _connections =
     [
-        .. readers.Select(_ => new RawConnection(cluster.Api.BaseAddress)),
+        .. fixture.Readers.Select(_ => new RawConnection(cluster.Api.BaseAddress)),
     ];
 
-    public static async Task<ScaleOutLoad> CreateAsync(ScaleOutCluster cluster, TallyBenchFixture fixture)
+    /// <summary>Imports one group of attendees for each reader.</summary>
+    public static async Task<AttendeeGroup[]> CreateAttendeesAsync(TallyBenchFixture fixture, int attendeesPerReader)
     {
         // Readers and certificates are both assigned round-robin, so a reader gets certificates of its own campaign.
         var count = fixture.Readers.Length;
-        var certificates = await fixture.CreateCertificatesAsync(count * AttendeesPerReader);
-        var readers = fixture.Readers.Select(
-            (reader, index) =>
-                new FollowingReader(
-                    cluster.Api.BaseAddress,
-                    reader,
-                    new AttendeeGroup([.. certificates.Where((_, i) => i % count == index)])
-                )
-        );
-        return new ScaleOutLoad(cluster, [.. readers]);
+        var certificates = await fixture.CreateCertificatesAsync(count * attendeesPerReader);
+        return
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(reader => new AttendeeGroup([.. certificates.Where((_, i) => i % count == reader)])),
+        ];
     }
 
     /// <param name="scansPerSecond">The highest rate of all readers together, or null for no limit.</param>
-    public (LoopResult Loop, int Unconfirmed) Run(TimeSpan duration, int? scansPerSecond = null)
+    public (LoopResult Loop, int Unconfirmed) Run(
+        AttendeeGroup[] attendees,
+        TimeSpan duration,
+        int? scansPerSecond = null
+    )
     {
         var unconfirmed = 0;
         var sent = 0;
@@ -50,7 +51,7 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
                 ClosedLoop.WaitForTurn(started, Interlocked.Increment(ref sent), rate);
             }
 
-            if (!readers[index].TryScan(connection))
+            if (!_readers[index].TryScan(connection, attendees[index]))
             {
                 Interlocked.Increment(ref unconfirmed);
             }
@@ -60,15 +61,20 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
         return (loop, unconfirmed);
     }
 
-    /// <summary>Runs the load and returns the result line. The figures include the processes' background work.</summary>
-    public async Task<string> MeasureAsync(string label, TimeSpan duration, int? scansPerSecond = null)
+    /// <summary>Runs the load and prints the result line. The figures include the processes' background work.</summary>
+    public async Task<ScaleOutResult> MeasureAsync(
+        string label,
+        AttendeeGroup[] attendees,
+        TimeSpan duration,
+        int? scansPerSecond = null
+    )
     {
         var countsBefore = await cluster.CountStatementsAsync();
         var databaseBefore = await cluster.ReadDatabaseCpuTimesAsync();
         var silosBefore = SumMicroseconds(cluster.SiloProcessIds);
         var apiBefore = SumMicroseconds([cluster.Api.ProcessId]);
 
-        var (loop, unconfirmed) = Run(duration, scansPerSecond);
+        var (loop, unconfirmed) = Run(attendees, duration, scansPerSecond);
 
         double scans = loop.Latencies.Count - unconfirmed;
         var silos = (SumMicroseconds(cluster.SiloProcessIds) - silosBefore) / scans;
@@ -79,9 +85,19 @@ internal sealed class ScaleOutLoad(ScaleOutCluster cluster, FollowingReader[] re
                 (process.Value - databaseBefore.GetValueOrDefault(process.Key)).TotalMicroseconds
             ) / scans;
         var counts = (await cluster.CountStatementsAsync()).Since(countsBefore);
-        return $"{label, -36} {cluster.SiloProcessIds.Count, 5} {scans / loop.Elapsed.TotalSeconds, 8:0} "
-            + $"{silos, 10:0} {api, 8:0} {database, 13:0} {silos + api + database, 10:0} "
-            + $"{counts.Statements / scans, 11:0.00} {counts.Rows / scans, 6:0.0} {unconfirmed, 12}";
+        var result = new ScaleOutResult(
+            label,
+            cluster.SiloProcessIds.Count,
+            scans / loop.Elapsed.TotalSeconds,
+            silos,
+            api,
+            database,
+            counts.Statements / scans,
+            counts.Rows / scans,
+            unconfirmed
+        );
+        Console.WriteLine(result.FormatLine());
+        return result;
     }
 
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());

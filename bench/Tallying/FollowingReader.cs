@@ -1,7 +1,7 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>A reader that uploads one scan per request, and receives all of its campaign's events from its cursor.</summary>
-internal sealed class FollowingReader(Uri server, string reader, AttendeeGroup attendees)
+internal sealed class FollowingReader(Uri server, string reader)
 {
     private string _cursor = "";
 
@@ -9,7 +9,7 @@ internal sealed class FollowingReader(Uri server, string reader, AttendeeGroup a
 
     /// <summary>Posts the next entry or exit, and returns whether it was confirmed.</summary>
     /// <exception cref="InvalidDataException">The request was rejected.</exception>
-    public bool TryScan(RawConnection connection)
+    public bool TryScan(RawConnection connection, AttendeeGroup attendees)
     {
         var type = attendees.IsLeaving ? "exit" : "seen";
         var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
