@@ -56,6 +56,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SnapshotCache>();
         services.AddSingleton<SnapshotKeyLookup>();
         services.AddSingleton<SnapshotDownloadLimiter>();
+        services.AddSingleton<ScanRouter>();
         services.AddSingleton<TallySync>();
         services.AddSingleton<ScanRecovery>();
         services.AddSingleton<PeerService>();

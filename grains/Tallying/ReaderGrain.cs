@@ -10,6 +10,7 @@ internal sealed partial class ReaderGrain(
     GossipService gossip,
     SyncProcessor sync,
     SpeedMonitor speed,
+    LocalScanGateway gateway,
     TimeProvider time,
     ILogger<ReaderGrain> logger
 ) : Grain, IReaderGrain, IMayBeEmpty, IMovesWithCampaign
@@ -144,7 +145,7 @@ internal sealed partial class ReaderGrain(
         var events = command.List is { } list
             ? await sync.ReadEventsAsync(_reader!, _gossip, list, source).WaitAsync(cancellationToken)
             : null;
-        return new(status, results, counters, events, _reader!.ZoneId);
+        return new(status, results, counters, events, _reader!.ZoneId, gateway.Id);
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)

@@ -38,6 +38,8 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddInstruments<TallyingInstruments>();
         services.AddPlacementDirector<CampaignPlacement, CampaignPlacementDirector>();
         services.AddSingleton<IIncomingGrainCallFilter, RegroupingFilter>();
+        services.AddGrainService<ScanGateway>();
+        services.AddSingleton<LocalScanGateway>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanDecider>();
         services.AddSingleton<CertificateWriter>();

@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Runs a reader's sync request from HTTP or SignalR: stores its scans and lists new events.</summary>
 internal sealed class TallySync(
     IGrainFactory grains,
+    ScanRouter router,
     BarcodeResolver barcodeResolver,
     ScanRecovery recovery,
     IOptions<TallyingOptions> options,
@@ -134,7 +135,6 @@ internal sealed class TallySync(
         CancellationToken cancellationToken
     )
     {
-        var reader = grains.GetReaderGrain(readerId);
         var isDoorWaiting = IsDoorWaiting(request);
         var timeout = isDoorWaiting ? DoorTimeout - time.GetElapsedTime(startedAt) : UploadTimeout;
         ImmutableArray<ScanResult> results = [];
@@ -151,7 +151,7 @@ internal sealed class TallySync(
                 request.UnsentScanCount + remaining.Length,
                 request.IsRelayed
             );
-            var batch = new ScanBatch(reader.SyncAsync, command, time);
+            var batch = new ScanBatch((part, deadline) => router.SyncAsync(readerId, part, deadline), command, time);
             var outcome =
                 request.UsesNumericCursor && !isDoorWaiting
                     ? await batch.SendWhileProgressingAsync(timeout, cancellationToken)

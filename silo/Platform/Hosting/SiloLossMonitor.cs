@@ -25,7 +25,10 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     /// <summary>
     /// Whether at least one silo accepts calls from API processes, according to the membership table.
     /// </summary>
-    public bool HasSilos => Volatile.Read(ref _silos).Count > 0;
+    public bool HasSilos => SiloCount > 0;
+
+    /// <summary>The number of silos that accept calls from API processes. It is zero in a single process.</summary>
+    public int SiloCount => Volatile.Read(ref _silos).Count;
 
     /// <summary>Whether the store of the membership table responded to the last read.</summary>
     public bool CanReadMembership { get; internal set; }
