@@ -113,7 +113,7 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
         {
             // Each round kills a silo, sometimes while a second silo has another fault. After recovery, the round may
             // inject one more fault.
-            var kill = faults.CreateSiloKill();
+            var kill = faults.CreateSiloKill(await cluster.FindScanningSiloAsync(CancellationToken.None));
             if (faults.ShouldAddConcurrentFault)
             {
                 await InjectAndRecoverAsync("concurrent faults", () =>
@@ -125,7 +125,8 @@ internal sealed class Chaos(ProcessCluster cluster, ScanLoad load, ChaosPages pa
                 await InjectAndRecoverAsync(kill.Name, () => InjectAsync(kill));
             }
 
-            if (faults.PickRandomFaultOrNone() is { } other)
+            var host = await cluster.FindScanningSiloAsync(CancellationToken.None);
+            if (faults.PickRandomFaultOrNone(host) is { } other)
             {
                 await InjectAndRecoverAsync(other.Name, () => InjectAsync(other));
             }

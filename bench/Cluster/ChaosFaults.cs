@@ -26,9 +26,10 @@ internal sealed class ChaosFaults(ProcessCluster cluster, ChaosExits exits, Rand
     public bool ShouldAddConcurrentFault => random.Next(3) == 0;
 
     /// <summary>Returns a fault that kills a silo (kill -9) and restarts it.</summary>
-    public ChaosFault CreateSiloKill()
+    /// <param name="host">The silo that hosts the campaign.</param>
+    public ChaosFault CreateSiloKill(ClusterSilo host)
     {
-        var silo = _lastKilledSilo = cluster.Silos[random.Next(cluster.Silos.Length)];
+        var silo = _lastKilledSilo = PickSilo(host);
         return new ChaosFault("silos killed", silo.Name, async () =>
         {
             var process = await silo.WaitUntilRunningAsync(CancellationToken.None);
@@ -47,18 +48,23 @@ internal sealed class ChaosFaults(ProcessCluster cluster, ChaosExits exits, Rand
     /// <summary>
     /// Picks a random fault for the database, Redis, an API process or a silo, or null for no fault.
     /// </summary>
-    public ChaosFault? PickRandomFaultOrNone() =>
+    /// <param name="host">The silo that hosts the campaign.</param>
+    public ChaosFault? PickRandomFaultOrNone(ClusterSilo host) =>
         random.Next(8) switch
         {
             0 => CreateDatabaseRestart(),
             1 => CreateApiKill(),
-            2 or 3 or 4 => CreateSiloFault(cluster.Silos[random.Next(cluster.Silos.Length)]),
+            2 or 3 or 4 => CreateSiloFault(PickSilo(host)),
             5 => new ChaosFault("synchronous failovers", "", () =>
                 exits.ExpectDuringAsync(silo: null, () => Failover.ToSynchronousReplicaAsync(cluster))
             ),
-            6 or 7 when cluster.Redis is { } redis => CreateRedisRestart(redis),
+            6 or 7 when cluster.Redis is { } redis => CreateRedisRestart(redis, host),
             _ => null,
         };
+
+    /// <summary>Prefers the campaign's silo. The others only have a gateway and part of the grain directory.</summary>
+    private ClusterSilo PickSilo(ClusterSilo host) =>
+        random.Next(2) == 0 ? host : cluster.Silos[random.Next(cluster.Silos.Length)];
 
     private ChaosFault CreateSiloFault(ClusterSilo silo)
     {
@@ -99,10 +105,10 @@ internal sealed class ChaosFaults(ProcessCluster cluster, ChaosExits exits, Rand
     }
 
     /// <summary>Returns a fault that restarts Redis empty. Half of the time, it kills a silo meanwhile.</summary>
-    private ChaosFault CreateRedisRestart(RedisServer redis)
+    private ChaosFault CreateRedisRestart(RedisServer redis, ClusterSilo host)
     {
         var time = s_maxOutageDuration * random.NextDouble();
-        var silo = random.Next(2) == 0 ? cluster.Silos[random.Next(cluster.Silos.Length)] : null;
+        var silo = random.Next(2) == 0 ? PickSilo(host) : null;
         var name = silo is null ? "Redis restarts" : "silos killed without Redis";
         return new ChaosFault(name, $"{silo?.Name} {time.TotalSeconds:N1} s", async () =>
         {

@@ -6,7 +6,8 @@ namespace Actors.Bench.Cluster;
 /// Runs the fault scenarios that are too slow for the system tests. Each scenario injects one fault into a new cluster
 /// and checks how the cluster reacts. <see cref="Chaos"/> combines faults at random instead.
 /// </summary>
-internal sealed class Faults(ProcessCluster cluster, FaultRun run)
+/// <param name="target">The silo that hosts the campaign.</param>
+internal sealed class Faults(ProcessCluster cluster, FaultRun run, ClusterSilo target)
 {
     private const int SiloCount = 3;
     private const int ApiCount = 2;
@@ -33,12 +34,12 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
             faults => faults.RestartSilosInTurnAsync(),
             allowsFailedRequests: false
         ),
+        ("silo-restarted-without-database", MembershipOutages.RestartSiloWithoutDatabaseAsync),
+        ("silo-killed-without-redis", MembershipOutages.KillSiloWithoutRedisAsync),
         ("lossy-failover", LossyFailover.RunAsync),
         ("database-restored", DatabaseRestore.RunAsync),
         ("simultaneous-start", SimultaneousStart.RunAsync),
     ];
-
-    private ClusterSilo TargetSilo => cluster.Silos[0];
 
     /// <param name="names">The names of the scenarios to run. If empty, all scenarios run.</param>
     public static async Task RunAsync(string[] names)
@@ -84,7 +85,8 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     {
         await using var cluster = await ProcessCluster.StartAsync(SiloCount, ApiCount, CancellationToken.None);
         await using var run = await FaultRun.StartAsync(cluster, CancellationToken.None);
-        await inject(new Faults(cluster, run));
+        var host = await cluster.FindScanningSiloAsync(run.Cancellation);
+        await inject(new Faults(cluster, run, host));
         var report = await run.AssertRecoveredAsync();
         if (!allowsFailedRequests)
         {
@@ -99,9 +101,9 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task FreezeSiloAsync()
     {
-        var process = TargetSilo.Process;
+        var process = target.Process;
         await process.FreezeAsync();
-        await cluster.WaitUntilDeclaredDeadAsync(TargetSilo, run.Cancellation);
+        await cluster.WaitUntilDeclaredDeadAsync(target, run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
         await process.ResumeAsync();
     }
@@ -111,13 +113,13 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task PartitionSiloAsync(bool fromApisToo)
     {
-        cluster.CutOffFromOtherSilos(TargetSilo);
+        cluster.CutOffFromOtherSilos(target);
         if (fromApisToo)
         {
-            TargetSilo.GatewayRelay.PauseTraffic([.. cluster.Apis.Select(api => api.Process.ProcessId)]);
+            target.GatewayRelay.PauseTraffic([.. cluster.Apis.Select(api => api.Process.ProcessId)]);
         }
 
-        await cluster.WaitUntilDeclaredDeadAsync(TargetSilo, run.Cancellation);
+        await cluster.WaitUntilDeclaredDeadAsync(target, run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
         cluster.HealNetwork();
     }
@@ -127,21 +129,22 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
     /// </summary>
     private async Task CutSiloFromDatabaseAsync()
     {
-        var process = TargetSilo.Process;
-        TargetSilo.DatabaseRelay.PauseTraffic();
+        var process = target.Process;
+        target.DatabaseRelay.PauseTraffic();
         await process.WaitForExitAsync(run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
-        TargetSilo.DatabaseRelay.RestoreTraffic();
+        target.DatabaseRelay.RestoreTraffic();
     }
 
     /// <summary>Kills one silo and shuts down another. The remaining silo must serve all readers.</summary>
     private async Task KillOneSiloAndStopAnotherAsync()
     {
-        await cluster.Silos[0].Process.KillAsync();
+        await target.Process.KillAsync();
         await run.WaitForAcknowledgedScansAsync();
-        await cluster.Silos[1].Process.StopGracefullyAsync();
+        var successor = await cluster.FindScanningSiloAsync(run.Cancellation);
+        await successor.Process.StopGracefullyAsync();
         await run.WaitForAcknowledgedScansAsync();
-        await Task.WhenAll(cluster.Silos.Take(2).Select(silo => silo.StartAsync(run.Cancellation)));
+        await Task.WhenAll(target.StartAsync(run.Cancellation), successor.StartAsync(run.Cancellation));
     }
 
     /// <summary>
@@ -172,7 +175,7 @@ internal sealed class Faults(ProcessCluster cluster, FaultRun run)
         }
 
         await Task.Delay(s_databaseOutageDuration, TimeProvider.System, run.Cancellation);
-        TargetSilo.DatabaseRelay.RestoreTraffic();
+        target.DatabaseRelay.RestoreTraffic();
         await Task.Delay(s_databaseOutageDuration / 2, TimeProvider.System, run.Cancellation);
         foreach (var silo in cluster.Silos)
         {

@@ -14,7 +14,7 @@ public sealed class ClusterFaultTests(ClusterFixture fixture)
     public async Task Cluster_WhenASiloIsKilledUnderLoad_KeepsEveryFeatureWorking()
     {
         await using var run = await FaultRun.StartAsync(Cluster, TestContext.Current.CancellationToken);
-        var silo = Cluster.Silos[1];
+        var silo = await Cluster.FindScanningSiloAsync(run.Cancellation);
         var api = Cluster.Apis[1].Process;
         await using var pages = await HubScenario.ConnectAsync(api, run.Cancellation);
         using var meetings = await MeetingScenario.StartAsync(Cluster, fixture.Bbb, run.Cancellation);

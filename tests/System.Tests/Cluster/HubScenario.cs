@@ -5,27 +5,26 @@ namespace Actors.SystemTests.Cluster;
 /// </summary>
 internal sealed class HubScenario : IAsyncDisposable
 {
-    // Enough pages to place reader grains on every silo.
+    // Enough pages, each in its own campaign, to place reader grains on every silo.
     private const int PageCount = 12;
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly string _campaign = $"pages-{Guid.NewGuid():N}";
     private readonly List<(Guid Reader, HubClient Page)> _pages = [];
 
     public static async Task<HubScenario> ConnectAsync(ApiProcess api, CancellationToken cancellationToken)
     {
         var scenario = new HubScenario();
         using var client = api.CreateClient();
-        using var created = await client.PutAsJsonAsync(
-            $"/api/campaigns/{scenario._campaign}",
-            new { name = "Door" },
-            cancellationToken
-        );
-        created.EnsureSuccessStatusCode();
         for (var i = 0; i < PageCount; i++)
         {
             var reader = Guid.NewGuid();
-            using var saved = await scenario.RenameReaderAsync(client, reader, "new", cancellationToken);
+            using var created = await client.PutAsJsonAsync(
+                $"/api/campaigns/{GetCampaign(reader)}",
+                new { name = "Door" },
+                cancellationToken
+            );
+            created.EnsureSuccessStatusCode();
+            using var saved = await RenameReaderAsync(client, reader, "new", cancellationToken);
             saved.EnsureSuccessStatusCode();
             scenario._pages.Add(
                 (
@@ -90,14 +89,16 @@ internal sealed class HubScenario : IAsyncDisposable
         }
     }
 
-    private Task<HttpResponseMessage> RenameReaderAsync(
+    private static string GetCampaign(Guid reader) => $"pages-{reader:N}";
+
+    private static Task<HttpResponseMessage> RenameReaderAsync(
         HttpClient client,
         Guid reader,
         string name,
         CancellationToken cancellationToken
     ) =>
         client.PostAsJsonAsync(
-            $"/qrcode/{_campaign}/save-reader/{reader}",
+            $"/qrcode/{GetCampaign(reader)}/save-reader/{reader}",
             new { name, tally = true },
             cancellationToken
         );

@@ -22,12 +22,12 @@ public sealed class ClusterSilo : IAsyncDisposable
     /// <param name="settings">Additional command-line arguments.</param>
     internal ClusterSilo(string database, TcpRelay databaseRelay, string[] settings)
     {
-        _connectionString = database;
         DatabaseRelay = databaseRelay;
         _settings = settings;
         _silo = new SupervisedSilo(StartProcessAsync);
         SiloPortRelay = TcpRelay.Start(_siloEndpoint, new IPEndPoint(s_advertisedAddress, _siloEndpoint.Port));
         GatewayRelay = TcpRelay.Start(_gatewayEndpoint, new IPEndPoint(s_advertisedAddress, _gatewayEndpoint.Port));
+        _connectionString = $"{database};Application Name={Name}";
     }
 
     /// <summary>The silo's name, which is the endpoint that other silos connect to.</summary>

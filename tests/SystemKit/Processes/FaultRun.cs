@@ -31,7 +31,15 @@ public sealed class FaultRun : IAsyncDisposable
     /// <summary>
     /// Starts the scan load, and waits until the cluster has acknowledged several scans from every reader.
     /// </summary>
-    public static async Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken)
+    public static Task<FaultRun> StartAsync(ProcessCluster cluster, CancellationToken cancellationToken) =>
+        StartWithDoorsAsync(cluster, ReaderCount, cancellationToken);
+
+    /// <inheritdoc cref="StartAsync"/>
+    public static async Task<FaultRun> StartWithDoorsAsync(
+        ProcessCluster cluster,
+        int doors,
+        CancellationToken cancellationToken
+    )
     {
         var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(s_timeout);
@@ -39,7 +47,7 @@ public sealed class FaultRun : IAsyncDisposable
             cluster.Apis[0].Process.BaseAddress,
             ApiProcess.AdminToken,
             $"door-{Guid.NewGuid():N}",
-            ReaderCount,
+            doors,
             deadline.Token
         );
         var run = new FaultRun(cluster, venue, deadline);
@@ -66,7 +74,9 @@ public sealed class FaultRun : IAsyncDisposable
 
         var history = _load.History;
         var log = await StoredScanLog.ReadAsync(_cluster.DatabaseConnectionString, _campaign.Slug, Cancellation);
-        var violations = await CampaignChecker.FindViolationsAsync(_campaign, GetServers(), history, log, Cancellation);
+        var violations = _campaign.IsVersion1
+            ? history.FindViolations(log, _campaign.Rules)
+            : await CampaignChecker.FindViolationsAsync(_campaign, GetServers(), history, log, Cancellation);
         var report = history.FormatReport(violations, history.Gaps.GetAndResetLongestGap().Length);
         if (!violations.IsEmpty)
         {
@@ -114,6 +124,9 @@ public sealed class FaultRun : IAsyncDisposable
         await _load.DisposeAsync();
         _deadline.Dispose();
     }
+
+    /// <inheritdoc cref="ScanLoad.GetAndResetWaits"/>
+    internal DoorWaits[] GetAndResetWaits() => _load.GetAndResetWaits();
 
     private Uri[] GetServers() => [.. _cluster.Apis.Select(api => api.Process.BaseAddress)];
 }

@@ -89,6 +89,36 @@ public sealed class ProcessCluster : IAsyncDisposable
         );
     }
 
+    /// <summary>
+    /// Returns the silo that has stored the latest scan. A campaign's grains share one silo, so a fault on any other
+    /// would miss them. Call it while scans are being sent.
+    /// </summary>
+    public async Task<ClusterSilo> FindScanningSiloAsync(CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection(DatabaseConnectionString + ";Pooling=false");
+        await connection.OpenAsync(cancellationToken);
+        await using var command = new NpgsqlCommand(
+            """
+            SELECT application_name FROM pg_stat_activity
+            WHERE query LIKE '%INSERT INTO tally_event %' AND pid <> pg_backend_pid()
+              AND query_start > now() - interval '1 second'
+            ORDER BY query_start DESC LIMIT 1
+            """,
+            connection
+        );
+        string? name = null;
+        await WaitUntilAsync(
+            async token =>
+            {
+                name = (string?)await command.ExecuteScalarAsync(token);
+                return name is not null;
+            },
+            "a silo stores a scan",
+            cancellationToken
+        );
+        return Silos.Single(silo => silo.Name == name);
+    }
+
     /// <summary>Waits until the membership table satisfies a condition.</summary>
     public Task WaitForMembershipAsync(
         Func<ImmutableArray<ClusterMemberRow>, bool> condition,

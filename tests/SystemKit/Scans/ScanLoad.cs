@@ -63,6 +63,9 @@ internal sealed class ScanLoad : IAsyncDisposable
         }
     }
 
+    /// <summary>Returns each reader's waits since the previous call.</summary>
+    public DoorWaits[] GetAndResetWaits() => Array.ConvertAll(_readers, door => door.GetAndResetWaits());
+
     /// <summary>Stops gracefully. Scans in flight are retried until they are acknowledged.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {

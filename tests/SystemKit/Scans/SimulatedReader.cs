@@ -14,11 +14,15 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
 
     private readonly List<SimulatedScan> _recentScans = [];
     private int _acknowledgedCount;
+    private DoorWaits _waits = DoorWaits.None;
 
     /// <summary>The number of acknowledged scans.</summary>
     public int AcknowledgedCount => Volatile.Read(ref _acknowledgedCount);
 
     public LoadClient Client => client;
+
+    /// <summary>Returns the waits that have ended since the previous call.</summary>
+    public DoorWaits GetAndResetWaits() => Interlocked.Exchange(ref _waits, DoorWaits.None);
 
     /// <summary>Scans in a loop.</summary>
     /// <param name="stopToken">Stops the loop after the current scan is acknowledged.</param>
@@ -40,14 +44,17 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
     private async Task SubmitAsync(SimulatedScan[] scans, CancellationToken cancellationToken)
     {
         Array.ForEach(scans, history.RecordSent);
-        while (true)
+        var startedAt = TimeProvider.System.GetTimestamp();
+        for (var attempt = 1; ; attempt++)
         {
+            var sentAt = TimeProvider.System.GetTimestamp();
             var response = await client.TrySendAsync(
                 HttpMethod.Post,
                 $"pointage/?uuid={scans[0].Reader}",
                 CreateBody(scans),
                 cancellationToken
             );
+            RecordResponseTime(TimeProvider.System.GetElapsedTime(sentAt));
             if (response is null)
             {
                 continue;
@@ -62,12 +69,27 @@ internal sealed class SimulatedReader(Guid doorId, IScanSource source, LoadClien
 
             if (allAcknowledged)
             {
+                RecordConfirmationTime(TimeProvider.System.GetElapsedTime(startedAt), wasRetried: attempt > 1);
                 return;
             }
 
             await client.RecordFailureAsync("A scan was unconfirmed.", violation: null, cancellationToken);
         }
     }
+
+    private void RecordResponseTime(TimeSpan time) =>
+        ImmutableInterlocked.Update(ref _waits, waits =>
+            time > waits.Response ? waits with { Response = time } : waits
+        );
+
+    private void RecordConfirmationTime(TimeSpan time, bool wasRetried) =>
+        ImmutableInterlocked.Update(ref _waits, waits =>
+            waits with
+            {
+                Confirmation = time > waits.Confirmation ? time : waits.Confirmation,
+                RecoveredAt = wasRetried ? TimeProvider.System.GetUtcNow() : waits.RecoveredAt,
+            }
+        );
 
     private Dictionary<string, object> CreateBody(SimulatedScan[] scans)
     {

@@ -34,6 +34,9 @@ internal sealed class TestCampaign
     /// <summary>Each door's reader in the main zone.</summary>
     public ImmutableArray<Guid> Readers { get; }
 
+    /// <summary>Whether the server is version 1.0.0, the baseline of benchmarks. Its own routes differ.</summary>
+    public bool IsVersion1 { get; private init; }
+
     private int ScansPerCertificate => Rules is null ? 4 : 8;
 
     private bool NeedsCertificates
@@ -161,7 +164,7 @@ internal sealed class TestCampaign
         );
 
         // Fail before the load starts if the token cannot read the log.
-        await client.SendWithRetryAsync(
+        var log = await client.SendWithRetryAsync(
             HttpMethod.Get,
             $"api/campaigns/{campaign}/events",
             body: null,
@@ -175,7 +178,10 @@ internal sealed class TestCampaign
             await SaveRulesAsync(client, campaign, rules, cancellationToken);
         }
 
-        var venue = new TestCampaign(campaign, token, doorCount, rules);
+        var venue = new TestCampaign(campaign, token, doorCount, rules)
+        {
+            IsVersion1 = log.TryGetProperty("more", out _),
+        };
         await venue.SaveReadersAsync(client, cancellationToken);
         while (venue.NeedsCertificates)
         {
@@ -236,7 +242,7 @@ internal sealed class TestCampaign
     {
         var batch = CreateIds(BatchSize);
         var response = await post(
-            $"api/campaigns/{Slug}/certificates/batch",
+            IsVersion1 ? $"api/campaigns/{Slug}/certificates" : $"api/campaigns/{Slug}/certificates/batch",
             batch.Select(CreateCertificateBody).ToList()
         );
         if (response?.GetProperty("saved").GetInt32() == BatchSize)
@@ -250,7 +256,11 @@ internal sealed class TestCampaign
 
     private Dictionary<string, object> CreateCertificateBody(Guid certificate)
     {
-        var body = new Dictionary<string, object> { ["id"] = certificate, ["data"] = new { name = "Ada" } };
+        var body = new Dictionary<string, object>
+        {
+            [IsVersion1 ? "uuid" : "id"] = certificate,
+            ["data"] = new { name = "Ada" },
+        };
         if (Rules is not null)
         {
             body["type"] = GetTicketType(certificate);
