@@ -16,6 +16,9 @@ internal sealed partial class GrainsHealthCheck(
 {
     private static readonly TimeSpan s_grainTimeout = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>The timeout of a call that decides the result. It outlasts the eviction of a killed silo.</summary>
+    private static readonly TimeSpan s_decisiveTimeout = TimeSpan.FromSeconds(3);
+
     /// <summary>
     /// How long the check still reports healthy after its last successful grain call. If the silo that hosts the test
     /// grain hangs, the cluster needs this time to move the grain to another silo.
@@ -34,15 +37,17 @@ internal sealed partial class GrainsHealthCheck(
             return HealthCheckResult.Unhealthy("The process is stopping.");
         }
 
+        var hasRespondedRecently = time.GetUtcNow() - _grainRespondedAt < _gracePeriod;
+        var timeout = hasRespondedRecently ? s_grainTimeout : s_decisiveTimeout;
         try
         {
-            await grains.GetProbeGrain(Guid.Empty).PingAsync().WaitAsync(s_grainTimeout, time, cancellationToken);
+            await grains.GetProbeGrain(Guid.Empty).PingAsync().WaitAsync(timeout, time, cancellationToken);
             _grainRespondedAt = time.GetUtcNow();
             return HealthCheckResult.Healthy();
         }
         catch (Exception exception) when (exception is not OperationCanceledException)
         {
-            if (time.GetUtcNow() - _grainRespondedAt < _gracePeriod)
+            if (hasRespondedRecently)
             {
                 return HealthCheckResult.Healthy();
             }

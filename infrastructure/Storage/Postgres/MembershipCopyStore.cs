@@ -31,6 +31,30 @@ public sealed class MembershipCopyStore(PostgresDatabase database)
             cancellationToken
         );
 
+    /// <summary>Replaces the copy if its fields are still <paramref name="expected"/>, or else returns false.</summary>
+    public Task<bool> TryReplaceAsync(
+        string clusterId,
+        string expected,
+        int version,
+        string fields,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync<bool>(
+            """
+            UPDATE membership_copy SET version = @version, fields = @fields
+            WHERE cluster_id = @clusterId AND fields = @expected
+            RETURNING true
+            """,
+            new
+            {
+                clusterId,
+                expected,
+                version,
+                fields,
+            },
+            cancellationToken
+        );
+
     /// <summary>Records that Redis had lost the table, for the status page.</summary>
     public Task RecordRestoreAsync(string clusterId, CancellationToken cancellationToken) =>
         QueryAsync<bool>(

@@ -67,6 +67,9 @@ public sealed partial class PostgresDatabase : IDisposable
 
     public StorageHealth Health { get; }
 
+    /// <summary>When this process last began to append to a log, by <see cref="TimeProvider.System"/>.</summary>
+    public long LastAppendTimestamp { get; internal set; }
+
     /// <summary>The pool for the application tables.</summary>
     public NpgsqlDataSource TablePool { get; }
 

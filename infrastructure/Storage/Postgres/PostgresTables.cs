@@ -58,6 +58,7 @@ internal sealed class PostgresTables : Tables, IDisposable
     /// <summary>Inserts the batch with one statement, which has one array parameter per column.</summary>
     public override async ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
+        _database.LastAppendTimestamp = TimeProvider.System.GetTimestamp();
         var names = GetColumnNames(rows.Columns);
         var parameters = new DynamicParameters(new { now = rows.Now, count = (long)rows.Values.Count });
         if (rows.FollowUp is { } followUp)

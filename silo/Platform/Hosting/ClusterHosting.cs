@@ -91,17 +91,8 @@ public static partial class ClusterHosting
                 return Task.CompletedTask;
             }
         );
-        return redis is not null
-            ? silo.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis))
-            : silo.UseAdoNetClustering(clustering =>
-                clustering.Configure<PostgresDatabase>(
-                    (membership, database) =>
-                    {
-                        membership.Invariant = PostgresDatabase.Invariant;
-                        membership.DataSource = database.MembershipPool;
-                    }
-                )
-            );
+        silo.AddMembershipTable(redis);
+        return silo;
     }
 
     public static IClientBuilder JoinCluster(this IClientBuilder client, Settings.ClusterOptions options, string? redis)
@@ -136,6 +127,7 @@ public static partial class ClusterHosting
         client.Services.Configure<HostOptions>(host => host.ServicesStartConcurrently = true);
         if (redis is not null)
         {
+            client.Services.AddSingleton<MembershipCopy>();
             client.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis));
         }
         else
@@ -152,18 +144,60 @@ public static partial class ClusterHosting
         }
 
         client.Services.Decorate<IGatewayListProvider>(
-            (list, services) => new MonitoredGatewayListProvider(list, services.GetRequiredService<SiloLossMonitor>())
+            (list, services) =>
+                new MonitoredGatewayListProvider(
+                    list,
+                    services.GetRequiredService<SiloLossMonitor>(),
+                    services.GetService<MembershipCopy>(),
+                    TimeProvider.System
+                )
         );
         return client;
     }
 
-    /// <summary>Keeps a copy of the Redis membership in the database. Call it after joining the cluster.</summary>
-    public static void AddRedisMembershipMirror(this IServiceCollection services)
+    /// <summary>Keeps a copy of the Redis membership in the database.</summary>
+    public static void AddRedisMembershipMirror(this IServiceCollection services) =>
+        services
+            .AddSingleton<MembershipCopy>()
+            .AddSingleton<RedisMembershipMirror>()
+            .AddHostedService<RedisMembershipMonitor>();
+
+    private static void AddMembershipTable(this ISiloBuilder silo, string? redis)
     {
-        services.AddSingleton<RedisMembershipMirror>().AddHostedService<RedisMembershipMonitor>();
-        services.Decorate<IMembershipTable>(
-            (table, provider) =>
-                new MirroredMembershipTable(table, provider.GetRequiredService<RedisMembershipMirror>())
+        if (redis is not null)
+        {
+            silo.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis));
+            silo.Services.Decorate<IMembershipTable>(
+                (table, services) =>
+                    services.GetService<RedisMembershipMirror>() is { } mirror
+                        ? new MirroredMembershipTable(table, mirror, services.GetRequiredService<MembershipCopy>())
+                        : table
+            );
+        }
+        else
+        {
+            silo.UseAdoNetClustering(clustering =>
+                clustering.Configure<PostgresDatabase>(
+                    (membership, database) =>
+                    {
+                        membership.Invariant = PostgresDatabase.Invariant;
+                        membership.DataSource = database.MembershipPool;
+                    }
+                )
+            );
+        }
+
+        silo.Services.Decorate<IMembershipTable>(
+            (table, services) =>
+                new OutageTolerantMembershipTable(
+                    table,
+                    services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
+                    TimeProvider.System,
+                    services.GetRequiredService<ILogger<OutageTolerantMembershipTable>>()
+                )
+        );
+        silo.Services.AddSingleton(services =>
+            (OutageTolerantMembershipTable)services.GetRequiredService<IMembershipTable>()
         );
     }
 
@@ -171,6 +205,8 @@ public static partial class ClusterHosting
     {
         var options = ConfigurationOptions.Parse(connectionString);
         options.ReconnectRetryPolicy = new LinearRetry(maxRetryElapsedTimeAllowedMilliseconds: 1_000);
+        // By default, each command would wait five seconds for a new connection.
+        options.BacklogPolicy = BacklogPolicy.FailFast;
         return options;
     }
 

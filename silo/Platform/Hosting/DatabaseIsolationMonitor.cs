@@ -7,8 +7,13 @@ namespace Actors.Silo.Hosting;
 /// writes succeed. Orleans would not do this, because it checks only the connections between silos. If no silo can
 /// reach the database, they all keep running.
 /// </summary>
+/// <remarks>
+/// It pings the database every second while this silo appends to a log or a check has failed. An idle silo relies on
+/// the reads and heartbeats of the membership table instead.
+/// </remarks>
 internal sealed partial class DatabaseIsolationMonitor(
     PostgresDatabase database,
+    OutageTolerantMembershipTable table,
     DatabaseWitnessClient witnesses,
     IClusterMembershipService membership,
     ILocalSiloDetails self,
@@ -18,15 +23,22 @@ internal sealed partial class DatabaseIsolationMonitor(
 ) : BackgroundService, IHealthCheck
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_idleDelay = TimeSpan.FromSeconds(10);
 
     private long _lastSuccessAt;
 
     /// <summary>Whether a database check has succeeded within the last 2.5 seconds.</summary>
-    public bool IsDatabaseReachable =>
+    private bool IsDatabaseReachable =>
         TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastSuccessAt)) < s_interval * 2.5;
 
+    private bool IsIdle => TimeProvider.System.GetElapsedTime(database.LastAppendTimestamp) > s_idleDelay;
+
+    /// <summary>Checks the database for another silo. It pings, because an idle silo notices an outage late.</summary>
+    public async Task<bool> CanReachDatabaseAsync() =>
+        IsDatabaseReachable && await SucceedsInTimeAsync(PingAsync(CancellationToken.None));
+
     /// <summary>
-    /// Reports whether the recent background pings reached the database. This method does not access the database
+    /// Reports whether the recent background checks reached the database. This method does not access the database
     /// itself.
     /// </summary>
     public Task<HealthCheckResult> CheckHealthAsync(
@@ -43,15 +55,22 @@ internal sealed partial class DatabaseIsolationMonitor(
     {
         var isolation = new IsolationTimer(options.Value.FailureTimeout, TimeProvider.System);
         Task? ping = null;
+        var isConnected = true;
         Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
         using var timer = new PeriodicTimer(s_interval, TimeProvider.System);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
+            if (isConnected && IsIdle && table.IsResponding)
+            {
+                Volatile.Write(ref _lastSuccessAt, TimeProvider.System.GetTimestamp());
+                continue;
+            }
+
             // A slow ping stays pending until the next check, so that a late response still counts as a success.
             ping ??= PingAsync(stoppingToken);
             await ping.WaitAsync(s_interval, TimeProvider.System, stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            var isConnected = false;
+            isConnected = false;
             if (ping.IsCompleted)
             {
                 isConnected = ping is { Exception: null, IsCanceled: false };
@@ -76,10 +95,10 @@ internal sealed partial class DatabaseIsolationMonitor(
     /// Pings the database through the connection pool for cluster membership. The other pools can fill up with queries
     /// that wait for a lock. A ping through them would then fail and stop a healthy silo.
     /// </summary>
-    private async Task PingAsync(CancellationToken cancellationToken)
+    private async Task<bool> PingAsync(CancellationToken cancellationToken)
     {
         await using var command = database.MembershipPool.CreateCommand("SELECT 1");
-        await command.ExecuteScalarAsync(cancellationToken);
+        return await command.ExecuteScalarAsync(cancellationToken) is not null;
     }
 
     private async Task<bool> IsReachableFromOtherSiloAsync()

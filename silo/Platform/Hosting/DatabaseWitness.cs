@@ -7,5 +7,5 @@ internal sealed class DatabaseWitness(GrainId id, Orleans.Runtime.Silo silo, Dat
     : GrainService(id, silo, NullLoggerFactory.Instance),
         IDatabaseWitness
 {
-    public Task<bool> CanReachDatabaseAsync() => Task.FromResult(watch.IsDatabaseReachable);
+    public Task<bool> CanReachDatabaseAsync() => watch.CanReachDatabaseAsync();
 }

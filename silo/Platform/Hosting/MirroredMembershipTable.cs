@@ -1,6 +1,3 @@
-using Orleans.Clustering.Redis;
-using StackExchange.Redis;
-
 namespace Actors.Silo.Hosting;
 
 /// <summary>
@@ -8,131 +5,85 @@ namespace Actors.Silo.Hosting;
 /// finds Redis empty therefore joins the running cluster instead of founding a second one.
 /// </summary>
 /// <remarks>
-/// While Redis is down, reads return the last version and writes are declined. After exceptions, Orleans would back off
-/// for up to a minute before it evicts a dead silo. <see cref="RedisMembershipMonitor"/> reports the outage.
+/// While Redis is down, the copy in the database serves as the table, so that a dead silo is still evicted.
+/// <see cref="RedisMembershipMonitor"/> reports the outage, and notices its end.
 /// </remarks>
-internal sealed class MirroredMembershipTable(IMembershipTable table, RedisMembershipMirror mirror) : IMembershipTable
+internal sealed class MirroredMembershipTable(IMembershipTable inner, RedisMembershipMirror mirror, MembershipCopy copy)
+    : MembershipTableDecorator(inner)
 {
-    private const string UseAsyncMethod = "Use the overload that takes a cancellation token.";
-    private static readonly TimeSpan s_retryDelay = TimeSpan.FromMilliseconds(200);
-
-    private volatile MembershipTableData? _lastRead;
-
-    public async Task InitializeMembershipTableAsync(
+    public override async Task InitializeMembershipTableAsync(
         bool tryInitTableVersion,
         CancellationToken cancellationToken = default
     )
     {
-        await table.InitializeMembershipTableAsync(tryInitTableVersion, cancellationToken);
+        await Inner.InitializeMembershipTableAsync(tryInitTableVersion, cancellationToken);
         await mirror.ConnectAsync();
     }
 
-    public async Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken = default)
+    public override async Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken = default)
     {
         try
         {
-            return await ReadMirroredAsync(cancellationToken);
+            while (!mirror.IsRedisDown)
+            {
+                var version = await mirror.SynchroniseAsync(cancellationToken);
+                var data = await Inner.ReadAllAsync(cancellationToken);
+                if (data.Version.Version == version)
+                {
+                    return data;
+                }
+            }
         }
-        catch (Exception exception) when (IsRedisFailure(exception) && _lastRead is { } lastRead)
+        catch (Exception exception) when (RedisMembershipMirror.IsRedisFailure(exception))
         {
-            await Task.Delay(s_retryDelay, TimeProvider.System, cancellationToken);
-            return lastRead;
+            // Continue with the copy.
         }
+
+        return await copy.ReadAsync(cancellationToken);
     }
 
-    public Task<bool> InsertRowAsync(
-        MembershipEntry entry,
-        TableVersion tableVersion,
-        CancellationToken cancellationToken = default
-    ) => WriteAsync(entry, () => table.InsertRowAsync(entry, tableVersion, cancellationToken), cancellationToken);
-
-    public Task<bool> UpdateRowAsync(
-        MembershipEntry entry,
-        string etag,
-        TableVersion tableVersion,
-        CancellationToken cancellationToken = default
-    ) => WriteAsync(entry, () => table.UpdateRowAsync(entry, etag, tableVersion, cancellationToken), cancellationToken);
-
-    public async Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken = default)
+    /// <summary>
+    /// Writes the heartbeat to both stores. With old heartbeats in the copy, a single vote would evict a silo.
+    /// </summary>
+    public override async Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken = default)
     {
         try
         {
-            await table.UpdateIAmAliveAsync(entry, cancellationToken);
+            if (!mirror.IsRedisDown)
+            {
+                await Inner.UpdateIAmAliveAsync(entry, cancellationToken);
+            }
         }
-        catch (Exception exception) when (IsRedisFailure(exception))
+        catch (Exception exception) when (RedisMembershipMirror.IsRedisFailure(exception))
         {
             // The next heartbeat replaces this one.
         }
+
+        await copy.TryUpdateAsync(table => table.WithHeartbeat(entry), cancellationToken);
     }
 
-    public Task CleanupDefunctSiloEntriesAsync(
-        DateTimeOffset beforeDate,
-        CancellationToken cancellationToken = default
-    ) => table.CleanupDefunctSiloEntriesAsync(beforeDate, cancellationToken);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task InitializeMembershipTable(bool tryInitTableVersion) =>
-        InitializeMembershipTableAsync(tryInitTableVersion);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task<MembershipTableData> ReadAll() => ReadAllAsync();
-
-    [Obsolete(UseAsyncMethod)]
-    public async Task<MembershipTableData> ReadRow(SiloAddress key)
-    {
-        var data = await ReadAllAsync();
-        return data.TryGet(key) is { } row ? new(row, data.Version) : new(data.Version);
-    }
-
-    [Obsolete(UseAsyncMethod)]
-    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) =>
-        InsertRowAsync(entry, tableVersion);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) =>
-        UpdateRowAsync(entry, etag, tableVersion);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task UpdateIAmAlive(MembershipEntry entry) => UpdateIAmAliveAsync(entry);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => CleanupDefunctSiloEntriesAsync(beforeDate);
-
-    [Obsolete(UseAsyncMethod)]
-    public Task DeleteMembershipTableEntries(string clusterId) => table.DeleteMembershipTableEntriesAsync(clusterId);
-
-    private static bool IsRedisFailure(Exception exception) =>
-        exception is RedisException or RedisTimeoutException or RedisClusteringException;
-
-    private async Task<MembershipTableData> ReadMirroredAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var version = await mirror.SynchroniseAsync(cancellationToken);
-            var data = await table.ReadAllAsync(cancellationToken);
-            if (data.Version.Version == version)
-            {
-                _lastRead = data;
-                return data;
-            }
-        }
-    }
-
-    /// <summary>Returns false unless both stores have the write. Orleans then reads and decides again.</summary>
-    private async Task<bool> WriteAsync(
+    protected override async Task<bool> WriteAsync(
         MembershipEntry entry,
+        TableVersion version,
         Func<Task<bool>> write,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await write()
-                && (await ReadMirroredAsync(cancellationToken)).TryGet(entry.SiloAddress)?.Item1.Status == entry.Status;
+            if (!mirror.IsRedisDown)
+            {
+                // The write may be based on the copy, while Redis has a rejected change under the same version number.
+                await mirror.SynchroniseAsync(cancellationToken);
+                return await write()
+                    && (await ReadAllAsync(cancellationToken)).TryGet(entry.SiloAddress)?.Item1.Status == entry.Status;
+            }
         }
-        catch (Exception exception) when (IsRedisFailure(exception))
+        catch (Exception exception) when (RedisMembershipMirror.IsRedisFailure(exception))
         {
-            return false;
+            // Continue with the copy.
         }
+
+        return await copy.TryUpdateAsync(table => table.WithEntry(entry, version.Version), cancellationToken);
     }
 }

@@ -20,10 +20,40 @@ internal sealed partial class RedisMembershipMirror(
     private readonly string _clusterId = clusterOptions.Value.ClusterId;
     private readonly RedisKey _key = redisOptions.Value.CreateRedisKey(clusterOptions.Value);
     private ConnectionMultiplexer? _redis;
+    private volatile RedisMembership? _synchronised;
+    private volatile bool _isRedisDown;
+
+    /// <summary>
+    /// Whether Redis failed the latest <see cref="CheckAsync"/>. If it is unreachable, each command takes seconds.
+    /// </summary>
+    public bool IsRedisDown => _isRedisDown;
+
+    public static bool IsRedisFailure(Exception exception) =>
+        exception is RedisException or RedisTimeoutException or RedisClusteringException;
 
     /// <summary>Connects to Redis. Call it at startup, before <see cref="SynchroniseAsync"/>.</summary>
     public async Task ConnectAsync() =>
         _redis ??= await ConnectionMultiplexer.ConnectAsync(redisOptions.Value.ConfigurationOptions!);
+
+    /// <summary>Synchronises the stores if Redis has changed or was down. Otherwise, it runs no SQL.</summary>
+    public async Task CheckAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var live = await ReadRedisAsync();
+            if (_isRedisDown || _synchronised?.IsSameAs(live) is not true)
+            {
+                await SynchroniseAsync(cancellationToken);
+            }
+
+            _isRedisDown = false;
+        }
+        catch (Exception exception) when (IsRedisFailure(exception))
+        {
+            _isRedisDown = true;
+            throw;
+        }
+    }
 
     /// <summary>Saves a newer table or replaces any other, and returns the version that both stores hold.</summary>
     /// <exception cref="RedisException">Redis is unavailable.</exception>
@@ -33,11 +63,12 @@ internal sealed partial class RedisMembershipMirror(
         var redis = _redis!.GetDatabase();
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            // Every change reaches Redis first. Redis is read second, so it is only behind if it has lost something.
+            // Redis is read second, so it is only behind if it has lost a change, or missed one while it was down.
             var copy = RedisMembership.FromJson(await copies.ReadAsync(_clusterId, cancellationToken));
-            var live = RedisMembership.FromHash(await redis.HashGetAllAsync(_key, CommandFlags.DemandMaster));
+            var live = await ReadRedisAsync();
             if (live.IsSameAs(copy))
             {
+                _synchronised = live;
                 return live.Version;
             }
 
@@ -47,6 +78,7 @@ internal sealed partial class RedisMembershipMirror(
             }
             else if (await copies.TrySaveAsync(_clusterId, live.Version, live.ToJson(), cancellationToken))
             {
+                _synchronised = live;
                 return live.Version;
             }
         }
@@ -55,6 +87,9 @@ internal sealed partial class RedisMembershipMirror(
     }
 
     public void Dispose() => _redis?.Dispose();
+
+    private async Task<RedisMembership> ReadRedisAsync() =>
+        RedisMembership.FromHash(await _redis!.GetDatabase().HashGetAllAsync(_key, CommandFlags.DemandMaster));
 
     /// <summary>Replaces the table in Redis, unless another silo has changed it meanwhile.</summary>
     private async Task RestoreAsync(

@@ -16,7 +16,7 @@ internal sealed partial class RedisMembershipMonitor(
     {
         try
         {
-            await mirror.SynchroniseAsync(cancellationToken);
+            await mirror.CheckAsync(cancellationToken);
         }
         catch (DependencyUnavailableException exception)
         {

@@ -21,6 +21,9 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     private readonly List<Action> _handlers = [];
     private HashSet<Uri> _silos = [];
     private CancellationTokenSource _inFlightCancellation = new();
+    private int _pendingCallCount;
+    private bool _hasEndedCall;
+    private bool _hasLostConnection;
 
     /// <summary>
     /// Whether at least one silo accepts calls from API processes, according to the membership table.
@@ -32,6 +35,9 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
 
     /// <summary>Whether the store of the membership table responded to the last read.</summary>
     public bool CanReadMembership { get; internal set; }
+
+    /// <summary>Whether this process has a connection to at least one silo.</summary>
+    internal bool IsConnected { get; private set; }
 
     /// <summary>
     /// Registers a callback that runs when a silo joins or leaves. Grains may then move and lose their in-memory
@@ -49,6 +55,7 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
     {
         var lost = Volatile.Read(ref _inFlightCancellation).Token;
         var call = context.Invoke();
+        Interlocked.Increment(ref _pendingCallCount);
         try
         {
             await call.WaitAsync(lost);
@@ -74,6 +81,11 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
                 exception
             );
         }
+        finally
+        {
+            Volatile.Write(ref _hasEndedCall, true);
+            Interlocked.Decrement(ref _pendingCallCount);
+        }
     }
 
     public void NotifyGatewayCountChanged(
@@ -82,8 +94,10 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
         bool connectionRecovered
     )
     {
+        IsConnected = currentNumberOfGateways > 0;
         if (currentNumberOfGateways < previousNumberOfGateways)
         {
+            Volatile.Write(ref _hasLostConnection, true);
             _ = FailInFlightCallsAsync();
         }
     }
@@ -106,6 +120,13 @@ public sealed class SiloLossMonitor : IOutgoingGrainCallFilter, IClusterConnecti
 
         _ = NotifyAsync(isLoss: !before.IsSubsetOf(now));
     }
+
+    /// <summary>Returns whether a grain call is pending, or has ended since the previous check.</summary>
+    internal bool GetAndResetCallActivity() =>
+        Volatile.Read(ref _pendingCallCount) > 0 || Interlocked.Exchange(ref _hasEndedCall, false);
+
+    /// <summary>Returns whether a connection to a silo has closed since the previous check.</summary>
+    internal bool GetAndResetConnectionLoss() => Interlocked.Exchange(ref _hasLostConnection, false);
 
     public void Dispose() => _inFlightCancellation.Dispose();
 

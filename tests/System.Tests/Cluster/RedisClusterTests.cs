@@ -9,12 +9,13 @@ public sealed class RedisClusterTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Silo_KilledWhileRedisIsDown_RejoinsTheSameClusterWhenRedisReturnsEmpty()
+    public async Task Silo_KilledWhileRedisIsDown_IsEvictedAndRejoinsTheSameClusterWhenRedisReturnsEmpty()
     {
         await using var cluster = await ProcessCluster.StartWithRedisAsync(silos: 2, apis: 1, Cancellation);
         await using var run = await FaultRun.StartAsync(cluster, Cancellation);
         using var client = cluster.Apis[0].Process.CreateClient();
-        var (survivor, killed) = (cluster.Silos[0], cluster.Silos[1]);
+        var killed = await cluster.FindScanningSiloAsync(run.Cancellation);
+        var survivor = cluster.Silos.Single(silo => silo != killed);
         Assert.Equal(
             0,
             await StoredRows.CountAsync(cluster.DatabaseConnectionString, "SELECT count(*) FROM silo", Cancellation)
@@ -24,6 +25,9 @@ public sealed class RedisClusterTests
         await client.WaitForStatusProblemAsync("Redis is not responding");
         await run.WaitForAcknowledgedScansAsync();
         await killed.Process.KillAsync();
+        await run.WaitForAcknowledgedScansAsync();
+        using var readiness = await client.GetAsync("/readyz", run.Cancellation);
+        Assert.Equal(HttpStatusCode.OK, readiness.StatusCode);
         await cluster.Redis.StartAgainAsync(run.Cancellation);
         await run.WaitForAcknowledgedScansAsync();
         await killed.StartAsync(run.Cancellation);

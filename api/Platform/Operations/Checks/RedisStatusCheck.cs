@@ -35,7 +35,7 @@ internal sealed class RedisStatusCheck(
             yield return Findings.Create(
                 StatusSubjects.Processes,
                 Error,
-                Translatable("Redis is not responding, so no silo can join and a failed silo cannot be replaced."),
+                Translatable("Redis is not responding, so no silo or API process can start."),
                 Translatable("Start Redis and check ConnectionStrings:Redis. Do not stop any silo until it is back.")
             );
         }
