@@ -4,7 +4,8 @@ namespace Actors.Bench.Gossip;
 
 /// <summary>
 /// Measures how soon a scan reaches the other reader pages after the API has acknowledged it. Uses 200 readers and
-/// 10,000 certificates on two silos. The baseline is Passerelle's protocol, which polls every 10 s.
+/// 10,000 certificates of one campaign, which is placed on one of two silos.
+/// The baseline is Passerelle's protocol, which polls every 10 s.
 /// </summary>
 internal static class GossipBench
 {

@@ -32,6 +32,13 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("counters"), Idempotent, AlwaysInterleave]
     Task<CampaignCounters?> GetCountersAsync();
 
+    /// <summary>
+    /// Returns counters that include at least the scans up to a log position. Unlike <see cref="GetCountersAsync"/>, it
+    /// usually needs no query, but may lack what other silos stored in the last two seconds.
+    /// </summary>
+    [Alias("recent-counters"), Idempotent, AlwaysInterleave]
+    Task<CampaignCounters?> GetRecentCountersAsync(long position);
+
     /// <summary>Returns the campaign's settings and public keys.</summary>
     [Alias("get"), Idempotent, AlwaysInterleave]
     Task<CampaignInfo?> GetAsync();

@@ -31,8 +31,8 @@ public interface IReaderGrain : IWatchedGrain
     Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Receives scan events from another silo. The events are not only for this reader: they are pushed to the pages of
-    /// all the campaign's readers on the receiving silo.
+    /// Receives the scans that a reader on another silo saw. They are added to the cache that all of the campaign's
+    /// grains on the receiving silo share.
     /// </summary>
     [Alias("hear"), Idempotent, OneWay, AlwaysInterleave]
     Task OnGossipAsync(ImmutableArray<TallyEvent> events);
@@ -43,10 +43,7 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("hear-conflicts"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts);
 
-    /// <summary>
-    /// Tells reader pages to reload their configuration. It notifies all of the campaign's readers on the silo that
-    /// hosts this grain, not only this reader.
-    /// </summary>
+    /// <summary>Tells this reader's pages to reload their configuration.</summary>
     [Alias("hear-configuration"), Idempotent, OneWay, AlwaysInterleave]
     Task OnConfigurationChangedAsync();
 

@@ -168,6 +168,19 @@ internal sealed partial class CampaignGrain(
         return occupancy.GetCounters(Slug, current, _savedState.Capacity);
     }
 
+    public async Task<CampaignCounters?> GetRecentCountersAsync(long position)
+    {
+        if (_savedState is null)
+        {
+            return null;
+        }
+
+        var current = (await rules.GetAsync(Slug)).GetCurrent();
+        await occupancy.CatchUpToAsync(Slug, position);
+        OnCountsUpdated();
+        return occupancy.GetCounters(Slug, current, _savedState.Capacity);
+    }
+
     public async Task<long> ReservePlaceAsync(string zone, int capacity, Guid eventId)
     {
         await UpdateCountsAsync();
@@ -243,6 +256,11 @@ internal sealed partial class CampaignGrain(
     private async Task UpdateCountsAsync()
     {
         await occupancy.CatchUpAsync(Slug);
+        OnCountsUpdated();
+    }
+
+    private void OnCountsUpdated()
+    {
         if (lifecycle.IsClosed)
         {
             occupancy.Counter.Anonymise();

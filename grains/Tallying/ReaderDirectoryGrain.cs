@@ -2,100 +2,146 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IReaderDirectoryGrain"/>
 [CampaignPlacement]
-internal sealed class ReaderDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IReaderDirectoryGrain
+internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyLog, PageFeed feed, TimeProvider time)
+    : Grain,
+        IReaderDirectoryGrain,
+        IMovesWithCampaign,
+        IGrainMigrationParticipant
 {
     private const int MaxContacts = 10_000;
+    private const string MigratedContactsKey = "actors.tallying.contacts";
 
     /// <summary>
-    /// How long a silo stays listed after its last report. Silos report every 3 seconds, so a few reports can be lost.
+    /// How long a silo receives gossip after its last report. An open page syncs at least every 30 seconds.
     /// </summary>
-    private static readonly TimeSpan s_siloTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_siloTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_firstSaveDelay = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_notificationInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_lastSaveTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly Dictionary<Guid, (ReaderNode Node, DateTimeOffset Until)> _silos = [];
+    /// <summary>For each silo, the reader that reported last. It is the most likely to be still active there.</summary>
+    private readonly Dictionary<string, (Guid Reader, DateTimeOffset Until)> _silos = new(StringComparer.Ordinal);
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly HashSet<Guid> _readersWithUnsavedContact = [];
-    private DateTimeOffset _contactsSavedAt;
-    private bool _hasConfigurationChanged;
-    private bool _isNotifying;
+    private IGrainTimer? _saveTimer;
+    private Task _save = Task.CompletedTask;
 
-    public Task<ImmutableArray<ReaderNode>> ReportAsync(ReaderReport report)
+    private string Slug => this.GetId();
+
+    string? IMovesWithCampaign.Campaign => Slug;
+
+    /// <summary>Takes the contacts to the next silo, because offline readers do not report again.</summary>
+    void IGrainMigrationParticipant.OnDehydrate(IDehydrationContext dehydrationContext) =>
+        dehydrationContext.TryAddValue(MigratedContactsKey, _contacts.Values.ToArray());
+
+    void IGrainMigrationParticipant.OnRehydrate(IRehydrationContext rehydrationContext)
     {
-        var now = time.GetUtcNow();
-        _silos[report.Node] = (new ReaderNode(report.Node, report.Readers), now + s_siloTimeout);
-        foreach (var contact in report.Contacts)
+        rehydrationContext.TryGetValue(MigratedContactsKey, out ReaderContact[]? contacts);
+        foreach (var contact in contacts ?? [])
         {
-            var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
-                ? known.At <= contact.At && known != contact
-                : _contacts.Count < MaxContacts;
-            if (shouldUpdate)
-            {
-                _contacts[contact.Reader] = contact;
-                _readersWithUnsavedContact.Add(contact.Reader);
-            }
+            _contacts[contact.Reader] = contact;
         }
-
-        if (_readersWithUnsavedContact.Count > 0 && now - _contactsSavedAt >= s_saveInterval)
-        {
-            // Do not await the write, because silos must be able to register while the database is down. If it fails,
-            // only the readers' "last seen" times are out of date.
-            store
-                .SaveContactsAsync(this.GetId(), [.. _readersWithUnsavedContact.Select(reader => _contacts[reader])])
-                .Ignore();
-            _readersWithUnsavedContact.Clear();
-            _contactsSavedAt = now;
-        }
-
-        return Task.FromResult(GetRegisteredSilos(now));
     }
 
-    /// <inheritdoc/>
-    /// <remarks>
-    /// An import can change thousands of certificates. The first notification is sent at once, and those that follow
-    /// within a short time are combined.
-    /// </remarks>
-    public async Task NotifyConfigurationAsync()
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _hasConfigurationChanged = true;
-        if (_isNotifying)
-        {
-            return;
-        }
+        feed.Start(Slug);
+        return Task.CompletedTask;
+    }
 
-        _isNotifying = true;
-        try
-        {
-            while (_hasConfigurationChanged)
-            {
-                _hasConfigurationChanged = false;
-                foreach (var node in GetRegisteredSilos(time.GetUtcNow()))
-                {
-                    GrainFactory.GetReaderGrain(node.Readers[0]).OnConfigurationChangedAsync().Ignore();
-                }
+    public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        feed.Stop();
+        await SaveContactsAsync();
 
-                await Task.Delay(s_notificationInterval, TimeProvider.System);
-            }
-        }
-        finally
-        {
-            _isNotifying = false;
-        }
+        // A stopping process closes its database next. The wait is short, because a move must work during an outage.
+        await _save
+            .WaitAsync(s_lastSaveTimeout, TimeProvider.System, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public Task<GossipTargets> ReportAsync(ReaderContact contact, string silo)
+    {
+        RecordContact(contact);
+        RemoveStaleSilos(contact.Reader);
+        _silos[silo] = (contact.Reader, time.GetUtcNow() + s_siloTimeout);
+        var peers = _silos.Values.Select(entry => entry.Reader).Where(reader => reader != contact.Reader);
+        var hasLocalReader = _silos.ContainsKey(GrainContext.Address.SiloAddress!.ToParsableString());
+        return Task.FromResult(new GossipTargets([.. peers], IncludesDirectory: !hasLocalReader));
+    }
+
+    public Task ForgetAsync(Guid reader)
+    {
+        _contacts.Remove(reader);
+        _readersWithUnsavedContact.Remove(reader);
+        RemoveStaleSilos(reader);
+        tallyLog.GetTail(Slug).Clear();
+        return Task.CompletedTask;
+    }
+
+    public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
+    {
+        tallyLog.GetTail(Slug).Announce(events);
+        return Task.CompletedTask;
+    }
+
+    public Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId) =>
+        feed.WatchAsync(observer, knownActivationId);
+
+    public Task UnwatchAsync(IPushObserver observer)
+    {
+        feed.Unwatch(observer);
+        return Task.CompletedTask;
+    }
+
+    public Task NotifyConfigurationAsync()
+    {
+        feed.NotifyConfiguration();
+        return Task.CompletedTask;
     }
 
     public Task<ImmutableArray<ReaderContact>> ReadContactsAsync() =>
         Task.FromResult<ImmutableArray<ReaderContact>>([.. _contacts.Values]);
 
-    private ImmutableArray<ReaderNode> GetRegisteredSilos(DateTimeOffset now)
+    private void RecordContact(ReaderContact contact)
     {
-        foreach (var (id, node) in _silos)
+        var shouldUpdate = _contacts.TryGetValue(contact.Reader, out var known)
+            ? known.At <= contact.At && known != contact
+            : _contacts.Count < MaxContacts;
+        if (shouldUpdate)
         {
-            if (node.Until < now || node.Node.Readers.IsEmpty)
-            {
-                _silos.Remove(id);
-            }
+            _contacts[contact.Reader] = contact;
+            _readersWithUnsavedContact.Add(contact.Reader);
+            _saveTimer ??= this.RegisterGrainTimer(SaveContactsAsync, s_firstSaveDelay, s_saveInterval);
+        }
+    }
+
+    private Task SaveContactsAsync()
+    {
+        if (_readersWithUnsavedContact.Count == 0)
+        {
+            _saveTimer?.Dispose();
+            _saveTimer = null;
+            return Task.CompletedTask;
         }
 
-        return [.. _silos.Values.Select(node => node.Node)];
+        // If the write fails, only the readers' "last seen" times are out of date.
+        _save = store.SaveContactsAsync(Slug, [.. _readersWithUnsavedContact.Select(reader => _contacts[reader])]);
+        _save.Ignore();
+        _readersWithUnsavedContact.Clear();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Removes the expired entries, and that of a reader that may have left its silo.</summary>
+    private void RemoveStaleSilos(Guid reader)
+    {
+        var now = time.GetUtcNow();
+        foreach (var (silo, entry) in _silos)
+        {
+            if (entry.Until < now || entry.Reader == reader)
+            {
+                _silos.Remove(silo);
+            }
+        }
     }
 }

@@ -7,7 +7,7 @@ internal sealed partial class ReaderGrain(
     CampaignStore campaigns,
     CertificateSecrets secrets,
     EntryRulesCache rules,
-    GossipService gossip,
+    ReaderGossip gossip,
     SyncProcessor sync,
     SpeedMonitor speed,
     LocalScanGateway gateway,
@@ -27,7 +27,6 @@ internal sealed partial class ReaderGrain(
     /// written.
     /// </summary>
     private ReaderInfo? _reader;
-    private CampaignGossip? _gossip;
     private int? _unsentScanCount;
 
     private DateTimeOffset _useSavedAt;
@@ -45,12 +44,6 @@ internal sealed partial class ReaderGrain(
             ApplyState(state.State);
             await RepairReaderListAsync();
         }
-    }
-
-    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
-    {
-        _gossip?.RemoveReader(Id);
-        return Task.CompletedTask;
     }
 
     public Task<ReaderInfo?> GetAsync() => Task.FromResult(_reader);
@@ -109,7 +102,7 @@ internal sealed partial class ReaderGrain(
 
         if (!command.Relayed)
         {
-            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
+            gossip.RecordContact(new ReaderContact(Id, _reader!.Name, now, _unsentScanCount));
         }
 
         ImmutableArray<ScanResult> results = [];
@@ -124,7 +117,7 @@ internal sealed partial class ReaderGrain(
                 _reader!,
                 _syncTracker,
                 speed,
-                _gossip!,
+                gossip,
                 command,
                 now,
                 cancellationToken
@@ -134,64 +127,67 @@ internal sealed partial class ReaderGrain(
         if (command.Unsent is { } notInBatch)
         {
             // Unconfirmed scans stay queued on the page, so count them as unsent too.
-            _unsentScanCount = notInBatch + results.Count(static result => !result.IsConfirmed);
-            _gossip!.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsentScanCount));
+            var unsent = notInBatch + results.Count(static result => !result.IsConfirmed);
+            if (_unsentScanCount != unsent)
+            {
+                _unsentScanCount = unsent;
+                gossip.RecordContact(new ReaderContact(Id, _reader!.Name, time.GetUtcNow(), _unsentScanCount));
+            }
         }
 
-        var counters = _gossip!.Counters;
-
-        // Every scan reads the log, so these reads share a query. A reader that only polls gets the current end.
-        var source = command.Events.IsEmpty ? LogSource.Cache : LogSource.LaggingCache;
         var events = command.List is { } list
-            ? await sync.ReadEventsAsync(_reader!, _gossip, list, source).WaitAsync(cancellationToken)
+            ? await gossip.ReadEventsAsync(list, !command.Events.IsEmpty).WaitAsync(cancellationToken)
             : null;
+        var counters = await gossip.GetCountersAsync();
         return new(status, results, counters, events, _reader!.ZoneId, gateway.Id);
     }
 
     public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
     {
-        if (_reader is { } reader)
+        if (_reader is not { } reader)
         {
-            _watchers.Add(observer);
-            if (ReaderRules.GetValidityStatus(reader, time.GetUtcNow()) == ReaderStatus.Expired)
-            {
-                // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
-                _gossip!.Unwatch(observer);
-                return _watchers.ActivationId;
-            }
-
-            _gossip!.Watch(observer, time.GetUtcNow() + Watchers.SubscriptionLifetime);
-            _gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
-            if (knownActivationId != _watchers.ActivationId && _gossip.Counters is { } counters)
-            {
-                await observer.OnPushAsync(new CountersPush(counters));
-            }
+            return gossip.SubscriptionId;
         }
 
-        return _watchers.ActivationId;
+        _watchers.Add(observer);
+        if (HasExpired(reader))
+        {
+            // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
+            await gossip.UnwatchAsync(observer);
+        }
+        else
+        {
+            gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
+            await gossip.WatchAsync(observer, knownActivationId);
+        }
+
+        return gossip.SubscriptionId;
     }
 
     public Task UnwatchAsync(IPushObserver observer)
     {
         _watchers.Remove(observer);
-        _gossip?.Unwatch(observer);
-        return Task.CompletedTask;
+        return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(observer);
     }
 
     public Task OnGossipAsync(ImmutableArray<TallyEvent> events)
     {
-        _gossip?.Receive(events);
+        if (_reader is not null)
+        {
+            gossip.Receive(events);
+        }
+
         return Task.CompletedTask;
     }
 
     public Task<EventPage> ReadCachedEventsAsync(long after, int limit) =>
-        Task.FromResult(_gossip?.ReadCachedEvents(after, limit) ?? new EventPage(after, More: false, []));
+        Task.FromResult(
+            _reader is null
+                ? new EventPage(after, More: false, [], HasGap: true)
+                : gossip.ReadCachedEvents(after, limit)
+        );
 
-    public Task OnConfigurationChangedAsync()
-    {
-        _gossip?.PushConfiguration();
-        return Task.CompletedTask;
-    }
+    public Task OnConfigurationChangedAsync() => _watchers.NotifyAsync(new ConfigurationPush());
 
     public async Task OnConflictsAsync(ImmutableArray<ScanConflict> conflicts)
     {
@@ -263,6 +259,8 @@ internal sealed partial class ReaderGrain(
     {
         if (_reader is not { } reader || reader.Campaign != campaign)
         {
+            // An earlier attempt may have deleted the reader, and then failed to reach the directory.
+            await GrainFactory.GetReaderDirectoryGrain(campaign).ForgetAsync(Id);
             return;
         }
 
@@ -280,7 +278,7 @@ internal sealed partial class ReaderGrain(
             ApplyState(anonymous);
         }
 
-        _gossip?.ForgetReader(Id);
+        await gossip.ForgetAsync(Id);
         await _watchers.NotifyAsync(new ConfigurationPush());
         await UpdateReaderListAsync();
     }
@@ -290,11 +288,7 @@ internal sealed partial class ReaderGrain(
     private void ApplyState(ReaderInfo stored)
     {
         _reader = stored with { Id = Id };
-        _gossip = gossip.GetOrCreate(_reader.Campaign);
-        if (ReaderRules.GetValidityStatus(_reader, time.GetUtcNow()) != ReaderStatus.Expired)
-        {
-            _gossip.AddReader(Id);
-        }
+        gossip.Join(this, stored.Campaign);
     }
 
     private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)

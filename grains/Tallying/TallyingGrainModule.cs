@@ -31,7 +31,6 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddSiloServices(IServiceCollection services)
     {
-        services.AddSingleton(ScanCacheBudget.From(MemoryBudget.ForCurrentProcess()));
         services.AddMetrics();
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<CertificateSecrets>();
@@ -54,8 +53,9 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<WalkInMailer>();
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
-        services.AddSingleton<GossipService>();
-        services.AddHostedService(provider => provider.GetRequiredService<GossipService>());
+        services.AddSingleton<CounterCache>();
+        services.AddTransient<ReaderGossip>();
+        services.AddTransient<PageFeed>();
         services.AddHostedService<AttendanceIndexer>();
         services.AddHostedService<LogRetention>();
     }

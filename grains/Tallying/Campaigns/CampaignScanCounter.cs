@@ -47,18 +47,20 @@ internal sealed class CampaignScanCounter
 
     public long Cursor { get; private set; }
 
-    public async Task CatchUpAsync(ITallyLog tallyLog, string campaign)
+    public async Task CatchUpAsync(ITallyLog tallyLog, string campaign, LogSource source)
     {
         EventPage page;
         do
         {
-            page = await tallyLog.ReadAsync(campaign, Cursor, PageSize, CancellationToken.None);
-            foreach (var tallyEvent in page.Events)
+            page = await tallyLog.ReadFromAsync(source, campaign, Cursor, PageSize);
+
+            // An interleaved call may have counted some of these events meanwhile.
+            foreach (var tallyEvent in page.Events.Where(logged => logged.Position > Cursor))
             {
                 CountEvent(tallyEvent);
             }
 
-            Cursor = page.Cursor;
+            Cursor = Math.Max(Cursor, page.Cursor);
         } while (page.More);
     }
 

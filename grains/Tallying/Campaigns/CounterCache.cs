@@ -1,101 +1,93 @@
-using System.Threading.Channels;
+using System.Collections.Concurrent;
 
 namespace Actors.Tallying;
 
 /// <summary>
-/// Caches a campaign's occupancy counters on this silo. After new scans, it reloads the counters from the campaign
-/// grain at a limited rate, and pushes any change to the reader pages.
+/// Keeps each campaign's counters for the sync responses of this silo, so that its readers share one call to the
+/// campaign grain. It loads them only on demand.
 /// </summary>
-internal sealed partial class CounterCache
+/// <remarks>Readers that ask at the same moment may each start a load, which is harmless.</remarks>
+internal sealed partial class CounterCache(
+    IGrainFactory grains,
+    ITallyLog tallyLog,
+    TimeProvider time,
+    ILogger<CounterCache> logger
+)
 {
-    /// <summary>Limits how stale the counters get in a large cluster.</summary>
-    private const int MaxIntervalFactor = 5;
+    /// <summary>For how long after its start a load delays syncs. After that, they use the previous counters.</summary>
+    private static readonly TimeSpan s_maxWait = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>
-    /// The pause between two refreshes on a single silo, which still looks live. It grows with the number of silos,
-    /// because they all call one campaign grain.
-    /// </summary>
-    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(200);
+    private readonly ConcurrentDictionary<string, CampaignCounters> _counters = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Load> _loads = new(StringComparer.Ordinal);
 
-    private readonly Channel<bool> _refreshRequests = Channel.CreateBounded<bool>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
-    );
-    private readonly string _campaign;
-    private readonly GossipContext _services;
-    private readonly Action<Push> _push;
-    private readonly ILogger _logger;
-    private CampaignCounters? _counters;
+    /// <summary>The pause between two loads while scans arrive, which still looks live.</summary>
+    public static TimeSpan RefreshInterval { get; } = TimeSpan.FromMilliseconds(200);
 
-    public CounterCache(string campaign, GossipContext services, Action<Push> push)
+    /// <summary>Returns recent counters, or null if there are none yet. It does not throw.</summary>
+    public async ValueTask<CampaignCounters?> GetAsync(string campaign)
     {
-        _campaign = campaign;
-        _services = services;
-        _push = push;
-        _logger = services.Logger;
-        Task.Run(RunRefreshLoopAsync).Ignore();
-    }
-
-    /// <summary>The cached counters. If they are not loaded yet, returns null and requests a refresh.</summary>
-    public CampaignCounters? Counters
-    {
-        get
+        var position = tallyLog.GetTail(campaign).EndPosition;
+        if (!_loads.TryGetValue(campaign, out var load) || IsOutdated(load, position))
         {
-            if (_counters is null)
-            {
-                RequestRefresh();
-            }
-
-            return _counters;
+            load = StartLoad(campaign, position);
         }
+
+        await load.CompletedOrLate;
+        return _counters.GetValueOrDefault(campaign)?.WithCheckOutsUntil(time.GetUtcNow());
     }
 
-    /// <summary>
-    /// The number of silos that have readers of the campaign. Each of them refreshes that much less often, so that adding
-    /// a silo adds no calls to the campaign grain.
-    /// </summary>
-    public int SiloCount { get; set; } = 1;
+    /// <summary>Loads counters that include the scans up to a position. Returns null if that fails.</summary>
+    public Task<CampaignCounters?> ReloadAsync(string campaign, long position) =>
+        StartLoad(campaign, position).Counters;
 
-    /// <summary>Requests a refresh. Pending requests are coalesced.</summary>
-    public void RequestRefresh() => _refreshRequests.Writer.TryWrite(true);
+    /// <summary>Makes the next sync load the counters, because zones or capacities may have changed.</summary>
+    public void Invalidate(string campaign) => _loads.TryRemove(campaign, out _);
 
-    private async Task RunRefreshLoopAsync()
+    /// <summary>Removes the counters, which contain the names of gates.</summary>
+    public void Forget(string campaign)
     {
-        await foreach (var _ in _refreshRequests.Reader.ReadAllAsync())
-        {
-            await LoadCountersAsync();
-            await Task.Delay(s_refreshInterval * Math.Min(SiloCount, MaxIntervalFactor), _services.Time);
-            if (!_refreshRequests.Reader.TryPeek(out var _))
-            {
-                // The previous load may have just missed the newest scans, and no other refresh is pending. Load once
-                // more, or the counters would stay wrong until the next scan.
-                await LoadCountersAsync();
-            }
-        }
+        Invalidate(campaign);
+        _counters.TryRemove(campaign, out _);
     }
 
-    private async Task LoadCountersAsync()
+    private bool IsOutdated(Load load, long position)
+    {
+        var maxAge = position > load.Position ? RefreshInterval : LogTailCache.MaxLocalLag;
+        return load.Counters.IsCompleted && time.GetElapsedTime(load.StartedAt) >= maxAge;
+    }
+
+    private Load StartLoad(string campaign, long position)
+    {
+        var counters = LoadAsync(campaign, position);
+
+        // This is real time, because a scan must not wait for a test to advance its clock.
+        var completedOrLate = Task.WhenAny(counters, Task.Delay(s_maxWait, TimeProvider.System));
+        var load = new Load(position, time.GetTimestamp(), counters, completedOrLate);
+        _loads[campaign] = load;
+        return load;
+    }
+
+    private async Task<CampaignCounters?> LoadAsync(string campaign, long position)
     {
         try
         {
-            var counters = await _services.Grains.GetCampaignGrain(_campaign).GetCountersAsync();
-            if (counters is null)
+            var counters = await grains.GetCampaignGrain(campaign).GetRecentCountersAsync(position);
+            if (counters is not null)
             {
-                return;
+                _counters[campaign] = counters;
             }
 
-            var previous = Interlocked.Exchange(ref _counters, counters);
-            if (!counters.HasSameValues(previous))
-            {
-                _push(new CountersPush(counters));
-            }
+            return counters;
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            LogRefreshFailed(exception, _campaign);
-            RequestRefresh();
+            LogRefreshFailed(exception, campaign);
+            return null;
         }
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Could not refresh the counters of campaign {Campaign}.")]
     private partial void LogRefreshFailed(Exception exception, string campaign);
+
+    private sealed record Load(long Position, long StartedAt, Task<CampaignCounters?> Counters, Task CompletedOrLate);
 }

@@ -29,10 +29,17 @@ internal sealed partial class OccupancyTracker(
 
         if (_countsUpdate is null or { IsCompleted: true })
         {
-            _countsUpdate = Counter.CatchUpAsync(tallyLog, slug);
+            _countsUpdate = Counter.CatchUpAsync(tallyLog, slug, LogSource.Cache);
         }
 
         await _countsUpdate;
+    }
+
+    /// <summary>Adds the scans that this silo knows of, and at least those up to a position.</summary>
+    public Task CatchUpToAsync(string slug, long position)
+    {
+        var isCached = position <= tallyLog.GetTail(slug).EndPosition;
+        return Counter.CatchUpAsync(tallyLog, slug, isCached ? LogSource.LocalCache : LogSource.Database);
     }
 
     /// <summary>Returns the counters, and reports it if the campaign has become full.</summary>

@@ -58,21 +58,25 @@ internal interface ITallyLog
     /// </remarks>
     async Task<EventPage> ReadSinceAsync(string campaign, long after, int limit, DateTimeOffset since, LogSource source)
     {
+        var start = LogPositionCounter.GetPositionAt(since);
         var page = after > 0 ? await ReadFromAsync(source, campaign, after, limit) : null;
-        if (page is null || (page.Events.IsEmpty && await IsBeyondEndAsync(campaign, after)))
+        if (page is null || (page.Events.IsEmpty && after > start && await IsBeyondEndAsync(campaign, after)))
         {
             var currentSource = source == LogSource.LaggingCache ? LogSource.Cache : source;
-            page = await ReadFromAsync(currentSource, campaign, LogPositionCounter.GetPositionAt(since), limit);
+            page = await ReadFromAsync(currentSource, campaign, start, limit);
         }
 
         return page.WithoutRevocations();
     }
 
-    /// <summary>Returns the cursor from which to read only a campaign's most recent rows.</summary>
-    /// <param name="campaign">The campaign's slug.</param>
-    /// <param name="after">The lowest cursor to return.</param>
-    /// <param name="newest">How many recent rows to include at most.</param>
-    Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest);
+    /// <summary>Returns this silo's cache of a campaign's recent events. It runs no query.</summary>
+    LogTail GetTail(string campaign);
+
+    /// <summary>
+    /// Loads the recent events that the cache lacks, so that they can be listed during an outage, and keeps them for
+    /// some minutes. It runs no query if none are known to be missing.
+    /// </summary>
+    Task FillTailAsync(string campaign);
 
     /// <summary>Returns a position that none of a campaign's rows exceeds, and that all its later rows will.</summary>
     Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken);

@@ -16,4 +16,10 @@ internal enum LogSource
     /// end of the log. The next read returns the remaining rows.
     /// </summary>
     LaggingCache,
+
+    /// <summary>
+    /// Like <see cref="Cache"/>, but the page may lack the rows that another silo wrote in the last
+    /// <see cref="LogTailCache.MaxLocalLag"/>, unless gossip or a commit has revealed that there are some.
+    /// </summary>
+    LocalCache,
 }

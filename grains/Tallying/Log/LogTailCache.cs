@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying;
 
 /// <summary>
-/// Keeps a <see cref="LogTail"/> for each campaign. Readers ask for new events each time they upload a scan, and this
-/// cache avoids a query for each of these requests. It reads each row of another process once, however many readers ask.
+/// A silo's only cache of recent events, with a <see cref="LogTail"/> for each campaign. Event lists, pushes and
+/// counters all read it. It reads each row of another process once, however many readers ask.
 /// </summary>
 internal sealed class LogTailCache : IDisposable
 {
@@ -13,49 +13,99 @@ internal sealed class LogTailCache : IDisposable
 
     private const int RowsBetweenSizeChecks = 4_096;
 
+    /// <summary>Enough to list a day of a large event while the database is unavailable.</summary>
+    private const int MaxBackfillRows = 50_000;
+
+    private const int BackfillPageSize = 1_000;
+
     /// <summary>
-    /// The capacity of all tails together. When it is exceeded, each tail evicts its older half. The remaining half must
-    /// hold at least 3 seconds of scans, which is the interval at which <see cref="GossipService"/> polls the log.
+    /// A backfill pauses this many times as long as a page took to load, so that live scans have priority.
     /// </summary>
-    private static readonly int s_maxRows = ScanCacheBudget.From(MemoryBudget.ForCurrentProcess()).MaxLogTailRows;
+    private const int BackfillDelayFactor = 3;
+
+    private const int EstimatedRowBytes = 512;
 
     /// <summary>For how long a check that found no rows of other processes is reused.</summary>
     private static readonly TimeSpan s_quietPeriod = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>A campaign without scans for this long releases its rows, at the latest after twice the time.</summary>
-    private static readonly TimeSpan s_idlePeriod = TimeSpan.FromMinutes(2);
+    /// <summary>A campaign without scans or online readers releases its rows after one or two such periods.</summary>
+    private static readonly TimeSpan s_idlePeriod = TimeSpan.FromMinutes(5);
 
     private readonly Tables _tables;
     private readonly TimeProvider _time;
+    private readonly int _maxRows;
     private readonly ITimer _idleTimer;
     private readonly ConcurrentDictionary<string, Entry> _entries = new(StringComparer.Ordinal);
     private readonly Lock _createLock = new();
     private int _rowsSinceSizeCheck;
 
-    public LogTailCache(Tables tables, TimeProvider time)
+    /// <param name="maxRows">The capacity of all tails together.</param>
+    public LogTailCache(Tables tables, TimeProvider time, int maxRows)
     {
         _tables = tables;
         _time = time;
+        _maxRows = maxRows;
         _idleTimer = time.CreateTimer(_ => EvictIdleTails(), state: null, s_idlePeriod, s_idlePeriod);
     }
 
     /// <summary>For how long any check is reused by a read that may lag.</summary>
     public static TimeSpan MaxLag { get; } = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>
+    /// For how long <see cref="LogSource.LocalCache"/> reuses a check that found no rows of other processes.
+    /// </summary>
+    public static TimeSpan MaxLocalLag { get; } = TimeSpan.FromSeconds(2);
+
+    private int RowCount => _entries.Sum(entry => entry.Value.Tail.RowCount);
+
+    public static int GetMaxRows(MemoryBudget memory) =>
+        (int)Math.Clamp(memory.BytesPerCache / EstimatedRowBytes, 16_384, 131_072);
+
+    public LogTail GetTail(string campaign) => GetOrCreate(campaign).Tail;
+
+    /// <inheritdoc cref="ITallyLog.FillTailAsync"/>
+    public async Task FillAsync(string campaign)
+    {
+        var (tail, refreshes) = GetOrCreate(campaign);
+        tail.MarkUsed();
+        if (
+            tail.GetStatus() is not { } status
+            || (status.IsBehind && _time.GetElapsedTime(status.CheckedAt) >= MaxLocalLag)
+        )
+        {
+            await refreshes.AddAsync(LogSource.LaggingCache);
+        }
+
+        if (!tail.TryBeginBackfill())
+        {
+            return;
+        }
+
+        try
+        {
+            // SQLite reads synchronously, which must not hold up the calling grain.
+            await Task.Run(() => BackfillAsync(campaign, tail));
+        }
+        catch
+        {
+            tail.CancelBackfill();
+            throw;
+        }
+    }
+
     /// <summary>Returns a page of a campaign's events, or null if the cache does not go back that far.</summary>
-    /// <param name="mayLag">Whether the page may lack the rows of the last <see cref="MaxLag"/>.</param>
     public async ValueTask<EventPage?> ReadAsync(
         string campaign,
         long after,
         int limit,
-        bool mayLag,
+        LogSource source,
         CancellationToken cancellationToken
     )
     {
         var (tail, refreshes) = GetOrCreate(campaign);
-        if (!tail.StartsAfter(after) && !IsCurrent(tail, mayLag))
+        if (!tail.StartsAfter(after) && !IsCurrent(tail, source))
         {
-            await refreshes.AddAsync(mayLag).WaitAsync(cancellationToken);
+            await refreshes.AddAsync(source).WaitAsync(cancellationToken);
         }
 
         return tail.Read(after, limit);
@@ -99,7 +149,7 @@ internal sealed class LogTailCache : IDisposable
         return new Entry(tail, new(requests => RefreshAsync(campaign, tail, requests), maxSize: int.MaxValue));
     }
 
-    private bool IsCurrent(LogTail tail, bool mayLag)
+    private bool IsCurrent(LogTail tail, LogSource source)
     {
         if (tail.GetStatus() is not { } status)
         {
@@ -109,18 +159,22 @@ internal sealed class LogTailCache : IDisposable
         if (!_tables.IsPostgres)
         {
             // Only one process writes to the embedded database.
-            return !status.HasPendingRows;
+            return !status.IsBehind;
         }
 
         var age = _time.GetElapsedTime(status.CheckedAt);
-        return mayLag
-            ? age < MaxLag
-            : age < s_quietPeriod && status is { HasOtherWriters: false, HasPendingRows: false };
+        var isOnlyWriter = status is { HasOtherWriters: false, IsBehind: false };
+        return source switch
+        {
+            LogSource.LaggingCache => age < MaxLag,
+            LogSource.LocalCache => isOnlyWriter && age < MaxLocalLag,
+            _ => isOnlyWriter && age < s_quietPeriod,
+        };
     }
 
     /// <summary>Runs at most one query for all the reads that are waiting.</summary>
-    /// <param name="requests">For each read, whether it may lag.</param>
-    private async Task<bool[]> RefreshAsync(string campaign, LogTail tail, List<bool> requests)
+    /// <param name="requests">The source of each read.</param>
+    private async Task<bool[]> RefreshAsync(string campaign, LogTail tail, List<LogSource> requests)
     {
         var startedAt = _time.GetTimestamp();
         if (!tail.IsInitialized)
@@ -132,12 +186,12 @@ internal sealed class LogTailCache : IDisposable
             );
             tail.Initialize(end, startedAt);
         }
-        else if (!IsCurrent(tail, mayLag: !requests.Contains(false)))
+        else if (requests.Distinct().Any(source => !IsCurrent(tail, source)))
         {
             await CatchUpAsync(campaign, tail, startedAt);
         }
 
-        return [.. requests];
+        return new bool[requests.Count];
     }
 
     private async Task CatchUpAsync(string campaign, LogTail tail, long startedAt)
@@ -166,11 +220,54 @@ internal sealed class LogTailCache : IDisposable
         EvictIfFull(newestFirst.Length);
     }
 
+    /// <summary>Loads the recent rows before the start of a tail, newest first, as long as there is room.</summary>
+    private async Task BackfillAsync(string campaign, LogTail tail)
+    {
+        // A tail that starts at the last older row also serves the cursors of a campaign that has long been quiet.
+        var floor = await _tables.FindAsync<long>(
+            "SELECT coalesce(max(id), 0) FROM tally_event WHERE campaign = @campaign AND id <= @since",
+            new { campaign, since = GetWindowStart() },
+            CancellationToken.None
+        );
+        var upTo = tail.StartPosition;
+        while (upTo > floor)
+        {
+            var startedAt = TimeProvider.System.GetTimestamp();
+            var newestFirst = await _tables.ListAsync(
+                $"""
+                SELECT {TallyLog.Columns}, id FROM tally_event
+                WHERE campaign = @campaign AND id > @floor AND id <= @upTo ORDER BY id DESC LIMIT {BackfillPageSize}
+                """,
+                new
+                {
+                    campaign,
+                    floor,
+                    upTo,
+                },
+                (TallyEventRow row) => new LogTailRow(row.Id, [.. row.ToEvents()]),
+                CancellationToken.None
+            );
+            var after = newestFirst.Length == BackfillPageSize ? newestFirst[^1].Position - 1 : floor;
+            var isAdded = tail.TryPrepend(after, upTo, [.. newestFirst.Reverse()]);
+            EvictIfFull(newestFirst.Length);
+            if (!isAdded || tail.RowCount >= MaxBackfillRows || RowCount + BackfillPageSize > _maxRows)
+            {
+                return;
+            }
+
+            upTo = after;
+            await Task.Delay(BackfillDelayFactor * TimeProvider.System.GetElapsedTime(startedAt), TimeProvider.System);
+        }
+    }
+
+    private long GetWindowStart() => LogPositionCounter.GetPositionAt(_time.GetUtcNow() - TallyLog.RecentWindow);
+
     private void EvictIdleTails()
     {
         foreach (var entry in _entries.Values)
         {
-            entry.Tail.EvictIfUnchanged();
+            entry.Tail.EvictIfIdle();
+            entry.Tail.EvictUpTo(GetWindowStart());
         }
     }
 
@@ -184,12 +281,11 @@ internal sealed class LogTailCache : IDisposable
             return;
         }
 
-        var tails = _entries.Values.Select(entry => entry.Tail).ToList();
-        if (tails.Sum(tail => tail.RowCount) > s_maxRows)
+        while (RowCount > _maxRows)
         {
-            tails.ForEach(tail => tail.EvictOlderHalf());
+            _entries.Values.MaxBy(entry => entry.Tail.RowCount)!.Tail.EvictOlderHalf();
         }
     }
 
-    private sealed record Entry(LogTail Tail, Batcher<bool, bool> Refreshes);
+    private sealed record Entry(LogTail Tail, Batcher<LogSource, bool> Refreshes);
 }

@@ -51,7 +51,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     {
         _tables = tables;
         _time = time;
-        _tails = new(tables, time);
+        _tails = new(tables, time, LogTailCache.GetMaxRows(MemoryBudget.ForCurrentProcess()));
     }
 
     /// <inheritdoc/>
@@ -95,24 +95,22 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit) =>
         ReadPageAsync(campaign, after, limit, source, CancellationToken.None);
 
-    public async Task<bool> IsBeyondEndAsync(string campaign, long position) =>
-        position > _tails.GetKnownEnd(campaign)
-        && position > await GetLastPositionAsync(campaign, CancellationToken.None);
+    public async Task<bool> IsBeyondEndAsync(string campaign, long position)
+    {
+        var tail = GetTail(campaign);
+        if (position <= Math.Max(tail.EndPosition, tail.CounterPosition))
+        {
+            return false;
+        }
 
-    public async Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
-        await _tables.FindAsync<long?>(
-            """
-            SELECT id FROM tally_event
-            WHERE campaign = @campaign AND id > @after ORDER BY id DESC LIMIT 1 OFFSET @newest
-            """,
-            new
-            {
-                campaign,
-                after,
-                newest,
-            },
-            CancellationToken.None
-        ) ?? after;
+        var last = await GetLastPositionAsync(campaign, CancellationToken.None);
+        tail.CounterPosition = last;
+        return position > last;
+    }
+
+    public LogTail GetTail(string campaign) => _tails.GetTail(campaign);
+
+    public Task FillTailAsync(string campaign) => _tails.FillAsync(campaign);
 
     public async Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
         await _tables.FindAsync<long>(TallyCounters.SelectLogEndSql, new { campaign }, cancellationToken);
@@ -208,10 +206,9 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
         limit = Math.Min(limit, MaxPageSize);
-        var mayLag = source == LogSource.LaggingCache;
         if (
             source != LogSource.Database
-            && await _tails.ReadAsync(campaign, after, limit, mayLag, cancellationToken) is { } page
+            && await _tails.ReadAsync(campaign, after, limit, source, cancellationToken) is { } page
         )
         {
             return page;

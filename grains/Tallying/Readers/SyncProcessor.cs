@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// other readers.
 /// </summary>
 /// <remarks>All reader grains of a silo share one instance. Each passes its own state, within its turn.</remarks>
-internal sealed partial class SyncProcessor(
+internal sealed class SyncProcessor(
     IGrainFactory grains,
     ITallyLog tallyLog,
     RecoveryStore recovery,
@@ -16,19 +16,13 @@ internal sealed partial class SyncProcessor(
     ILogger<ReaderGrain> logger
 )
 {
-    /// <summary>
-    /// The timeout for reading the scan log. After it, the grain responds from its silo's event cache instead. It must
-    /// expire before the API process's call to the grain times out.
-    /// </summary>
-    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
-
     /// <summary>Returns one result per scan, in the order of the command.</summary>
     public async Task<ImmutableArray<ScanResult>> ProcessScansAsync(
         IReaderGrain grain,
         ReaderInfo reader,
         LastSyncTracker tracker,
         SpeedMonitor speed,
-        CampaignGossip gossip,
+        ReaderGossip gossip,
         SyncScans command,
         DateTimeOffset now,
         CancellationToken deadline
@@ -63,19 +57,7 @@ internal sealed partial class SyncProcessor(
             tallyLog.SaveLastSyncAsync(reader.Id, finishedAt).Ignore();
         }
 
-        var decided = scans
-            .Where(scan => responses.TryGetValue(scan.Key, out var response) && response.Place is not null)
-            .Select(scan => new TallyRow(
-                scan.Certificate,
-                SequenceNumber: null,
-                responses[scan.Key].Stored!,
-                responses[scan.Key].Decision,
-                State: null,
-                responses[scan.Key].Place!.Value
-            ))
-            .OrderBy(row => row.Position)
-            .ToList();
-        gossip.Publish([.. decided.SelectMany(row => row.ToEvents())]);
+        gossip.Publish(responses);
         conflicts.Notify(grain, reader.Id, responses);
         speed.Check(reader, command, scans, responses, now);
         return ImmutableArray.CreateRange(command.Events, report => CreateResult(reader, gossip, report, dispatcher));
@@ -117,7 +99,7 @@ internal sealed partial class SyncProcessor(
     /// </summary>
     private ScanResult CreateResult(
         ReaderInfo reader,
-        CampaignGossip gossip,
+        ReaderGossip gossip,
         ScanReport report,
         ScanDispatcher dispatcher
     )
@@ -148,30 +130,6 @@ internal sealed partial class SyncProcessor(
         );
     }
 
-    public async Task<EventPage> ReadEventsAsync(
-        ReaderInfo reader,
-        CampaignGossip gossip,
-        ListEvents list,
-        LogSource source
-    )
-    {
-        var since = time.GetUtcNow() - TallyLog.RecentWindow;
-        try
-        {
-            return await tallyLog
-                .ReadSinceAsync(reader.Campaign, list.After, list.Limit, since, source)
-                .WaitAsync(s_logReadTimeout, time);
-        }
-        catch (Exception exception) when (exception is DependencyUnavailableException or TimeoutException)
-        {
-            LogServedFromCache(exception, new MaskedUuid(reader.Id));
-            return gossip.ReadCachedEvents(
-                list.After > 0 ? list.After : LogPositionCounter.GetPositionAt(since),
-                list.Limit
-            );
-        }
-    }
-
     /// <summary>Returns the time before which a scan cannot have been made, or null if there is no limit.</summary>
     private static DateTimeOffset? GetEarliestTime(
         ReaderInfo reader,
@@ -183,10 +141,4 @@ internal sealed partial class SyncProcessor(
         var earliest = report is { Offline: true, Answer: not null } ? tracker.LastFinishedSyncAt : lastSync;
         return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The scan log could not be read. Reader {Reader} is serving events from the cache."
-    )]
-    private partial void LogServedFromCache(Exception exception, MaskedUuid reader);
 }

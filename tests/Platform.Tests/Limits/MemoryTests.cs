@@ -10,8 +10,6 @@ public sealed class MemoryTests
     private const int MaxActivations = 10;
     private const int GrainCount = 60;
 
-    private static readonly ScanCacheBudget s_smallBudget = new(MaxCachedEvents: 3, MinCachedEventsPerCampaign: 1);
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -21,7 +19,6 @@ public sealed class MemoryTests
         await using var world = await TallyWorld.StartAsync(options =>
             options.ConfigureServices = services =>
                 services
-                    .AddSingleton(s_smallBudget)
                     .AddSingleton(MemoryBudget.ForCurrentProcess() with { MaxActivations = MaxActivations })
                     .AddSingleton<IIncomingGrainCallFilter>(tracker)
         );
@@ -91,27 +88,6 @@ public sealed class MemoryTests
         GC.Collect();
 
         await Poll.UntilAsync(() => Task.FromResult(tracker.CountActive<ReaderGrain>() < GrainCount), Cancellation);
-    }
-
-    [Fact]
-    public async Task EventCache_AboveTheSilosBudget_IsShrunk()
-    {
-        await using var world = await TallyWorld.StartAsync(options =>
-            options.ConfigureServices = services => services.AddSingleton(s_smallBudget)
-        );
-        var reader = await world.CreateReaderAsync();
-        for (var i = 0; i < 2 * s_smallBudget.MaxCachedEvents; i++)
-        {
-            await world.ScanAsync(reader, world.CreateScan(await world.CreateCertificateAsync()));
-        }
-
-        await world.Cluster.AdvanceUntilAsync(IsShrunkAsync, TimeSpan.FromSeconds(1), Cancellation);
-
-        async Task<bool> IsShrunkAsync()
-        {
-            var cached = await world.GetReaderGrain(reader).ReadCachedEventsAsync(after: 0, limit: 100);
-            return cached.Events.Length == s_smallBudget.MaxCachedEvents;
-        }
     }
 
     /// <summary>Records each activation that receives a call.</summary>

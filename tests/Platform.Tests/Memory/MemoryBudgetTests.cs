@@ -11,15 +11,8 @@ public sealed class MemoryBudgetTests
 
     [Theory]
     [InlineData(64, 16_384)]
-    [InlineData(384, 39_321)]
+    [InlineData(384, 78_643)]
     [InlineData(256 * 1_024, 131_072)]
     public void ForHeap_OfAnySize_AllowsLogTailRowsWithinFixedLimits(long heapMegabytes, int expected) =>
-        Assert.Equal(expected, ScanCacheBudget.From(MemoryBudget.ForHeap(heapMegabytes << 20)).MaxLogTailRows);
-
-    [Theory]
-    [InlineData(0, 80_000)]
-    [InlineData(4, 20_000)]
-    [InlineData(100, 5_000)]
-    public void GetCachedEventsPerCampaign_SharesTheBudgetDownToAMinimum(int campaignCount, int expected) =>
-        Assert.Equal(expected, new ScanCacheBudget(MaxCachedEvents: 80_000).GetCachedEventsPerCampaign(campaignCount));
+        Assert.Equal(expected, LogTailCache.GetMaxRows(MemoryBudget.ForHeap(heapMegabytes << 20)));
 }

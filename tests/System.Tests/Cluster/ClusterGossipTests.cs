@@ -95,13 +95,16 @@ public sealed class ClusterGossipTests(ClusterFixture fixture)
                 }
 
                 await Task.Delay(s_visibleLogDuration, TimeProvider.System, cancellationToken);
+
+                // A silo reads the log only on behalf of its readers.
+                await WaitUntilReadersHaveAllScansAsync(venue, stored, cancellationToken);
             }
         }
     }
 
     /// <summary>
-    /// Waits until every reader lists every scan through every API process. The scan log is unreadable at this point,
-    /// so the scans must come from memory.
+    /// Waits until every reader lists every scan through every API process. While the scan log is unreadable,
+    /// the scans must come from memory.
     /// </summary>
     private async Task WaitUntilReadersHaveAllScansAsync(
         TestCampaign venue,

@@ -61,6 +61,10 @@ public sealed class LogCostTests : IDisposable
             _clock.Advance(TimeSpan.FromSeconds(1));
             var position = await reader.ScanAsync();
             Assert.Equal(position, Assert.Single(await reader.ReadAsync()));
+
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            var poll = await log.ReadSinceAsync("expo", position, 10, DateTimeOffset.UnixEpoch, LogSource.LocalCache);
+            Assert.Empty(poll.Events);
         }
 
         var after = await StatementCounts.ReadAsync(database, AnyLogStatement, Cancellation);

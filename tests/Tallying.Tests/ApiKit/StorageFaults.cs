@@ -14,6 +14,11 @@ internal sealed class StorageFaults : GrainStateFaults
     /// <summary>The number of upcoming log reads that fail.</summary>
     public int LogReadsToFail { get; set; }
 
+    /// <summary>
+    /// Whether log reads query the database, as they do on PostgreSQL once the cache's last check is old.
+    /// </summary>
+    public bool ShouldBypassLogCache { get; set; }
+
     /// <summary>Whether looking up an event fails.</summary>
     public bool ShouldFailLogLookup { get; set; }
 
@@ -32,6 +37,14 @@ internal sealed class StorageFaults : GrainStateFaults
         );
         base.Install(services);
     }
+
+    /// <summary>
+    /// Gives a silo a scan log with its own writer and cache. By default, the silos of a test share one.
+    /// </summary>
+    public void InstallSeparateLog(IServiceCollection services) =>
+        services
+            .AddSingleton<TallyLog>()
+            .AddSingleton<ITallyLog>(provider => new FaultyLog(provider.GetRequiredService<TallyLog>(), this));
 
     private static T GetRegisteredInstance<T>(IServiceCollection services) =>
         (T)services.Last(service => service.ServiceType == typeof(T)).ImplementationInstance!;
@@ -65,13 +78,18 @@ internal sealed class StorageFaults : GrainStateFaults
         public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit)
         {
             BeforeRead();
-            return log.ReadFromAsync(source, campaign, after, limit);
+            return log.ReadFromAsync(faults.ShouldBypassLogCache ? LogSource.Database : source, campaign, after, limit);
         }
 
         public Task<bool> IsBeyondEndAsync(string campaign, long position) => log.IsBeyondEndAsync(campaign, position);
 
-        public Task<long> FindCursorBeforeNewestAsync(string campaign, long after, int newest) =>
-            log.FindCursorBeforeNewestAsync(campaign, after, newest);
+        public LogTail GetTail(string campaign) => log.GetTail(campaign);
+
+        public async Task FillTailAsync(string campaign)
+        {
+            ThrowIf(faults.LogReadsToFail > 0);
+            await log.FillTailAsync(campaign);
+        }
 
         public Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
             log.GetLastPositionAsync(campaign, cancellationToken);

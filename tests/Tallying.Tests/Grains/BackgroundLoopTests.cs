@@ -1,5 +1,3 @@
-using System.Threading.Channels;
-
 namespace Actors.Tallying.Tests.Grains;
 
 /// <summary>Tests that the loops behind scans continue after an exception.</summary>
@@ -8,28 +6,21 @@ public sealed class BackgroundLoopTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Gossip_AfterAPushFailed_SendsLaterEvents()
+    public async Task PageFeed_AfterAPushFailed_SendsItsEventsAndLaterOnes()
     {
-        await using var world = await TallyWorld.StartAsync(options => options.UseSystemClock = true);
-        await world.ScanAsync(
-            await world.CreateReaderAsync(),
-            new(Guid.NewGuid(), Guid.NewGuid(), DateTimeOffset.UnixEpoch)
-        );
-        var scan = Assert.Single(await world.ReadScanLogAsync());
-        var gossip = world.Cluster.Services.GetRequiredService<GossipService>().GetOrCreate("other");
-        var observer = new FailingObserver();
-        gossip.Watch(observer, DateTimeOffset.MaxValue);
+        var faults = new StorageFaults();
+        await using var world = await TallyWorld.StartAsync(options => options.ConfigureServices = faults.Install);
+        var reader = await world.CreateReaderAsync();
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
+        await page.WaitForPushAsync<CountersPush>();
 
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            var next = scan with { EventId = Guid.NewGuid() };
-            gossip.Publish([next]);
+            var scan = world.CreateScan(Guid.NewGuid());
+            faults.LogReadsToFail = 2;
+            await world.ScanAsync(reader, scan);
 
-            var push = await observer
-                .Pushes.Reader.ReadAsync(Cancellation)
-                .AsTask()
-                .WaitAsync(Poll.Timeout, Cancellation);
-            Assert.Equal(next, Assert.Single(Assert.IsType<EventsPush>(push).Events));
+            Assert.Equal(scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);
         }
     }
 
@@ -46,16 +37,5 @@ public sealed class BackgroundLoopTests
         isFaulty = false;
 
         Assert.Equal(2, await batcher.AddAsync(2).WaitAsync(Poll.Timeout, Cancellation));
-    }
-
-    private sealed class FailingObserver : IPushObserver
-    {
-        public Channel<Push> Pushes { get; } = Channel.CreateUnbounded<Push>();
-
-        public Task OnPushAsync(Push push)
-        {
-            Pushes.Writer.TryWrite(push);
-            throw new InvalidOperationException("The push cannot be sent.");
-        }
     }
 }

@@ -75,6 +75,7 @@ public sealed class CounterTests
     {
         await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (door, other) = (await CreateReaderAtGateAsync(world, "Nord"), await CreateReaderAtGateAsync(world, "Sud"));
+        await world.Cluster.Grains.SpreadReadersAsync([door, other]);
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, other);
 
         await world.ScanAsync(door, world.CreateScan(await world.CreateCertificateAsync()));

@@ -77,8 +77,6 @@ public sealed class PushTests
         await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
         var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
-        // Each silo reports its connected readers on a timer. Advance the clock until this reader is reported.
-        world.AdvanceSeconds(5);
 
         await world
             .GetReaderGrain(reader)
@@ -149,7 +147,7 @@ public sealed class PushTests
     {
         var faults = new StorageFaults();
         await using var world = await TallyWorld.StartAsync(configure: options =>
-            options.ConfigureServices = faults.Install
+            options.ConfigureServices = faults.InstallSeparateLog
         );
         var reader = await world.CreateReaderAsync();
         await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));

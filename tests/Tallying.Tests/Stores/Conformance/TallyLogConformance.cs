@@ -322,18 +322,47 @@ public abstract class TallyLogConformance<THarness> : StorageConformance<THarnes
     }
 
     [Fact]
-    public async Task FindCursorBeforeNewest_WithARowLimit_SkipsOlderRows()
+    public async Task FillTail_AfterARestart_LoadsTheRowsOfTheLastDay()
     {
-        var positions = new List<long>();
-        for (var i = 0; i < 5; i++)
-        {
-            positions.Add((await Log.AppendAsync(SampleScanLogRows.Create()))!.Value);
-            await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
-        }
+        var old = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        Storage.Clock.Advance(TimeSpan.FromDays(2));
+        var recent = await Task.WhenAll(
+            Enumerable.Range(0, 1_001).Select(_ => Log.AppendAsync(SampleScanLogRows.Create()))
+        );
+        await Log.AppendAsync(SampleScanLogRows.Create(campaign: "gala"));
+        Storage.Restart();
 
-        Assert.Equal(positions[1], await Log.FindCursorBeforeNewestAsync("expo", 0, 3));
-        Assert.Equal(positions[3], await Log.FindCursorBeforeNewestAsync("expo", positions[3], 3));
-        Assert.Equal(0, await Log.FindCursorBeforeNewestAsync("expo", 0, 5));
+        await Log.FillTailAsync("expo");
+
+        var tail = Log.GetTail("expo");
+        Assert.Equal(recent.Order(), tail.Read(old, 2_000)!.Events.Select(logged => (long?)logged.Position));
+        Assert.Null(tail.Read(old - 1, 2_000));
+    }
+
+    [Fact]
+    public async Task ReadLocalCache_RowOfAnotherProcessWithoutGossip_ReturnsItAfterTheLag()
+    {
+        var cursor = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        var position = await Storage.GetServiceOfAnotherProcess<ITallyLog>().AppendAsync(SampleScanLogRows.Create());
+
+        Storage.Clock.Advance(LogTailCache.MaxLocalLag);
+
+        var page = await Log.ReadFromAsync(LogSource.LocalCache, "expo", cursor, 10);
+        Assert.Equal(position, Assert.Single(page.Events).Position);
+    }
+
+    [Fact]
+    public async Task ReadLocalCache_AfterGossipOfOnlyTheLastRow_ReturnsAllRowsWithoutDelay()
+    {
+        var other = Storage.GetServiceOfAnotherProcess<ITallyLog>();
+        var cursor = (await Log.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        var lost = (await other.AppendAsync(SampleScanLogRows.Create()))!.Value;
+        var last = (await other.AppendAsync(SampleScanLogRows.Create()))!.Value;
+
+        Log.GetTail("expo").Announce((await other.ReadAsync("expo", lost, 10, Cancellation)).Events);
+
+        var page = await Log.ReadFromAsync(LogSource.LocalCache, "expo", cursor, 10);
+        Assert.Equal([lost, last], page.Events.Select(logged => logged.Position));
     }
 
     [Fact]
