@@ -15,8 +15,8 @@ internal sealed partial class ReaderGossip(
     /// <summary>The minimum time between two reports to the directory. Contacts in between are combined.</summary>
     private static readonly TimeSpan s_reportInterval = TimeSpan.FromSeconds(3);
 
-    // Both must expire before the API process's call to the grain times out.
-    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1.5);
+    // Even after a scan has timed out, the response should meet the deadline of a waiting door (ADR 84).
+    private static readonly TimeSpan s_logReadTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_peerReadTimeout = TimeSpan.FromMilliseconds(250);
 
     private IGrainBase _grain = null!;
