@@ -107,6 +107,12 @@ Scenario[] scenarios =
         ScaleOut.RunAsync
     ),
     new(
+        "idle",
+        "SQL statements and CPU time per minute of two idle silos and an API process (arguments: seconds to wait, "
+            + "seconds to measure)",
+        IdleCluster.RunAsync
+    ),
+    new(
         "gossip",
         "200 readers and 10,000 certificates on 2 silos: from an acknowledgement to the other pages, compared "
             + "with polling every 10 s",

@@ -87,7 +87,7 @@ services:
     <<: *service
     image: ${POSTGRES_IMAGE:-docker.io/library/postgres:17}
     user: postgres
-    # Each silo opens up to 21 connections, and each API process up to 10.
+    # Each silo opens up to 22 connections, and each API process up to 11.
     command: [postgres, -c, max_connections=200]
     environment:
       POSTGRES_USER: actors

@@ -20,13 +20,13 @@ internal sealed class ScaleOutCluster : IAsyncDisposable
 
     public IReadOnlyList<int> SiloProcessIds => _silos.ConvertAll(silo => silo.ProcessId);
 
-    public static async Task<ScaleOutCluster> StartAsync(int siloCount)
+    public static async Task<ScaleOutCluster> StartAsync(int siloCount, string? publishFolder = null)
     {
         var postgres = await PostgresServer.StartAsync(StatementCounts.ServerOption);
         var cluster = new ScaleOutCluster(postgres, await postgres.CreateDatabaseAsync());
         try
         {
-            await cluster.StartProcessesAsync(siloCount);
+            await cluster.StartProcessesAsync(siloCount, publishFolder);
             return cluster;
         }
         catch
@@ -38,6 +38,20 @@ internal sealed class ScaleOutCluster : IAsyncDisposable
 
     public Task<StatementCounts> CountStatementsAsync() =>
         StatementCounts.ReadAsync(_database, pattern: "", CancellationToken.None);
+
+    /// <summary>Returns how often each statement has run, except those that read the statistics.</summary>
+    public async Task<Dictionary<string, double>> CountStatementsByTextAsync()
+    {
+        var json = await QueryAsync<string>(
+            """
+            CREATE EXTENSION IF NOT EXISTS pg_stat_statements;
+            SELECT json_object_agg(statement, calls)::text FROM (
+              SELECT regexp_replace(query, '\s+', ' ', 'g') AS statement, sum(calls) AS calls
+              FROM pg_stat_statements WHERE query !~ 'pg_stat_' GROUP BY 1) AS counts
+            """
+        );
+        return JsonSerializer.Deserialize<Dictionary<string, double>>(json)!;
+    }
 
     /// <summary>Returns the CPU time of each of PostgreSQL's processes, by process ID.</summary>
     public async Task<Dictionary<int, TimeSpan>> ReadDatabaseCpuTimesAsync()
@@ -75,14 +89,21 @@ internal sealed class ScaleOutCluster : IAsyncDisposable
         await _postgres.DisposeAsync();
     }
 
-    private async Task StartProcessesAsync(int siloCount)
+    private async Task StartProcessesAsync(int siloCount, string? publishFolder)
     {
         for (var i = 0; i < siloCount; i++)
         {
-            _silos.Add(await SiloProcess.StartAsync(_database, CancellationToken.None));
+            var silo = SiloProcess.StartPublished(publishFolder, _database);
+            _silos.Add(silo);
+            await silo.WaitUntilActiveAsync(CancellationToken.None);
         }
 
-        _api = await ApiProcess.StartAsync(CancellationToken.None, "--ConnectionStrings:Actors", _database);
+        _api = await ApiProcess.StartPublishedAsync(
+            publishFolder,
+            CancellationToken.None,
+            "--ConnectionStrings:Actors",
+            _database
+        );
     }
 
     private async Task<T> QueryAsync<T>(string sql)

@@ -89,7 +89,7 @@ metadata:
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api }
   minReplicas: 2
-  # Each replica opens up to 10 database connections.
+  # Each replica opens up to 11 database connections.
   maxReplicas: 4
   metrics:
     - type: Resource

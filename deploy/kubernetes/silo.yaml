@@ -100,7 +100,7 @@ metadata:
 spec:
   scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: silo }
   minReplicas: 3
-  # Each replica opens up to 18 database connections.
+  # Each replica opens up to 22 database connections.
   maxReplicas: 6
   metrics:
     - type: Resource

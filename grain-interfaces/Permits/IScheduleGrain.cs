@@ -8,8 +8,9 @@ namespace Actors.Permits;
 public interface IScheduleGrain : IGrainWithStringKey
 {
     /// <summary>Starts the job if it is due, or restarts a run that was interrupted when its process stopped.</summary>
+    /// <returns>When to call again: now while the job runs, and null if it is not scheduled.</returns>
     [Alias("wake"), Idempotent]
-    Task WakeAsync();
+    Task<DateTimeOffset?> WakeAsync();
 
     /// <summary>Starts the job now, unless it is already running.</summary>
     /// <returns>The id of the new run, or of the run in progress.</returns>

@@ -33,13 +33,13 @@ internal sealed partial class ScheduleGrain(
     /// <summary>The job's cron expression. Each call reloads it, because the console can add a source.</summary>
     private string Cron { get; set; } = PermitJobs.DisabledCron;
 
-    public async Task WakeAsync()
+    public async Task<DateTimeOffset?> WakeAsync()
     {
         await LoadCronAsync();
         var now = time.GetUtcNow();
         if (_currentRunId is not null)
         {
-            return;
+            return now;
         }
 
         if (state.State.Run is not null)
@@ -58,6 +58,8 @@ internal sealed partial class ScheduleGrain(
         {
             await StartRunAsync(now);
         }
+
+        return _currentRunId is null ? state.State.Next : now;
     }
 
     public async Task<Guid> RunNowAsync()

@@ -1,3 +1,5 @@
+using Actors.Tallying;
+
 namespace Actors.Printing;
 
 /// <inheritdoc cref="IBadgeDispatcherGrain"/>
@@ -7,6 +9,7 @@ namespace Actors.Printing;
 /// </remarks>
 internal sealed partial class BadgeDispatcherGrain(
     BadgeJobStore jobs,
+    SignalBus signals,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<BadgeDispatcherGrain> logger
@@ -17,6 +20,7 @@ internal sealed partial class BadgeDispatcherGrain(
     private static readonly TimeSpan s_idleTimeout = TimeSpan.FromMinutes(1);
 
     private readonly CancellationToken _stopping = lifetime.ApplicationStopping;
+    private readonly PollGate _gate = new(time, signals[TallySignals.Scans], signals[BadgePairingStore.SignalName]);
 
     /// <summary>The terminals whose jobs are being queued. Each has its own loop, so none waits for another.</summary>
     private readonly HashSet<string> _busyTerminals = new(StringComparer.Ordinal);
@@ -56,7 +60,12 @@ internal sealed partial class BadgeDispatcherGrain(
 
         try
         {
-            await ReadLogAsync();
+            if (_gate.ShouldPoll())
+            {
+                await ReadLogAsync();
+                _gate.Sleep();
+            }
+
             await StartQueuingAsync();
         }
         catch (IOException exception)

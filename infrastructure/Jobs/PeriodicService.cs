@@ -18,6 +18,7 @@ public abstract partial class PeriodicService(
 
     private volatile JobProblem? _failureStreak;
     private volatile JobProblem? _problemIfStalled;
+    private DateTimeOffset? _sleepUntil;
 
     /// <summary>Describes a stalled run or repeated failures. Null if the job is healthy.</summary>
     public JobProblem? CurrentProblem
@@ -37,6 +38,16 @@ public abstract partial class PeriodicService(
 
     protected ILogger Logger => logger;
 
+    /// <summary>The signals that end a <see cref="Sleep"/>.</summary>
+    protected virtual IEnumerable<Signal> WakeSignals => [];
+
+    /// <summary>
+    /// Pauses the job after the current run, unless that fails. A signal ends the pause, even one that arrived during
+    /// the run. The pause lasts at most <see cref="SignalBus.SafetyInterval"/>.
+    /// </summary>
+    /// <param name="until">When stored work becomes due, if there is any. A past time means no pause.</param>
+    protected void Sleep(DateTimeOffset? until = null) => _sleepUntil = until ?? DateTimeOffset.MaxValue;
+
     protected abstract Task RunOnceAsync(CancellationToken cancellationToken);
 
     private protected virtual Task OnTickAsync(CancellationToken cancellationToken) => RunOnceAsync(cancellationToken);
@@ -44,10 +55,11 @@ public abstract partial class PeriodicService(
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         WriteWaitTracker.MarkAsBackground();
-        using var timer = new PeriodicTimer(initialDelay ?? interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        using var timer = new JobTimer(initialDelay ?? interval, interval, WakeSignals, time);
+        while (!stoppingToken.IsCancellationRequested)
         {
-            timer.Period = interval;
+            await timer.WaitForTickAsync(stoppingToken);
+            _sleepUntil = null;
             try
             {
                 _problemIfStalled = new(
@@ -59,6 +71,10 @@ public abstract partial class PeriodicService(
                 );
                 await OnTickAsync(stoppingToken);
                 _failureStreak = null;
+                if (_sleepUntil is { } until)
+                {
+                    timer.Sleep(until);
+                }
             }
             catch (Exception exception)
                 when (exception is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
@@ -72,12 +88,13 @@ public abstract partial class PeriodicService(
 
                 // Retry the first failures after a minute instead of the full interval. The status page reports a job
                 // only after three failures, and an hourly job would otherwise take hours to get there.
-                if (count < FailuresBeforeReport && interval > s_retryDelay)
+                var retriesEarly = count < FailuresBeforeReport && interval > s_retryDelay;
+                if (retriesEarly)
                 {
-                    timer.Period = s_retryDelay;
+                    timer.TickAfter(s_retryDelay);
                 }
 
-                LogFailed(logger, exception, timer.Period);
+                LogFailed(logger, exception, retriesEarly ? s_retryDelay : interval);
             }
             finally
             {

@@ -1,8 +1,11 @@
 namespace Actors.Mail;
 
 /// <summary>The mail outbox. It stores one row per recipient, so that each recipient is retried separately.</summary>
-public sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider time)
+public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider time)
 {
+    /// <summary>Wakes the processes that send mail.</summary>
+    public const string SignalName = "mail";
+
     /// <summary>Queues an email durably. Idempotent: an id that was queued before is ignored.</summary>
     /// <exception cref="ArgumentException">The id or the recipients are missing, or an address is invalid.</exception>
     public async ValueTask EnqueueAsync(OutgoingMail mail, CancellationToken cancellationToken)
@@ -36,6 +39,6 @@ public sealed class MailQueue(MailStore store, MailSignal signal, TimeProvider t
             await store.EnqueueAsync($"{mail.Id}>{recipient.ToLowerInvariant()}", payload, now, cancellationToken);
         }
 
-        signal.Raise();
+        signals.Publish(SignalName);
     }
 }

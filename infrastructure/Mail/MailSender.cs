@@ -1,10 +1,12 @@
+using System.Threading.Channels;
+
 namespace Actors.Mail;
 
 /// <summary>Sends due emails from the outbox to the mail server, and schedules retries.</summary>
 internal sealed partial class MailSender(
     MailStore store,
     MailServerProvider mailServer,
-    MailSignal signal,
+    SignalBus signals,
     TimeProvider time,
     ILogger<MailSender> logger,
     MailLayout? layout = null
@@ -16,14 +18,17 @@ internal sealed partial class MailSender(
     // How long this process reserves the emails that it is about to send. It is longer than a batch can take, so that
     // no other process sends them too.
     private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
-    private static readonly TimeSpan s_maxPollInterval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_maxPollInterval = SignalBus.SafetyInterval;
     private static readonly TimeSpan s_mailServerCheckInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly OAuthTokenCache _tokens = new(time);
+    private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        signals[MailQueue.SignalName].Raised += (_, _) => _wakeUps.Writer.TryWrite(true);
+
         // Touch one mail counter, which creates them all. They are then exported as zero before their first increment.
         MailInstruments.Failed.Add(0);
         if (mailServer.Current is { IsSendingEnabled: false } options)
@@ -40,7 +45,7 @@ internal sealed partial class MailSender(
             {
                 if (!mailServer.Current.IsSendingEnabled)
                 {
-                    await signal.WaitAsync(s_mailServerCheckInterval, time, stoppingToken);
+                    await WaitForSignalAsync(s_mailServerCheckInterval, stoppingToken);
                 }
                 else if (await SendDueAsync(stoppingToken) == 0)
                 {
@@ -167,8 +172,19 @@ internal sealed partial class MailSender(
         var wait = await store.GetNextDueTimeAsync(cancellationToken) - now ?? s_maxPollInterval;
         if (wait > TimeSpan.Zero)
         {
-            await signal.WaitAsync(wait < s_maxPollInterval ? wait : s_maxPollInterval, time, cancellationToken);
+            await WaitForSignalAsync(wait < s_maxPollInterval ? wait : s_maxPollInterval, cancellationToken);
         }
+    }
+
+    private async Task WaitForSignalAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        await using var timer = time.CreateTimer(
+            _ => _wakeUps.Writer.TryWrite(true),
+            state: null,
+            timeout,
+            Timeout.InfiniteTimeSpan
+        );
+        await _wakeUps.Reader.ReadAsync(cancellationToken);
     }
 
     /// <summary>Reduces an SMTP response to its status code, because its text can contain email addresses.</summary>

@@ -8,7 +8,7 @@ public static class MailServiceCollectionExtensions
     public static IServiceCollection AddMail(this IServiceCollection services, bool sendsMail = true)
     {
         services.TryAddSingleton<MailServerProvider>();
-        services.AddSingleton<MailSignal>().AddSingleton<MailQueue>().AddSingleton<MailLayout>();
+        services.AddSingleton<MailQueue>().AddSingleton<MailLayout>();
         return sendsMail ? services.AddHostedService<MailSender>() : services;
     }
 }

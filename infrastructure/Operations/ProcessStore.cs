@@ -6,16 +6,20 @@ namespace Actors.Operations;
 /// </summary>
 public sealed class ProcessStore(Tables tables)
 {
-    public async Task WriteAsync(
+    /// <returns>The time of the PostgreSQL server during the write, or null on SQLite.</returns>
+    public async Task<DateTimeOffset?> WriteAsync(
         ProcessInfo process,
         IEnumerable<SettingInfo> settings,
         CancellationToken cancellationToken
-    ) =>
-        await tables.WriteAsync(
-            """
+    )
+    {
+        var returning = tables.IsPostgres ? "CAST(extract(epoch FROM clock_timestamp()) * 1000000 AS bigint)" : "0";
+        var microseconds = await tables.WriteAsync<long>(
+            $"""
             INSERT INTO cluster_process (name, seen_at, info, settings) VALUES (@Name, @SeenAt, @info, @settings)
             ON CONFLICT (name) DO UPDATE
             SET seen_at = excluded.seen_at, info = excluded.info, settings = excluded.settings
+            RETURNING {returning}
             """,
             new
             {
@@ -26,6 +30,8 @@ public sealed class ProcessStore(Tables tables)
             },
             cancellationToken
         );
+        return tables.IsPostgres ? LogPositionCounter.GetTimeAt(microseconds[0]) : null;
+    }
 
     public async Task<IReadOnlyList<ProcessInfo>> ListAsync(CancellationToken cancellationToken) =>
         await tables.ListAsync(
@@ -40,15 +46,6 @@ public sealed class ProcessStore(Tables tables)
             "SELECT settings FROM cluster_process WHERE name = @name",
             new { name = ColumnText.Truncate(name) },
             (string settings) => ColumnTypes.FromJson<SettingInfo[]>(settings),
-            cancellationToken
-        );
-
-    /// <summary>Returns the current time of the PostgreSQL server.</summary>
-    public ValueTask<DateTimeOffset> ReadDatabaseTimeAsync(CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            "SELECT clock_timestamp()",
-            parameters: null,
-            (DateTime utcNow) => new DateTimeOffset(utcNow, TimeSpan.Zero),
             cancellationToken
         );
 

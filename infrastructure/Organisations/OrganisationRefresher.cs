@@ -13,6 +13,8 @@ internal sealed class OrganisationRefresher(
     ILogger<OrganisationRefresher> logger
 ) : PeriodicService(TimeSpan.FromSeconds(3), time, logger), IHostedLifecycleService
 {
+    protected override IEnumerable<Signal> WakeSignals => [tables.Signals[OrganisationStore.SignalName]];
+
     public Task StartingAsync(CancellationToken cancellationToken) => organisation.RefreshAsync(cancellationToken);
 
     public override Task StartAsync(CancellationToken cancellationToken) =>
@@ -29,6 +31,7 @@ internal sealed class OrganisationRefresher(
         try
         {
             await organisation.RefreshAsync(cancellationToken);
+            Sleep();
         }
         catch (DependencyUnavailableException)
         {

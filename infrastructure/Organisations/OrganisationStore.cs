@@ -8,6 +8,9 @@ namespace Actors.Organisations;
 /// </summary>
 public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
 {
+    /// <summary>Published when a setting changes.</summary>
+    internal const string SignalName = "organisation";
+
     private const string DetailsRow = "profile";
     private const string LogoRow = "logo";
     private const string MailServerRow = "mail-server";
@@ -81,7 +84,8 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
 
     // The version is random, because a counter would repeat after a row is deleted or a backup is restored.
     private async Task WriteAsync(string name, byte[] value, string? secret, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName],
             """
             INSERT INTO organisation_setting (name, version, secret, value) VALUES (@name, @version, @secret, @value)
             ON CONFLICT (name) DO UPDATE
@@ -98,7 +102,12 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
         );
 
     private async Task DeleteAsync(string name, CancellationToken cancellationToken) =>
-        await tables.WriteAsync("DELETE FROM organisation_setting WHERE name = @name", new { name }, cancellationToken);
+        await tables.WriteAndSignalAsync(
+            [SignalName],
+            "DELETE FROM organisation_setting WHERE name = @name",
+            new { name },
+            cancellationToken
+        );
 
     private sealed record SettingRow(string Name, string Version, string? Secret, byte[] Value);
 }

@@ -3,6 +3,9 @@ namespace Actors.Outbox;
 /// <summary>Builds the SQL that adds webhook events to the outbox, from which they are delivered later.</summary>
 public static class WebhookOutbox
 {
+    /// <summary>The signal to publish after queuing events or changing a webhook.</summary>
+    public const string SignalName = "webhooks";
+
     /// <summary>
     /// Returns the SQL that queues events for the subscribed webhooks and ignores duplicates. Returns an empty string
     /// if there are no events.

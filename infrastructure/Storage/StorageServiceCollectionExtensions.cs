@@ -78,10 +78,8 @@ public static class StorageServiceCollectionExtensions
                 },
                 provider.GetService<ILogger<PostgresDatabase>>()
             ))
-            .AddSingleton(provider => new OrleansDatabase(
-                PostgresDatabase.Invariant,
-                provider.GetRequiredService<PostgresDatabase>().GrainPool
-            ))
+            .AddSingleton<OrleansDatabase, PostgresOrleansDatabase>()
+            .AddHostedService<PostgresSignalRelay>()
             .AddSingleton<Tables, PostgresTables>()
             .AddSingleton<StorageScrubber>()
             .AddSingleton<MembershipCopyStore>()
@@ -110,6 +108,7 @@ public static class StorageServiceCollectionExtensions
 
     private static IServiceCollection AddSharedStores(this IServiceCollection services) =>
         services
+            .AddSingleton(provider => provider.GetRequiredService<Tables>().Signals)
             .AddSingleton<TokenStore>()
             .AddSingleton<SessionStore>()
             .AddSingleton<StaffAccountStore>()

@@ -32,6 +32,9 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
     public string? WriteProblem => health.Problem;
 
+    /// <summary>The signals that announce writes.</summary>
+    public SignalBus Signals { get; private protected init; } = new();
+
     protected StorageHealth Health => health;
 
     /// <summary>The SQL that tests whether the database is writable. It needs disk space but changes no data.</summary>
@@ -141,6 +144,44 @@ public abstract class Tables(StorageHealth health)
                 cancellationToken
             )
         );
+
+    /// <summary>Writes, and then publishes signals. It also does so after a failure, which can hide a commit.</summary>
+    /// <returns>The number of affected rows.</returns>
+    public async ValueTask<int> WriteAndSignalAsync(
+        string[] signals,
+        string sql,
+        object? parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await WriteAsync(sql, parameters, cancellationToken);
+        }
+        finally
+        {
+            Signals.Publish(signals);
+        }
+    }
+
+    /// <summary>Writes, and then publishes signals. It also does so after a failure, which can hide a commit.</summary>
+    /// <returns>The rows that the statements produce.</returns>
+    public async ValueTask<ImmutableArray<T>> WriteAndSignalAsync<T>(
+        string[] signals,
+        string sql,
+        object? parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await WriteAsync<T>(sql, parameters, cancellationToken);
+        }
+        finally
+        {
+            Signals.Publish(signals);
+        }
+    }
 
     /// <summary>Appends a batch of rows in a single transaction and assigns each row a log position.</summary>
     public abstract ValueTask<AppendResult> InsertAsync(AppendBatch rows);

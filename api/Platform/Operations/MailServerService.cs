@@ -7,7 +7,7 @@ internal sealed class MailServerService(
     OrganisationProvider organisation,
     MailServerProvider mailServer,
     MailOptions configured,
-    MailSignal signal,
+    SignalBus signals,
     MailLayout layout,
     TokenService tokens,
     AuditTrail audit,
@@ -78,7 +78,7 @@ internal sealed class MailServerService(
     {
         await store.SaveMailServerAsync(server, CancellationToken.None);
         var saved = await GetMailServerAsync(caller, CancellationToken.None);
-        signal.Raise();
+        signals.Publish(MailQueue.SignalName);
         return saved;
     }
 

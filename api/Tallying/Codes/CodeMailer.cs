@@ -10,6 +10,7 @@ internal sealed class CodeMailer(
     TicketLookup tickets,
     TicketMailSender sender,
     SkippedItemTracker skipped,
+    SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<CodeMailer> logger
@@ -17,8 +18,18 @@ internal sealed class CodeMailer(
 {
     private const int BatchSize = 100;
 
+    /// <remarks>Unblocking a certificate releases its requested email.</remarks>
+    protected override IEnumerable<Signal> WakeSignals =>
+        [signals[TallySignals.CodeMails], signals[TallySignals.Certificates]];
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
+        if (!await mails.HasUnfinishedAsync(cancellationToken))
+        {
+            Sleep();
+            return;
+        }
+
         await mails.RemoveWithdrawnFromQueueAsync(cancellationToken);
         if (!mailServer.Current.IsSendingEnabled)
         {

@@ -6,6 +6,7 @@ internal sealed class RecordingDeletionJob(
     RecordingDeletionQueue queue,
     BbbServerProvider servers,
     SkippedItemTracker skipped,
+    SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<RecordingDeletionJob> logger,
@@ -17,11 +18,14 @@ internal sealed class RecordingDeletionJob(
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_watchInterval = TimeSpan.FromMinutes(15);
 
+    protected override IEnumerable<Signal> WakeSignals => [signals[RecordingDeletionQueue.SignalName]];
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var names = await queue.ListDueServersAsync(Time.GetUtcNow(), cancellationToken);
         if (names.IsEmpty || recordings is null)
         {
+            Sleep(await queue.FindEarliestDueTimeAsync(cancellationToken));
             return;
         }
 

@@ -5,6 +5,9 @@ namespace Actors.Meetings;
 /// <summary>The pending deletions of recordings. They outlive their meetings, because a server can be down.</summary>
 public sealed class RecordingDeletionQueue(Tables tables) : IRemoteErasures
 {
+    /// <summary>Published when a deletion is queued.</summary>
+    internal const string SignalName = "recording-deletions";
+
     private const string Columns =
         "meeting uuid, server text, started_before bigint, watch_until bigint, is_erasure integer, due_at bigint";
 
@@ -70,7 +73,8 @@ public sealed class RecordingDeletionQueue(Tables tables) : IRemoteErasures
             IsErasure = isErasure ? 1 : 0,
             DueAt = ColumnTypes.ToTicks(dueAt),
         });
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName],
             $"""
             INSERT INTO meeting_recording_deletion ({Tables.GetColumnNames(Columns)})
             SELECT * FROM {tables.JsonRowsSql("@rows", Columns)} WHERE true
@@ -82,6 +86,14 @@ public sealed class RecordingDeletionQueue(Tables tables) : IRemoteErasures
             cancellationToken
         );
     }
+
+    /// <summary>Returns when the first deletion is due, or null if there is none.</summary>
+    internal ValueTask<DateTimeOffset?> FindEarliestDueTimeAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT min(due_at) FROM meeting_recording_deletion",
+            parameters: null,
+            cancellationToken
+        );
 
     /// <summary>Returns the names of the servers that have a due deletion.</summary>
     internal ValueTask<ImmutableArray<string>> ListDueServersAsync(

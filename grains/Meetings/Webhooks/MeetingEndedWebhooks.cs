@@ -70,7 +70,8 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
             [
                 WebhookEvent.Create(EventType, $"{meeting} {data.StartedAt.UtcTicks}", presence.At, data),
             ];
-            await tables.WriteAsync(
+            await tables.WriteAndSignalAsync(
+                [WebhookOutbox.SignalName],
                 $"{WebhookOutbox.BuildInsertSql(tables, events)} DELETE FROM webhook_conference WHERE meeting = @meeting",
                 new { meeting, events = ColumnTypes.ToJson(events) },
                 CancellationToken.None

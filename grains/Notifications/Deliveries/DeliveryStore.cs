@@ -8,6 +8,9 @@ namespace Actors.Notifications;
 /// </summary>
 public sealed class DeliveryStore(Tables tables, TimeProvider time)
 {
+    /// <summary>Published when messages or deliveries are added or finished.</summary>
+    internal const string SignalName = "push";
+
     public const string InfoColumns =
         "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at, last_reason";
 
@@ -67,6 +70,14 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Returns when the first waiting delivery is due, or null if there is none.</summary>
+    internal ValueTask<DateTimeOffset?> FindEarliestDueTimeAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            $"SELECT min(due) FROM push_delivery WHERE {IsWaitingSql}",
+            parameters: null,
+            cancellationToken
+        );
+
     /// <summary>Returns the queues that have due deliveries.</summary>
     /// <remarks>
     /// The recursive query reads one index entry per queue instead of every delivery. It stays fast with long queues.
@@ -112,7 +123,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         const string ResultColumns =
             "id text, to_device text, what smallint, new_state smallint, "
             + "attempt integer, status integer, at bigint, next bigint, reason text";
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName, WebhookOutbox.SignalName],
             $"""
             {WebhookOutbox.BuildInsertSql(tables, events)}
             UPDATE push_delivery SET state = item.new_state, attempts = attempts + item.attempt, due = item.next,
@@ -309,7 +321,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 cancellationToken
             ),
         ];
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName, WebhookOutbox.SignalName],
             $"{WebhookOutbox.BuildInsertSql(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
             new
             {

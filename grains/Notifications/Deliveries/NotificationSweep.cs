@@ -9,12 +9,15 @@ internal sealed class NotificationSweep(
     MessageStore messages,
     DeliveryStore deliveries,
     IOptions<PushOptions> options,
+    SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<NotificationSweep> logger
 ) : ClusterJob(options.Value.SweepInterval, scheduler, time, logger)
 {
     private const int SweepBatchSize = 100;
+
+    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryStore.SignalName]];
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken)
     {
@@ -35,6 +38,18 @@ internal sealed class NotificationSweep(
     private async Task WakeQueuesAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var queues = await deliveries.ListDueQueuesAsync(now, SweepBatchSize, cancellationToken);
+        if (queues.IsEmpty)
+        {
+            // Read the messages first, because a message adds its deliveries before it is finished.
+            DateTimeOffset?[] dueTimes =
+            [
+                await messages.FindEarliestDueTimeAsync(cancellationToken),
+                await deliveries.FindEarliestDueTimeAsync(cancellationToken),
+            ];
+            Sleep(dueTimes.Min());
+            return;
+        }
+
         await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).WakeAsync()))
             .WaitAsync(cancellationToken);
     }

@@ -25,7 +25,8 @@ public sealed class MessageStore(Tables tables)
             .Chunk(RecipientsPerRow)
             .Select((chunk, number) => new { chunk = number, users = JsonSerializer.Serialize(chunk) });
         var chunkRows = tables.JsonRowsSql("@chunks", "chunk integer, users text");
-        var stored = await tables.WriteAsync<MessageRow>(
+        var stored = await tables.WriteAndSignalAsync<MessageRow>(
+            [DeliveryStore.SignalName],
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
@@ -112,6 +113,14 @@ public sealed class MessageStore(Tables tables)
                 progress.Last,
                 progress.IsDone,
             },
+            cancellationToken
+        );
+
+    /// <summary>Returns when the first unfinished message is due, or null if there is none.</summary>
+    internal ValueTask<DateTimeOffset?> FindEarliestDueTimeAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT min(due) FROM push_message WHERE NOT done",
+            parameters: null,
             cancellationToken
         );
 

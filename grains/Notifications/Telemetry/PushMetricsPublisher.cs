@@ -9,11 +9,14 @@ internal sealed class PushMetricsPublisher(
     DeliveryStore deliveries,
     PushInstruments instruments,
     IOptions<PushOptions> options,
+    SignalBus signals,
     TimeProvider time,
     ILogger<PushMetricsPublisher> logger
 ) : PeriodicService(options.Value.SweepInterval, time, logger)
 {
     private const int MaxQueues = 100;
+
+    protected override IEnumerable<Signal> WakeSignals => [signals[DeliveryStore.SignalName]];
 
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(
@@ -25,6 +28,10 @@ internal sealed class PushMetricsPublisher(
     {
         var queues = await deliveries.ListQueueLengthsAsync(Time.GetUtcNow(), MaxQueues, cancellationToken);
         instruments.SetQueueLengths(queues);
+        if (queues.IsEmpty)
+        {
+            Sleep();
+        }
     }
 
     private async Task PublishStatisticsAsync(CancellationToken cancellationToken)

@@ -33,7 +33,8 @@ internal sealed class NotificationStore(Tables tables)
     {
         var insertDeliveries = DeliveryInsertSql.BuildInsertSql(tables, $"NOT EXISTS ({SelectMarkSql})");
         var withdrawReplaced = notification.ReplacementKey is null ? "" : WithdrawReplacedSql;
-        var inserted = await tables.WriteAsync<int>(
+        var inserted = await tables.WriteAndSignalAsync<int>(
+            [DeliveryStore.SignalName],
             $"""
             {withdrawReplaced}
             {insertDeliveries};
@@ -149,7 +150,8 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var before = await tables.WriteAsync<NotificationMark>(
+        var before = await tables.WriteAndSignalAsync<NotificationMark>(
+            [DeliveryStore.SignalName],
             $"""
             {DeliveryInsertSql.BuildInsertSql(tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4

@@ -92,7 +92,8 @@ public sealed class DossierStore(Tables tables)
             snoozed_until = ColumnTypes.ToTicks(alert.SnoozedUntil),
             record = ColumnTypes.ToByteaHex(DossierCodec.Encode(alert)),
         });
-        var rows = await tables.WriteAsync<int>(
+        var rows = await tables.WriteAndSignalAsync<int>(
+            [PermitScheduler.SignalName, WebhookOutbox.SignalName],
             $"""
             {(changed.Version == 1 ? InsertSql : UpdateSql)};
             DELETE FROM permit_alert WHERE key = @key AND {WasWrittenSql};
@@ -291,6 +292,14 @@ public sealed class DossierStore(Tables tables)
 
         return missing;
     }
+
+    /// <summary>Returns when the first dossier is due for evaluation, or null if none will be.</summary>
+    internal ValueTask<DateTimeOffset?> FindEarliestDueTimeAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<DateTimeOffset?>(
+            "SELECT min(next_look) FROM permit_case WHERE next_look IS NOT NULL",
+            parameters: null,
+            cancellationToken
+        );
 
     /// <summary>Returns the keys of the dossiers that are due for evaluation, earliest first.</summary>
     internal ValueTask<ImmutableArray<string>> ListKeysDueForEvaluationAsync(

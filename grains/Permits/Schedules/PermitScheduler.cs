@@ -4,26 +4,37 @@ namespace Actors.Permits;
 internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
+    SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitScheduler> logger
 ) : ClusterJob(s_interval, scheduler, time, logger)
 {
+    /// <summary>Published when a dossier, a source or a run is stored.</summary>
+    internal const string SignalName = "permits";
+
     private const int BatchSize = 2_000;
 
-    /// <summary>A scheduled job or an alert can be this late. A run with nothing to do costs little.</summary>
+    /// <summary>A scheduled job or an alert can be this late.</summary>
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(5);
 
-    protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
-        FanOut.RunStepsAsync(
-            [() => WakeSchedulesAsync(cancellationToken), () => EvaluateDueDossiersAsync(cancellationToken)],
+    protected override IEnumerable<Signal> WakeSignals => [signals[SignalName]];
+
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
+    {
+        var dueTimes = new List<DateTimeOffset?>();
+        await FanOut.RunStepsAsync(
+            [() => WakeSchedulesAsync(dueTimes, cancellationToken), () => EvaluateDueDossiersAsync(cancellationToken)],
             cancellationToken
         );
+        dueTimes.Add(await dossiers.FindEarliestDueTimeAsync(cancellationToken));
+        Sleep(dueTimes.Min());
+    }
 
-    private Task WakeSchedulesAsync(CancellationToken cancellationToken) =>
+    private Task WakeSchedulesAsync(List<DateTimeOffset?> dueTimes, CancellationToken cancellationToken) =>
         FanOut.ForEachSequentiallyAsync(
             PermitJobs.AllJobNames,
-            job => grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken),
+            async job => dueTimes.Add(await grains.GetScheduleGrain(job).WakeAsync().WaitAsync(cancellationToken)),
             cancellationToken
         );
 

@@ -5,7 +5,8 @@ public sealed class ScheduleRunStore(Tables tables)
 {
     /// <summary>Inserts or updates a run.</summary>
     internal async ValueTask WriteAsync(ScheduleRun run, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [PermitScheduler.SignalName],
             """
             INSERT INTO permit_run (id, schedule, started, ended, done, error)
             VALUES (@Id, @Schedule, @Started, @Ended, @Done, @Error)

@@ -41,7 +41,8 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
         DossierMapping mapping,
         CancellationToken cancellationToken
     ) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [PermitScheduler.SignalName],
             """
             INSERT INTO permit_source (name, address, procedure_number, token, mapping)
             VALUES ('source', @address, @procedureNumber, @token, @mapping)

@@ -9,6 +9,9 @@ public interface IWebhookFeed
     /// <summary>What the log holds, as a plural noun for error messages.</summary>
     string ItemName { get; }
 
+    /// <summary>The signal that is published after each commit to the log.</summary>
+    string SignalName { get; }
+
     /// <summary>The prefix of the feed's event types, including its dot.</summary>
     string TypePrefix { get; }
 

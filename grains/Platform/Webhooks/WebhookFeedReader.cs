@@ -1,12 +1,25 @@
+using Actors.Outbox;
+
 namespace Actors.Webhooks;
 
 /// <summary>Copies new events from the feed to one webhook's queue. Each activation has its own instance.</summary>
-internal sealed class WebhookFeedReader(WebhookQueue queue, SkippedItemTracker skipped, IWebhookFeed? feed = null)
+internal sealed class WebhookFeedReader(
+    WebhookQueue queue,
+    SkippedItemTracker skipped,
+    SignalBus signals,
+    IWebhookFeed? feed = null
+)
 {
     private const int BatchSize = 200;
 
     /// <summary>The version of the feed's log when all its rows were last queued.</summary>
     private string? _queuedLogVersion;
+
+    /// <summary>The signals that announce new events, in the outbox or in the feed.</summary>
+    public Signal[] GetSignals() =>
+        feed is null
+            ? [signals[WebhookOutbox.SignalName]]
+            : [signals[WebhookOutbox.SignalName], signals[feed.SignalName]];
 
     public async Task QueueNewEventsAsync(Webhook hook, CancellationToken cancellationToken)
     {

@@ -37,6 +37,7 @@ internal sealed partial class WebhookGrain(
     ];
 
     private readonly CancellationToken _stopping = lifetime.ApplicationStopping;
+    private readonly PollGate _gate = new(time, feed.GetSignals());
     private IGrainTimer? _timer;
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
@@ -56,6 +57,11 @@ internal sealed partial class WebhookGrain(
     /// </summary>
     private async Task QueueAndSendAsync()
     {
+        if (!_gate.ShouldPoll())
+        {
+            return;
+        }
+
         try
         {
             if (await hooks.FindAsync(this.GetId(), _stopping) is not { } hook)
@@ -69,6 +75,7 @@ internal sealed partial class WebhookGrain(
             var isDue = hook.Enabled && (hook.RetryAt is null || hook.RetryAt <= time.GetUtcNow());
             if (!isDue)
             {
+                _gate.Sleep(hook.Enabled ? hook.RetryAt : null);
                 return;
             }
 
@@ -98,6 +105,7 @@ internal sealed partial class WebhookGrain(
         var waiting = await queue.ReadWaitingAsync(hook.Id, BatchSize, _stopping);
         if (waiting.IsEmpty)
         {
+            _gate.Sleep();
             return false;
         }
 

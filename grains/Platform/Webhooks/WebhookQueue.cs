@@ -10,7 +10,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
 
     /// <summary>Queues events for one webhook.</summary>
     public async Task AddAsync(string hook, WebhookEvent[] events, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             WebhookOutbox.BuildInsertSql(tables, events, "webhook.id = @hook"),
             new { hook, events = ColumnTypes.ToJson(events) },
             cancellationToken
@@ -114,7 +115,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     )
     {
         var newState = requeue ? "0" : "CASE state WHEN 0 THEN 2 ELSE state END";
-        var changed = await tables.WriteAsync(
+        var changed = await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"""
             UPDATE webhook_delivery SET state = {newState} WHERE hook = @hook AND id = @id;
             UPDATE webhook SET {WebhookStore.ResetBackoffSql}
@@ -143,7 +145,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     {
         if (feed is not null)
         {
-            await tables.WriteAsync(
+            await tables.WriteAndSignalAsync(
+                [WebhookOutbox.SignalName],
                 "UPDATE webhook SET version = version + 1 WHERE events LIKE @pattern",
                 new { pattern = $"%{feed.TypePrefix}%" },
                 cancellationToken
@@ -169,7 +172,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
     internal async Task DeleteAsync(IEnumerable<long> places, CancellationToken cancellationToken)
     {
         var selected = $"place IN (SELECT item.place FROM {tables.JsonRowsSql("@rows", "place bigint")})";
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"""
             UPDATE webhook SET {WebhookStore.ResetBackoffSql}
             WHERE id IN (SELECT hook FROM webhook_delivery WHERE {selected} AND state = 0 AND attempts > 0);

@@ -1,3 +1,5 @@
+using Actors.Outbox;
+
 namespace Actors.Webhooks;
 
 /// <summary>Stores the registered webhooks. Update methods return false if the webhook does not exist.</summary>
@@ -46,7 +48,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     {
         var canAddSql =
             $"(SELECT count(*) FROM webhook) < {MaxWebhooks} AND NOT EXISTS (SELECT 1 FROM webhook WHERE name = @Name)";
-        var changed = await tables.WriteAsync(
+        var changed = await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"""
             {tables.AdvisoryLockSql(AdvisoryLockId)}
             {BuildSkipFeedSql(canAddSql)}
@@ -67,7 +70,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     {
         var hadNoFeedEventsSql =
             $"EXISTS (SELECT 1 FROM webhook WHERE id = @Id AND events NOT LIKE '%{feed?.TypePrefix}%')";
-        var changed = await tables.WriteAsync(
+        var changed = await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"""
             {BuildSkipFeedSql(hadNoFeedEventsSql)}
             UPDATE webhook SET name = @Name, url = @Url, events = @Events, email = @Email, {ResetBackoffSql}
@@ -80,7 +84,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     }
 
     public async Task<bool> SetEnabledAsync(string id, bool enabled, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             """
             UPDATE webhook SET enabled = @enabled, version = version + 1, failures = 0, retry_at = NULL
             WHERE id = @id
@@ -112,8 +117,12 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
         );
 
     public async Task<bool> ResetBackoffAsync(string id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync($"UPDATE webhook SET {ResetBackoffSql} WHERE id = @id", new { id }, cancellationToken)
-        > 0;
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
+            $"UPDATE webhook SET {ResetBackoffSql} WHERE id = @id",
+            new { id },
+            cancellationToken
+        ) > 0;
 
     /// <summary>
     /// Saves a webhook's failure count, retry time and enabled flag. Does nothing if staff changed the webhook after
@@ -142,7 +151,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
     /// </summary>
     public async Task<bool> DeleteAsync(string id, CancellationToken cancellationToken)
     {
-        var deleted = await tables.WriteAsync(
+        var deleted = await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             "DELETE FROM webhook WHERE id = @id; DELETE FROM webhook_cursor WHERE hook = @id",
             new { id },
             cancellationToken
@@ -191,7 +201,8 @@ public sealed class WebhookStore(Tables tables, SecretCipher cipher, IWebhookFee
         };
 
     private async Task<bool> ChangeAsync(string assignments, object parameters, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"UPDATE webhook SET {assignments}, {ResetBackoffSql} WHERE id = @Id",
             parameters,
             cancellationToken

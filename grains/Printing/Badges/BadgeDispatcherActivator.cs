@@ -7,16 +7,23 @@ namespace Actors.Printing;
 internal sealed class BadgeDispatcherActivator(
     IGrainFactory grains,
     BadgePairingStore pairings,
+    SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<BadgeDispatcherActivator> logger
 ) : ClusterJob(TimeSpan.FromSeconds(5), scheduler, time, logger)
 {
+    protected override IEnumerable<Signal> WakeSignals => [signals[BadgePairingStore.SignalName]];
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         if (await pairings.HasAnyAsync(cancellationToken))
         {
             await grains.GetBadgeDispatcherGrain().WakeAsync().WaitAsync(cancellationToken);
+        }
+        else
+        {
+            Sleep();
         }
     }
 }

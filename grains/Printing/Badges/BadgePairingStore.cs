@@ -5,6 +5,9 @@ namespace Actors.Printing;
 /// <summary>Stores which reader prints its badges at which terminal.</summary>
 public sealed class BadgePairingStore(Tables tables, TimeProvider time)
 {
+    /// <summary>Published when a reader is paired.</summary>
+    internal const string SignalName = "badge-pairings";
+
     /// <summary>
     /// The condition that the terminal and the campaign of the pairing <c>p</c> still exist. It needs the parameter
     /// <c>@now</c>. A pairing ends with either at once, without their deletion having to know about it.
@@ -20,7 +23,8 @@ public sealed class BadgePairingStore(Tables tables, TimeProvider time)
 
     /// <summary>Pairs a reader, or changes its terminal and format.</summary>
     public async Task SaveAsync(BadgePairing pairing, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName],
             $"""
             DELETE FROM print_badge_pairing AS p WHERE p.reader = @Reader AND NOT ({IsActiveSql});
             INSERT INTO print_badge_pairing (reader, campaign, terminal, format, paired_at)
@@ -47,7 +51,8 @@ public sealed class BadgePairingStore(Tables tables, TimeProvider time)
 
     /// <summary>Passes a reader's pairing on to its replacement, unless that has its own. Idempotent.</summary>
     public async Task MoveAsync(Guid reader, Guid replacement, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName],
             """
             INSERT INTO print_badge_pairing (reader, campaign, terminal, format, paired_at)
             SELECT @replacement, campaign, terminal, format, paired_at FROM print_badge_pairing WHERE reader = @reader

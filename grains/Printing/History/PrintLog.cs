@@ -16,7 +16,8 @@ public sealed class PrintLog(Tables tables)
     internal async ValueTask AddAsync(PrintLogEntry entry, CancellationToken cancellationToken)
     {
         WebhookEvent[] events = [PrintWebhookEvents.FromPrint(entry)];
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [WebhookOutbox.SignalName],
             $"""
             {WebhookOutbox.BuildInsertSql(tables, events)}
             INSERT INTO print_fact (id, file, member, terminal, at, sheets)

@@ -141,6 +141,7 @@ public class CertificateStore : IDisposable
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );
+        _tables.Signals.Publish(TallySignals.Certificates);
         return written.IsRowStored;
     }
 

@@ -85,7 +85,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var count = 0;
         foreach (var batch in people.Where(holder => holder.CanBeIssued && holder.Email.Length > 0).Chunk(RowsPerWrite))
         {
-            var requested = await tables.WriteAsync<int>(
+            var requested = await tables.WriteAndSignalAsync<int>(
+                [TallySignals.CodeMails],
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 DELETE FROM mail WHERE id IN (SELECT m.mail FROM (SELECT certificate, entry FROM {rowSource}) r
@@ -151,6 +152,17 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
 
         return count;
     }
+
+    /// <summary>Returns whether any email is in the mail queue, or still has to enter it.</summary>
+    public ValueTask<bool> HasUnfinishedAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"""
+            SELECT EXISTS (SELECT 1 FROM tally_code_mail WHERE state = 1)
+              OR EXISTS (SELECT 1 FROM {MailWithCertificateSql} WHERE {RequestedCondition})
+            """,
+            parameters: null,
+            cancellationToken
+        );
 
     /// <summary>
     /// Returns the next QR code emails that were requested but are not queued yet. Skips an email if the attendee's

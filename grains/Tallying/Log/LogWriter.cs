@@ -90,6 +90,8 @@ internal sealed class LogWriter : IDisposable
         _lastPosition = written.LastPosition;
         _contendedAt = isContended && rows.Count < RowsPerCommit ? startedAt : null;
 
+        _tables.Signals.Publish(TallySignals.Scans);
+
         long?[] positions = [.. written.Positions];
         var stored = rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
             .Where(row => row.Position > 0)

@@ -23,6 +23,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : I
             AND earlier.id < e.id AND earlier.passage = {PassageSql.Entry})
         """;
 
+    public string SignalName => TallySignals.Scans;
+
     public string ItemName => "scans";
 
     public string TypePrefix => "tally.";

@@ -4,21 +4,27 @@ namespace Actors.Storage;
 
 /// <summary>Keeps <see cref="EpochStore.Current"/> up to date, and logs each new epoch.</summary>
 /// <remarks>
-/// On PostgreSQL, it also checks the server every second. An idle process then notices a failover too, and
-/// <see cref="DatabaseRestoreDetector"/> has a recent log position with which to judge it.
+/// On PostgreSQL, it also checks the server within a second of each use, so that <see cref="DatabaseRestoreDetector"/>
+/// has a recent log position with which to judge a failover. An idle process checks after each heartbeat, and when it
+/// loses its connection.
 /// </remarks>
 /// <param name="postgres">The cluster's database, or null for the embedded one.</param>
 internal sealed partial class EpochMonitor(
     EpochStore epochs,
+    SignalBus signals,
     TimeProvider time,
     ILogger<EpochMonitor> logger,
     PostgresDatabase? postgres = null
 ) : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
 {
+    private const string SignalName = "epoch";
+
     /// <summary>A process that starts later than this after an epoch began does not log it.</summary>
     private static readonly TimeSpan s_logPeriod = TimeSpan.FromHours(1);
 
     private DatabaseEpoch? _previous;
+
+    protected override IEnumerable<Signal> WakeSignals => [postgres!.CheckNeeded, signals[SignalName]];
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -37,8 +43,14 @@ internal sealed partial class EpochMonitor(
     {
         try
         {
-            await postgres!.CheckForFailoverAsync(cancellationToken);
-            LogIfNew(await epochs.RefreshAsync(cancellationToken));
+            var storedId = await postgres!.CheckForFailoverAsync(cancellationToken);
+            if (_previous is null || storedId != _previous.Id)
+            {
+                LogIfNew(await epochs.RefreshAsync(cancellationToken));
+                signals.Publish(SignalName);
+            }
+
+            Sleep();
         }
         catch (DependencyUnavailableException exception)
         {

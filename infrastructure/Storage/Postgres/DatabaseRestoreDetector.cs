@@ -7,7 +7,7 @@ namespace Actors.Storage;
 /// Detects that the PostgreSQL database was replaced, restored or failed over, and starts a new epoch (ADR 67).
 /// </summary>
 /// <remarks>
-/// Each new connection, and <see cref="EpochMonitor"/> every second, compares the server's state with the previous one.
+/// Each new connection and each run of <see cref="EpochMonitor"/> compares the server's state with the previous one.
 /// If the database may have lost a write, all further access is rejected, because this process's memory may be ahead of
 /// it.
 /// </remarks>
@@ -47,7 +47,8 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
     }
 
     /// <summary>Throws if the database may have lost a write since the previous check.</summary>
-    public async Task CheckAsync(NpgsqlConnection connection)
+    /// <returns>The current state, or null before <see cref="Initialize"/>.</returns>
+    public async Task<PostgresState?> CheckAsync(NpgsqlConnection connection)
     {
         ThrowIfReplaced();
 
@@ -55,7 +56,7 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
         // this one's result, which would then look like a restore.
         if (Volatile.Read(ref _lastState) is not { } previous)
         {
-            return;
+            return null;
         }
 
         try
@@ -67,6 +68,7 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
             }
 
             Interlocked.CompareExchange(ref _lastState, current, previous);
+            return current;
         }
         catch (DatabaseRestoredException exception)
         {

@@ -48,6 +48,7 @@ public sealed partial class PostgresDatabase : IDisposable
             _guard
         );
         GrainPool = PostgresSetup.Build(options with { MaxConnections = GrainPoolSize }, _guard);
+        ListenerPool = PostgresSetup.Build(options with { MaxConnections = 1 }, _guard);
         MembershipPool = PostgresSetup.Build(
             options with
             {
@@ -82,6 +83,12 @@ public sealed partial class PostgresDatabase : IDisposable
     /// <summary>The pool for the Orleans membership table, which must not queue behind other queries.</summary>
     public NpgsqlDataSource MembershipPool { get; }
 
+    /// <summary>The connection on which <see cref="PostgresSignalRelay"/> waits.</summary>
+    internal NpgsqlDataSource ListenerPool { get; }
+
+    /// <summary>Wakes <see cref="EpochMonitor"/> on a write, a request's read or a lost connection.</summary>
+    internal Signal CheckNeeded { get; } = new();
+
     public void ThrowIfReplaced() => _guard.ThrowIfReplaced();
 
     /// <summary>
@@ -98,15 +105,17 @@ public sealed partial class PostgresDatabase : IDisposable
     /// Checks the server's state. After a failover, it either starts a new epoch or, if writes may be lost, starts
     /// shutting down the process.
     /// </summary>
+    /// <returns>The ID of the current epoch, or null if a new one may just have begun.</returns>
     /// <exception cref="DependencyUnavailableException">The database is unavailable or was replaced.</exception>
-    internal async Task CheckForFailoverAsync(CancellationToken cancellationToken)
+    internal async Task<Guid?> CheckForFailoverAsync(CancellationToken cancellationToken)
     {
         ThrowIfReplaced();
         try
         {
             await using var connection = await TablePool.OpenConnectionAsync(cancellationToken);
-            await _guard.CheckAsync(connection);
+            var state = await _guard.CheckAsync(connection);
             await _guard.RecordFailoverAsync(connection);
+            return state?.FindNewEpochReason() is null ? state?.EpochId : null;
         }
         catch (Exception exception)
             when (exception is NpgsqlException or IOException or TimeoutException or SocketException)
@@ -125,6 +134,7 @@ public sealed partial class PostgresDatabase : IDisposable
     {
         BatchPool.Dispose();
         GrainPool.Dispose();
+        ListenerPool.Dispose();
         MembershipPool.Dispose();
         TablePool.Dispose();
     }

@@ -14,6 +14,7 @@ namespace Actors.Storage;
 /// </param>
 /// <param name="IsSynchronous">Whether commits wait for a standby.</param>
 /// <param name="StoredLocation">The <see cref="Location"/> of the current epoch, or null if none is stored yet.</param>
+/// <param name="EpochId">The <see cref="DatabaseEpoch.Id"/> of the newest stored epoch.</param>
 internal sealed record PostgresState(
     Guid Id,
     long Counter,
@@ -22,7 +23,8 @@ internal sealed record PostgresState(
     long Flushed,
     long? Replayed,
     bool IsSynchronous,
-    string? StoredLocation
+    string? StoredLocation,
+    Guid EpochId
 )
 {
     // Use the WAL flush position, not the insert position. An ordinary crash can move the insert position back, which
@@ -36,7 +38,9 @@ internal sealed record PostgresState(
             (pg_last_wal_replay_lsn() - '0/0')::bigint AS replayed,
             current_setting('synchronous_standby_names') <> ''
                 AND current_setting('synchronous_commit') NOT IN ('local', 'off') AS IsSynchronous,
-            g.location AS StoredLocation
+            g.location AS StoredLocation,
+            coalesce((SELECT id FROM storage_epoch ORDER BY number DESC LIMIT 1),
+                '00000000-0000-0000-0000-000000000000') AS EpochId
         FROM storage_generation g
         """;
 

@@ -23,7 +23,10 @@ internal sealed class PostgresTables : Tables, IDisposable
 
     public PostgresTables(PostgresDatabase database)
         : this(database, database.TablePool, PostgresDatabase.TablePoolSize) =>
-        _forBatches = new PostgresTables(database, database.BatchPool, PostgresDatabase.BatchPoolSize);
+        _forBatches = new PostgresTables(database, database.BatchPool, PostgresDatabase.BatchPoolSize)
+        {
+            Signals = Signals,
+        };
 
     private PostgresTables(PostgresDatabase database, NpgsqlDataSource source, int connections)
         : base(database.Health)
@@ -128,6 +131,11 @@ internal sealed class PostgresTables : Tables, IDisposable
         await WithConnectionSlotAsync(
             async () =>
             {
+                if (!WriteWaitTracker.IsBackground)
+                {
+                    _database.CheckNeeded.RaiseLocally();
+                }
+
                 for (var attempt = 1; ; attempt++)
                 {
                     // A failure to open is not retried, because it means that the database is unreachable.
@@ -168,6 +176,10 @@ internal sealed class PostgresTables : Tables, IDisposable
         {
             Health.Report(exception.Message);
             throw;
+        }
+        finally
+        {
+            _database.CheckNeeded.RaiseLocally();
         }
     }
 

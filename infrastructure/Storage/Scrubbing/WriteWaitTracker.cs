@@ -9,6 +9,9 @@ internal sealed class WriteWaitTracker(TimeProvider time)
 
     private long _firstWriteAt = NoWrite;
 
+    /// <summary>Whether the caller is a background job rather than a request.</summary>
+    public static bool IsBackground => s_isBackground.Value;
+
     /// <summary>The time since the first write after <see cref="Reset"/> arrived, or zero if none has.</summary>
     public TimeSpan LongestWait
     {

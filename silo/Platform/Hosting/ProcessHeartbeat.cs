@@ -21,9 +21,14 @@ public sealed partial class ProcessHeartbeat(
     ILogger<ProcessHeartbeat> logger
 ) : PeriodicService(ProcessInfo.HeartbeatInterval, time, logger, initialDelay: TimeSpan.FromMilliseconds(100))
 {
+    /// <summary>A predecessor is recognised during the first heartbeats. Other rows take days to expire.</summary>
+    private const int InitialCleanUps = 6;
+    private const int HeartbeatsPerCleanUp = 60;
+
     private static readonly TimeSpan s_staleRetention = TimeSpan.FromDays(7);
     private DateTimeOffset _startedAt;
     private double _clockAheadSeconds;
+    private long _heartbeatCount;
 
     public static void Register(IServiceCollection services, ProcessRole role) =>
         services
@@ -69,16 +74,35 @@ public sealed partial class ProcessHeartbeat(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
+        var reportedSkew = _clockAheadSeconds;
+        await WriteAsync(cancellationToken);
+        if (Math.Abs(_clockAheadSeconds - reportedSkew) >= 1)
+        {
+            // The row has the skew that the previous heartbeat measured.
+            await WriteAsync(cancellationToken);
+        }
+
+        _heartbeatCount++;
+        if (_heartbeatCount <= InitialCleanUps || _heartbeatCount % HeartbeatsPerCleanUp == 0)
+        {
+            await DeleteStaleProcessesAsync(cancellationToken);
+        }
+    }
+
+    private async Task WriteAsync(CancellationToken cancellationToken)
+    {
         // Measure the clock skew. The database reads its clock at some point between "before" and "after". If its time
         // lies in that range, assume no skew, so that a slow response does not look like a clock error.
         var before = Time.GetUtcNow();
-        var database = await store.ReadDatabaseTimeAsync(cancellationToken);
+        var database = await store.WriteAsync(GetProcessInfo(), settings.All, cancellationToken) ?? before;
         var after = Time.GetUtcNow();
         _clockAheadSeconds =
             database < before ? (before - database).TotalSeconds : Math.Min(0, (after - database).TotalSeconds);
-        var self = GetProcessInfo();
-        await store.WriteAsync(self, settings.All, cancellationToken);
+    }
 
+    private async Task DeleteStaleProcessesAsync(CancellationToken cancellationToken)
+    {
+        var self = GetProcessInfo();
         var processes = await store.ListAsync(cancellationToken);
         var stale = processes.Where(other => self.IsRestartOf(other) || self.SeenAt - other.SeenAt > s_staleRetention);
         foreach (var process in stale)

@@ -121,6 +121,11 @@ public static class SiloHosting
         silo.Services.AllowExceptionSerialization();
         silo.AddIncomingGrainCallFilter<EmptyActivationLimiter>();
         silo.AddMemoryLimits();
+
+        // By default, every silo sends its load to every other silo each second, even when the cluster is idle.
+        silo.Configure<Orleans.Configuration.DeploymentLoadPublisherOptions>(load =>
+            load.DeploymentLoadPublisherRefreshTime = TimeSpan.FromSeconds(10)
+        );
         silo.Services.AddSingleton<IJobLeader, SiloJobLeader>().AddSingleton<JobScheduler>();
         silo.Services.AddSiloServices(modules);
         silo.Services.AddGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, (services, _) =>

@@ -14,7 +14,7 @@ public sealed class InvitationTests : IDisposable
 
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
-    private readonly MailSignal _signal = new();
+    private readonly SignalBus _signals = new();
     private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
 
     [Fact]
@@ -194,7 +194,7 @@ public sealed class InvitationTests : IDisposable
 
     private InvitationSender CreateInvitationSender() =>
         new(
-            new MailQueue(_store, _signal, _time),
+            new MailQueue(_store, _signals, _time),
             MailServerProvider.Fixed(new MailOptions { From = "Le guichet <counter@example.org>" }),
             Options.Create(new PublicOptions())
         );
@@ -213,7 +213,7 @@ public sealed class InvitationTests : IDisposable
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
-            _signal,
+            _signals,
             _time,
             NullLogger<MailSender>.Instance,
             new MailLayout(Actors.Organisations.OrganisationProvider.Fixed(new()))

@@ -10,7 +10,7 @@ public sealed class PermitMailsTests : IDisposable
 {
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly TestClock _time = new();
-    private readonly MailSignal _signal = new();
+    private readonly SignalBus _signals = new();
     private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
     private readonly DossierSourceStore _source = TestStorage.CreateStore<DossierSourceStore>();
     private readonly PermitOptions _options = new();
@@ -228,7 +228,7 @@ public sealed class PermitMailsTests : IDisposable
 
     private PermitMailer Mails =>
         new(
-            new MailQueue(_store, _signal, _time),
+            new MailQueue(_store, _signals, _time),
             new MailTemplates(new MailOptions()),
             _source,
             new DossierLinkProvider(_source, Microsoft.Extensions.Options.Options.Create(_options)),
@@ -259,7 +259,7 @@ public sealed class PermitMailsTests : IDisposable
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
-            _signal,
+            _signals,
             _time,
             NullLogger<MailSender>.Instance
         );

@@ -7,7 +7,7 @@ public sealed class MailSenderTests : IDisposable
     private static readonly object s_smtpCredentials = new { user = "actors", password = "pass word" };
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
-    private readonly MailSignal _signal = new();
+    private readonly SignalBus _signals = new();
     private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -229,14 +229,14 @@ public sealed class MailSenderTests : IDisposable
         };
 
     private Task QueueAsync(OutgoingMail mail) =>
-        new MailQueue(_store, _signal, _time).EnqueueAsync(mail, Cancellation).AsTask();
+        new MailQueue(_store, _signals, _time).EnqueueAsync(mail, Cancellation).AsTask();
 
     private async Task<int> SendDueMailsAsync(MailOptions options)
     {
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
-            _signal,
+            _signals,
             _time,
             NullLogger<MailSender>.Instance
         );

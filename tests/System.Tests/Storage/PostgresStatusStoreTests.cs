@@ -9,8 +9,10 @@ public sealed class PostgresStatusStoreTests : StatusStoreConformance<PostgresHa
     public async Task ReadClock_OnThisMachine_ReturnsTheCurrentTime()
     {
         var before = TimeProvider.System.GetUtcNow();
+        var seenAt = Storage.Clock.GetUtcNow();
+        var process = new ProcessInfo("silo-1", ProcessRole.Silo, "host", "data", "2.0.0", seenAt, seenAt, 0, 0, false);
 
-        var clock = await Storage.GetService<ProcessStore>().ReadDatabaseTimeAsync(Cancellation);
+        var clock = Assert.NotNull(await Storage.GetService<ProcessStore>().WriteAsync(process, [], Cancellation));
 
         Assert.InRange(clock, before.AddMinutes(-1), TimeProvider.System.GetUtcNow().AddMinutes(1));
     }

@@ -3,6 +3,9 @@ namespace Actors.Privacy;
 /// <summary>Stores the requests to erase records, and their progress. A job in a silo carries them out.</summary>
 public sealed class ErasureStore(Tables tables, TimeProvider time)
 {
+    /// <summary>Published when an erasure is requested.</summary>
+    internal const string SignalName = "erasures";
+
     /// <summary>The number of consecutive failures from which staff are warned.</summary>
     public const int FailuresBeforeWarning = 3;
 
@@ -25,7 +28,8 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
     /// completed, it becomes pending again. It gets a new time only if the record had already been erased.
     /// </summary>
     public async Task RequestAsync(string kind, string id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
+        await tables.WriteAndSignalAsync(
+            [SignalName],
             """
             INSERT INTO erasure (kind, fingerprint, record_id, requested_at) VALUES (@kind, @fingerprint, @id, @now)
             ON CONFLICT (kind, fingerprint) DO UPDATE
@@ -64,6 +68,13 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
             WHERE completed_at IS NULL AND (attempts >= @failures OR erased_at < @overdue)
             """,
             new { failures = FailuresBeforeWarning, overdue = time.GetUtcNow() - s_maxScrubDelay },
+            cancellationToken
+        );
+
+    internal ValueTask<bool> HasPendingAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT EXISTS (SELECT 1 FROM erasure WHERE completed_at IS NULL)",
+            parameters: null,
             cancellationToken
         );
 
