@@ -8,15 +8,12 @@ namespace Actors.Storage;
 /// </remarks>
 public static class PartitionedLog
 {
-    /// <summary>Selects the highest position of any partition. Later rows of others can have lower ones.</summary>
-    public const string SelectHighestSql = $"SELECT max(place) FROM log_head WHERE {IsAnyCounterSql}";
-
     /// <summary>Selects a text that changes with every commit to the log.</summary>
     public const string SelectVersionSql = $"SELECT CAST(sum(place) AS text) FROM log_head WHERE {IsAnyCounterSql}";
 
     /// <summary>Merges the counters into the one of SQLite. Nothing else may use the database meanwhile.</summary>
     internal const string JoinSql = $"""
-        UPDATE log_head SET place = ({SelectHighestSql}) WHERE name = 'log';
+        UPDATE log_head SET place = (SELECT max(place) FROM log_head WHERE {IsAnyCounterSql}) WHERE name = 'log';
         DELETE FROM log_head WHERE {IsPartitionCounterSql}
         """;
 

@@ -14,21 +14,6 @@ public sealed class AttendanceBacklog(Tables tables)
           FROM found WHERE found.campaign IS NOT NULL)
         """;
 
-    /// <summary>
-    /// Returns the positions of the newest scan and the newest certificate change, across all campaigns.
-    /// </summary>
-    internal async Task<NewestPositions> GetNewestPositionsAsync(CancellationToken cancellationToken) =>
-        (
-            await tables.ListAsync<NewestPositions>(
-                $"""
-                SELECT ({TallyCounters.Certificates.SelectSql}) AS change,
-                  ({PartitionedLog.SelectHighestSql}) AS position, ({PartitionedLog.SelectVersionSql}) AS log_version
-                """,
-                parameters: null,
-                cancellationToken
-            )
-        ).Single();
-
     /// <summary>Returns the campaigns whose lists of attendees and conflicts are not up to date.</summary>
     internal ValueTask<ImmutableArray<string>> ListOutdatedCampaignsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<string>(
@@ -44,16 +29,10 @@ public sealed class AttendanceBacklog(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Counts the scans of all campaigns after a log position, up to <paramref name="limit"/>.</summary>
-    internal ValueTask<long> CountScansAsync(long after, int limit, CancellationToken cancellationToken) =>
-        tables.FindAsync<long>(
-            $"""
-            {WithCampaignsSql}
-            SELECT count(*) FROM (
-              SELECT 1 FROM found CROSS JOIN tally_event e
-              WHERE e.campaign = found.campaign AND e.id > @after LIMIT @limit) AS scans
-            """,
-            new { after, limit },
+    internal ValueTask<bool> IsDeletedAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            $"SELECT {CampaignLifecycleStore.IsDeletedSql("@campaign")}",
+            new { campaign },
             cancellationToken
         );
 

@@ -1,89 +1,109 @@
 namespace Actors.Tallying;
 
-/// <summary>Keeps the lists of attendees and conflicts of all campaigns up to date in the background.</summary>
+/// <summary>Keeps the lists of attendees and conflicts up to date in the background.</summary>
 /// <remarks>
-/// The job polls, because notifying it would slow down scans. If nothing has changed, a run reads only the counters.
+/// Each silo indexes the campaigns that it has written to. The leader also sweeps all campaigns now and then, for the
+/// changes that a stopped silo has left.
 /// </remarks>
 internal sealed class AttendanceIndexer(
     AttendanceIndex index,
     AttendanceBacklog backlog,
-    JobScheduler scheduler,
+    ChangedCampaigns changed,
+    IJobLeader leader,
+    SignalBus signals,
     TimeProvider time,
     ILogger<AttendanceIndexer> logger
-) : ClusterJob(Interval, scheduler, time, logger)
+) : PeriodicService(Interval, time, logger)
 {
-    private readonly ScanBurstDetector _burstDetector = new(backlog, time);
+    private readonly ScanBurstDetector _burstDetector = new(changed, time);
 
     /// <summary>The unfinished updates by campaign. The next run continues them.</summary>
     private readonly Dictionary<string, AttendanceUpdate> _updates = new(StringComparer.Ordinal);
 
-    /// <summary>The positions of the newest scan and certificate change when all lists were last up to date.</summary>
-    private NewestPositions? _indexedPositions;
+    private long? _sweptAt;
 
     public static TimeSpan Interval { get; } = TimeSpan.FromSeconds(2);
+
+    public static TimeSpan SweepInterval { get; } = TimeSpan.FromMinutes(10);
+
+    protected override IEnumerable<Signal> WakeSignals =>
+        [signals[TallySignals.Scans], signals[TallySignals.Certificates]];
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var startedAt = Time.GetTimestamp();
-        var head = await backlog.GetNewestPositionsAsync(cancellationToken);
-        if (await _burstDetector.IsBurstAsync(head.Position, cancellationToken) || head == _indexedPositions)
-        {
-            return;
-        }
+        await SweepIfDueAsync(cancellationToken);
 
-        var campaigns = (await backlog.ListOutdatedCampaignsAsync(cancellationToken)).ToList();
-        foreach (var finishedElsewhere in _updates.Keys.Except(campaigns, StringComparer.Ordinal).ToList())
-        {
-            _updates.Remove(finishedElsewhere);
-        }
-
-        if (campaigns.Count == 0)
-        {
-            _indexedPositions = head;
-            return;
-        }
+        // An unfinished update does not include later scans, so its campaign needs another one afterwards.
+        var due = changed.TakeDue();
+        changed.Add(due.Where(_updates.ContainsKey));
+        var campaigns = due.Union(_updates.Keys, StringComparer.Ordinal).ToList();
 
         // Index one batch per campaign in turn, so that a large or failing campaign does not delay the others. Stop
-        // after one interval, so that the next run can pick up other campaigns that have changed. Check for a burst
-        // before every batch, because one round over many campaigns can take seconds.
+        // after one interval, so that the next run can pick up other campaigns that have changed.
         var calls = new FanOut(limit: 1);
         do
         {
             await calls.RunAsync(
                 campaigns,
-                async campaign =>
-                    !await IsBurstAsync(cancellationToken) && await IndexNextBatchAsync(campaign, cancellationToken),
+                campaign => IndexNextBatchAsync(campaign, cancellationToken),
                 cancellationToken
             );
-            campaigns = [.. _updates.Keys];
-        } while (
-            campaigns.Count > 0 && Time.GetElapsedTime(startedAt) < Interval && !await IsBurstAsync(cancellationToken)
-        );
+
+            // Two writers discard each other's batches, so the one that has lost waits for the next run.
+            campaigns = [.. _updates.Values.Where(update => update.HasWrittenBatch).Select(update => update.Campaign)];
+        } while (!_burstDetector.IsBurst() && campaigns.Count > 0 && Time.GetElapsedTime(startedAt) < Interval);
 
         calls.GetCountOrThrow();
+        if (_updates.Count == 0 && changed.IsEmpty)
+        {
+            Sleep();
+        }
     }
 
-    private async Task<bool> IsBurstAsync(CancellationToken cancellationToken)
+    private async Task SweepIfDueAsync(CancellationToken cancellationToken)
     {
-        var head = await backlog.GetNewestPositionsAsync(cancellationToken);
-        return await _burstDetector.IsBurstAsync(head.Position, cancellationToken);
+        var isDue = _sweptAt is not { } last || Time.GetElapsedTime(last) >= SweepInterval;
+        if (isDue && await leader.IsLeaderAsync(nameof(AttendanceIndexer), cancellationToken))
+        {
+            changed.Add(await backlog.ListOutdatedCampaignsAsync(cancellationToken));
+            _sweptAt = Time.GetTimestamp();
+        }
     }
 
-    /// <summary>Indexes one batch, and returns whether the campaign's lists are now up to date.</summary>
+    /// <summary>Indexes one batch, and returns whether the campaign's update is finished.</summary>
     private async Task<bool> IndexNextBatchAsync(string campaign, CancellationToken cancellationToken)
     {
-        // Put the update back into _updates only if the batch succeeds. A failing campaign then waits for the next run.
-        if (!_updates.Remove(campaign, out var update))
+        // Check before every batch, because one round over many campaigns can take seconds.
+        if (_burstDetector.IsBurst())
         {
-            update = await index.StartUpdateAsync(campaign, cancellationToken);
+            changed.Add(campaign);
+            return false;
         }
 
-        var isFinished = await index.IndexNextBatchAsync(update, cancellationToken);
-        if (!isFinished)
+        try
         {
-            _updates.Add(campaign, update);
-        }
+            if (!_updates.Remove(campaign, out var update))
+            {
+                update = await index.StartUpdateAsync(campaign, cancellationToken);
+            }
 
-        return isFinished;
+            // The writer refuses every batch of a deleted campaign.
+            var isFinished =
+                await index.IndexNextBatchAsync(update, cancellationToken)
+                || (!update.HasWrittenBatch && await backlog.IsDeletedAsync(campaign, cancellationToken));
+            if (!isFinished)
+            {
+                _updates.Add(campaign, update);
+            }
+
+            return isFinished;
+        }
+        catch
+        {
+            // A failing campaign waits for the next run.
+            changed.Add(campaign);
+            throw;
+        }
     }
 }

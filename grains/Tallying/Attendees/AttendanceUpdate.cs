@@ -7,6 +7,9 @@ namespace Actors.Tallying;
 /// <param name="endPosition">The log position of the campaign's last scan when the update started.</param>
 internal sealed class AttendanceUpdate(string campaign, long endPosition)
 {
+    /// <summary>A scan writes less than a changed certificate, and needs no history.</summary>
+    public const int InitialScanBatchSize = 100;
+
     /// <summary>Batches start small because, on SQLite, new scans must wait while a batch is written.</summary>
     private const int SmallBatchSize = 25;
     private const int MaxSmallBatches = 40;
@@ -33,8 +36,10 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     public int ChangeBatchSize { get; private set; } = SmallBatchSize;
 
     /// <summary>The maximum number of scanned certificates in the next batch.</summary>
-    public int ScanBatchSize =>
-        _batchCount < MaxSmallBatches ? Math.Min(SmallBatchSize, ChangeBatchSize) : ChangeBatchSize;
+    public int ScanBatchSize { get; private set; } = InitialScanBatchSize;
+
+    /// <summary>Whether the last batch was written. It is not if another update has moved the cursor first.</summary>
+    public bool HasWrittenBatch { get; private set; }
 
     /// <summary>
     /// Returns whether this update has indexed the certificate from its whole history. If so, the tables already
@@ -45,6 +50,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     /// <summary>Records the cursor from which the next batch starts.</summary>
     public void StartBatch(AttendanceCursor from)
     {
+        HasWrittenBatch = false;
         if (from != _lastCursor)
         {
             // Another update has written a batch. It may have applied an old scan again, and then the scans that follow
@@ -57,6 +63,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     public void RecordIndexedBatch(AttendanceCursor to, List<AttendeeChange> changes)
     {
         _lastCursor = to;
+        HasWrittenBatch = true;
         _batchCount++;
         foreach (var attendee in changes.Where(change => change.IsRebuild).Select(change => change.Attendee))
         {
@@ -67,6 +74,8 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
         {
             var rowsPerAttendee = 1 + changes.Average(change => change.Attendee.Rows.Count);
             ChangeBatchSize = Math.Clamp((int)(TargetRowsPerBatch / rowsPerAttendee), 1, LargeBatchSize);
+            ScanBatchSize =
+                _batchCount < MaxSmallBatches ? Math.Min(InitialScanBatchSize, ChangeBatchSize) : ChangeBatchSize;
         }
     }
 }

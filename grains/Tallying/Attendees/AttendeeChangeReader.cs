@@ -73,7 +73,8 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
 
         try
         {
-            var rows = scans.Select(scan => scan.ToTallyRow()).ToList();
+            // Only the newest state is needed, so do not parse that of each row.
+            var rows = scans.Select(scan => (scan with { State = null }).ToTallyRow()).ToList();
 
             // On a replacement, the conflict of a copied entry may have been resolved under the ID of the original.
             var needsHistory = rows.Exists(row =>

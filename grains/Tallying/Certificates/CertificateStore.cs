@@ -12,14 +12,16 @@ public class CertificateStore : IDisposable
     internal static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Tables _tables;
+    private readonly ChangedCampaigns _changed;
     private readonly TimeProvider _time;
     private readonly string _lookupSql;
     private readonly Batcher<Guid, StoredCertificate> _readBatcher;
     private readonly Batcher<PendingWrite, bool> _writeBatcher;
 
-    public CertificateStore(Tables tables, TimeProvider time)
+    public CertificateStore(Tables tables, ChangedCampaigns changed, TimeProvider time)
     {
         _tables = tables;
+        _changed = changed;
         _time = time;
         _lookupSql = $"""
             SELECT item.certificate, {CertificateRow.OuterJoinColumns}, newest.number, newest.state
@@ -141,6 +143,7 @@ public class CertificateStore : IDisposable
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );
+        _changed.Add(rows.Select(row => row.Certificate.Campaign));
         _tables.Signals.Publish(TallySignals.Certificates);
         return written.IsRowStored;
     }

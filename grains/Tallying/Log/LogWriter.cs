@@ -14,6 +14,7 @@ internal sealed class LogWriter : IDisposable
     private readonly string? _campaign;
     private readonly Tables _tables;
     private readonly LogTailCache _tails;
+    private readonly ChangedCampaigns _changed;
     private readonly TimeProvider _time;
     private readonly Batcher<(TallyRow Row, object?[] Values), long?> _batcher;
 
@@ -25,11 +26,12 @@ internal sealed class LogWriter : IDisposable
     private long? _contendedAt;
 
     /// <param name="campaign">The campaign of all the rows, or null if the writer serves every campaign.</param>
-    public LogWriter(string? campaign, Tables tables, LogTailCache tails, TimeProvider time)
+    public LogWriter(string? campaign, Tables tables, LogTailCache tails, ChangedCampaigns changed, TimeProvider time)
     {
         _campaign = campaign;
         _tables = tables;
         _tails = tails;
+        _changed = changed;
         _time = time;
         _batcher = new(WriteAsync, RowsPerCommit, WaitForIntervalAsync);
     }
@@ -90,8 +92,6 @@ internal sealed class LogWriter : IDisposable
         _lastPosition = written.LastPosition;
         _contendedAt = isContended && rows.Count < RowsPerCommit ? startedAt : null;
 
-        _tables.Signals.Publish(TallySignals.Scans);
-
         long?[] positions = [.. written.Positions];
         var stored = rows.Zip(positions, (row, position) => row.Row with { Position = position ?? 0 })
             .Where(row => row.Position > 0)
@@ -99,8 +99,10 @@ internal sealed class LogWriter : IDisposable
         foreach (var campaign in stored)
         {
             _tails.AddOwnRows(campaign.Key, _ownRowsStart, [.. campaign]);
+            _changed.AddScans(campaign.Key, campaign.Count());
         }
 
+        _tables.Signals.Publish(TallySignals.Scans);
         return positions;
     }
 }

@@ -42,14 +42,16 @@ internal sealed class TallyLog : ITallyLog, IDisposable
     private static readonly ConditionalWeakTable<AdmissionState, string> s_stateJson = [];
 
     private readonly Tables _tables;
+    private readonly ChangedCampaigns _changed;
     private readonly TimeProvider _time;
     private readonly LogTailCache _tails;
     private readonly ConcurrentDictionary<string, LogWriter> _writers = new(StringComparer.Ordinal);
     private readonly Lock _createLock = new();
 
-    public TallyLog(Tables tables, TimeProvider time)
+    public TallyLog(Tables tables, ChangedCampaigns changed, TimeProvider time)
     {
         _tables = tables;
+        _changed = changed;
         _time = time;
         _tails = new(tables, time, LogTailCache.GetMaxRows(MemoryBudget.ForCurrentProcess()));
     }
@@ -188,7 +190,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         {
             if (!_writers.TryGetValue(key, out var writer))
             {
-                writer = new LogWriter(ownCampaign, _tables, _tails, _time);
+                writer = new LogWriter(ownCampaign, _tables, _tails, _changed, _time);
                 _writers[key] = writer;
             }
 

@@ -68,8 +68,6 @@ public sealed class LogOrderTests : IDisposable
         _storage.Clock.Advance(TimeSpan.FromHours(1));
         var early = await EnterAsync("fast");
         Assert.Equal(early.Certificate, Assert.Single(await QueueScansAsync()));
-        var backlog = _storage.GetService<AttendanceBacklog>();
-        var indexed = await backlog.GetNewestPositionsAsync(Cancellation);
         var logVersion = await _storage.GetService<IWebhookFeed>().GetLogVersionAsync(Cancellation);
 
         _storage.Clock.AdjustTime(now);
@@ -77,7 +75,8 @@ public sealed class LogOrderTests : IDisposable
 
         Assert.True(late.Position < early.Position);
         Assert.NotEqual(logVersion, await _storage.GetService<IWebhookFeed>().GetLogVersionAsync(Cancellation));
-        Assert.NotEqual(indexed, await backlog.GetNewestPositionsAsync(Cancellation));
+        _storage.Clock.Advance(ChangedCampaigns.MaxScanDelay);
+        Assert.Contains("slow", _storage.GetService<ChangedCampaigns>().TakeDue());
         Assert.Equal(late.Certificate, Assert.Single(await QueueScansAsync()));
     }
 

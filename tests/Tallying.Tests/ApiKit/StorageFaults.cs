@@ -116,8 +116,12 @@ internal sealed class StorageFaults : GrainStateFaults
         }
     }
 
-    private sealed class FaultyCertificateStore(Tables tables, TimeProvider time, StorageFaults faults)
-        : CertificateStore(tables, time)
+    private sealed class FaultyCertificateStore(
+        Tables tables,
+        ChangedCampaigns changed,
+        TimeProvider time,
+        StorageFaults faults
+    ) : CertificateStore(tables, changed, time)
     {
         public override Task<StoredCertificate> FindAsync(Guid certificate)
         {

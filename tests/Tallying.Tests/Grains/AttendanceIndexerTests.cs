@@ -30,6 +30,20 @@ public sealed class AttendanceIndexerTests
         await AdvanceUntilAsync(world, "broken", attendance => attendance.People == 1);
     }
 
+    [Fact]
+    public async Task BackgroundIndexer_ChangeOfAStoppedSilo_IsFoundByTheSweep()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.CreateCertificateAsync();
+        await AdvanceUntilAsync(world, TallyWorld.CampaignSlug, attendance => attendance.People == 1);
+
+        await world.CreateCertificateAsync();
+        world.Cluster.Services.GetRequiredService<ChangedCampaigns>().TakeDue();
+        world.Cluster.Clock.Advance(AttendanceIndexer.SweepInterval);
+
+        await AdvanceUntilAsync(world, TallyWorld.CampaignSlug, attendance => attendance.People == 2);
+    }
+
     private static Task AdvanceUntilAsync(TallyWorld world, string campaign, Func<Attendance, bool> condition) =>
         world.Cluster.AdvanceUntilAsync(
             async () => condition(await CountAsync(world, campaign)),

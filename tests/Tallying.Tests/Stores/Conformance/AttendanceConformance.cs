@@ -88,7 +88,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
     [Fact]
     public async Task TryCatchUp_LargeBacklog_IndexesAPartUnlessTheJobIsMakingProgress()
     {
-        const int ScanCount = 3_500;
+        const int ScanCount = 10_500;
         await SaveCertificateAsync(Guid.NewGuid());
         await UpdateIndexAsync(Index);
         await Task.WhenAll(Enumerable.Range(0, ScanCount).Select(_ => Scans.EnterAsync(Guid.NewGuid())));
@@ -162,10 +162,38 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
     }
 
     [Fact]
+    public async Task TakeDue_AfterWrites_ReturnsEditsAtOnceAndScansInBatches()
+    {
+        var changed = Storage.GetService<ChangedCampaigns>();
+        var certificate = await SaveCertificateAsync(Guid.NewGuid());
+        Assert.Equal(["expo"], changed.TakeDue());
+
+        await Scans.EnterAsync(certificate);
+        Assert.Empty(changed.TakeDue());
+        Storage.Clock.Advance(ChangedCampaigns.MaxScanDelay);
+        Assert.Equal(["expo"], changed.TakeDue());
+
+        changed.AddScans("gala", AttendanceUpdate.InitialScanBatchSize);
+        Assert.Equal(["gala"], changed.TakeDue());
+        Assert.True(changed.IsEmpty);
+    }
+
+    [Fact]
+    public async Task IndexUpdate_ScanIsIndexedBeforeItsCertificate_ListsTheAttendeeAsInside()
+    {
+        await SaveCertificateAsync(Guid.NewGuid());
+        await UpdateIndexAsync(Index);
+        await SaveCertificatesAsync(30);
+
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Grace")));
+
+        Assert.Equal(["Grace inside"], await ListAttendeesAsync(new("grace")));
+    }
+
+    [Fact]
     public async Task IsBurst_FollowsTheScanRate()
     {
-        var backlog = Storage.GetService<AttendanceBacklog>();
-        var bursts = new ScanBurstDetector(backlog, Storage.Clock);
+        var bursts = new ScanBurstDetector(Storage.GetService<ChangedCampaigns>(), Storage.Clock);
         var quarterSecond = TimeSpan.FromMilliseconds(250);
         const int BurstSize = ScanBurstDetector.MinBurstScansPerSecond / 4;
         await SaveCertificateAsync(Guid.NewGuid());
@@ -181,8 +209,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         {
             await Task.WhenAll(Enumerable.Range(0, scans).Select(_ => Scans.EnterAsync(Guid.NewGuid())));
             Storage.Clock.Advance(period);
-            var head = await backlog.GetNewestPositionsAsync(Cancellation);
-            return await bursts.IsBurstAsync(head.Position, Cancellation);
+            return bursts.IsBurst();
         }
     }
 
