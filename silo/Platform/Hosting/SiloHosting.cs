@@ -73,9 +73,7 @@ public static class SiloHosting
 
         if (connections.Actors is null)
         {
-            builder.UseOrleans(silo =>
-                silo.UseSingleNode().AddTracing().AddActorsGrains(modules).AddDashboard(HideLogStream)
-            );
+            builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains(modules).AddSiloDashboard());
         }
         else
         {
@@ -96,7 +94,7 @@ public static class SiloHosting
         string? redis
     ) =>
         builder.UseOrleans(silo =>
-            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains(modules).AddDashboard(HideLogStream)
+            silo.JoinCluster(cluster, redis).AddTracing().AddActorsGrains(modules).AddSiloDashboard()
         );
 
     /// <summary>Adds an Orleans client, which calls the cluster's grains but hosts none.</summary>
@@ -174,6 +172,15 @@ public static class SiloHosting
                 ?? ActivatorUtilities.CreateInstance(provider, registered.ImplementationType!);
             return decorator((T)inner, provider);
         });
+    }
+
+    private static void AddSiloDashboard(this ISiloBuilder silo)
+    {
+        silo.AddDashboard(HideLogStream);
+
+        // A silo samples its statistics at this interval even if nobody watches.
+        silo.Configure<DashboardOptions>(dashboard => dashboard.CounterUpdateIntervalMs = 5_000);
+        DashboardStarter.Register(silo.Services);
     }
 
     /// <summary>Disables the dashboard's log stream, which would bypass secret masking.</summary>
