@@ -12,8 +12,8 @@ internal sealed class NegotiationLimiter : IDisposable
     /// <summary>All anonymous callers together get this many times the allowance of one network.</summary>
     private const int AnonymousShares = 4;
 
-    private readonly PartitionedRateLimiter<string> _callers;
-    private readonly PartitionedRateLimiter<string> _anonymous;
+    private readonly KeyedLimiter<string> _callers;
+    private readonly KeyedLimiter<string> _anonymous;
 
     /// <param name="replenishmentPeriod">
     /// How often a caller's allowance grows by 50 requests, up to a maximum of 1,000.
@@ -43,22 +43,21 @@ internal sealed class NegotiationLimiter : IDisposable
         _anonymous.Dispose();
     }
 
-    private static bool TryAcquire(PartitionedRateLimiter<string> buckets, string key)
+    private static bool TryAcquire(KeyedLimiter<string> buckets, string key)
     {
         using var permit = buckets.AttemptAcquire(key);
         return permit.IsAcquired;
     }
 
-    private static PartitionedRateLimiter<string> CreateBuckets(int shares, TimeSpan replenishmentPeriod)
+    private static KeyedLimiter<string> CreateBuckets(int shares, TimeSpan replenishmentPeriod)
     {
         var bucket = new TokenBucketRateLimiterOptions
         {
             TokenLimit = shares * 1_000,
             TokensPerPeriod = shares * 50,
             ReplenishmentPeriod = replenishmentPeriod,
+            AutoReplenishment = false,
         };
-        return PartitionedRateLimiter.Create<string, string>(key =>
-            RateLimitPartition.GetTokenBucketLimiter(key, _ => bucket)
-        );
+        return new KeyedLimiter<string>(() => new TokenBucketRateLimiter(bucket));
     }
 }

@@ -30,12 +30,8 @@ public sealed class GuessLimiter(
     private static readonly TimeSpan s_delayPerFailure = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromSeconds(2);
 
-    private readonly PartitionedRateLimiter<string> _concurrency = PartitionedRateLimiter.Create<string, string>(key =>
-        RateLimitPartition.GetConcurrencyLimiter(key, static _ => new ConcurrencyLimiterOptions
-        {
-            PermitLimit = MaxConcurrentAttempts,
-            QueueLimit = MaxQueuedAttempts,
-        })
+    private readonly KeyedLimiter<string> _concurrency = new(() =>
+        new ConcurrencyLimiter(new() { PermitLimit = MaxConcurrentAttempts, QueueLimit = MaxQueuedAttempts })
     );
 
     public void Dispose() => _concurrency.Dispose();
@@ -94,7 +90,7 @@ public sealed class GuessLimiter(
             }
         }
 
-        using var lease = await _concurrency.AcquireAsync(requester.Key, permitCount: 1, cancellationToken);
+        using var lease = await _concurrency.AcquireAsync(requester.Key, cancellationToken);
         if (!lease.IsAcquired)
         {
             return new(s_maxDelay, default);

@@ -34,13 +34,7 @@ internal sealed class PrinterService(
     /// Limits each printer to two concurrent uploads. The limit is not per member, because anyone who knows a member's
     /// surname and number could then create a printer and block the member's uploads.
     /// </summary>
-    private readonly PartitionedRateLimiter<string> _uploadLimiter = PartitionedRateLimiter.Create<string, string>(
-        printer =>
-            RateLimitPartition.GetConcurrencyLimiter(printer, static _ => new ConcurrencyLimiterOptions
-            {
-                PermitLimit = 2,
-            })
-    );
+    private readonly KeyedLimiter<string> _uploadLimiter = new(() => new ConcurrencyLimiter(new() { PermitLimit = 2 }));
 
     public static string DeriveIppKey(string secret) => Derive("key", secret);
 

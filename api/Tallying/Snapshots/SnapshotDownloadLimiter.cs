@@ -15,18 +15,20 @@ internal sealed class SnapshotDownloadLimiter : IDisposable
 
     private const int RefillSeconds = 30;
 
-    private readonly PartitionedRateLimiter<Guid> _running = PartitionedRateLimiter.Create<Guid, Guid>(reader =>
-        RateLimitPartition.GetConcurrencyLimiter(reader, _ => new() { PermitLimit = MaxRunning })
+    private readonly KeyedLimiter<Guid> _running = new(() =>
+        new ConcurrencyLimiter(new() { PermitLimit = MaxRunning })
     );
 
-    private readonly PartitionedRateLimiter<Guid> _started = PartitionedRateLimiter.Create<Guid, Guid>(reader =>
-        RateLimitPartition.GetTokenBucketLimiter(reader, _ => new()
+    private readonly KeyedLimiter<Guid> _started = new(() =>
+        new TokenBucketRateLimiter(
+            new()
             {
                 TokenLimit = MaxBurst,
                 TokensPerPeriod = RefillSeconds,
                 ReplenishmentPeriod = TimeSpan.FromSeconds(RefillSeconds),
                 AutoReplenishment = false,
-            })
+            }
+        )
     );
 
     /// <summary>Returns a lease for one download. Dispose it when the download ends.</summary>

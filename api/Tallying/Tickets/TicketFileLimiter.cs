@@ -15,12 +15,8 @@ internal sealed class TicketFileLimiter : IDisposable
     /// <summary>
     /// Admits one request per ticket to the shared queue, from however many addresses it is requested.
     /// </summary>
-    private readonly PartitionedRateLimiter<Guid> _tickets = PartitionedRateLimiter.Create<Guid, Guid>(ticket =>
-        RateLimitPartition.GetConcurrencyLimiter(ticket, static _ => new ConcurrencyLimiterOptions
-        {
-            PermitLimit = 1,
-            QueueLimit = MaxQueuedPerTicket,
-        })
+    private readonly KeyedLimiter<Guid> _tickets = new(() =>
+        new ConcurrencyLimiter(new() { PermitLimit = 1, QueueLimit = MaxQueuedPerTicket })
     );
 
     public void Dispose() => _tickets.Dispose();
@@ -33,7 +29,7 @@ internal sealed class TicketFileLimiter : IDisposable
         CancellationToken cancellationToken
     )
     {
-        using var ticketLease = await _tickets.AcquireAsync(ticket, permitCount: 1, cancellationToken);
+        using var ticketLease = await _tickets.AcquireAsync(ticket, cancellationToken);
         if (!ticketLease.IsAcquired)
         {
             throw new ProblemException(Problem.Unavailable);
