@@ -7,6 +7,7 @@ namespace Actors.Bench.Gossip;
 /// 10,000 certificates of one campaign, which is placed on one of two silos.
 /// The baseline is Passerelle's protocol, which polls every 10 s.
 /// </summary>
+/// <remarks>The campaign runs on one of the silos, as in production, so no scan travels between them.</remarks>
 internal static class GossipBench
 {
     private const int ReaderCount = 200;
