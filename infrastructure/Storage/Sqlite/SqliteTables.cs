@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Data;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
@@ -21,6 +22,8 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 
     /// <summary>Each connection has a page cache of 2 MiB, and opening one parses the whole schema.</summary>
     private const int MaxIdleReaders = 12;
+
+    private static readonly TimeSpan s_disposeTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ObjectPool<SqliteConnection> _readConnections;
     private readonly SemaphoreSlim _writeLock = new(1);
@@ -113,6 +116,12 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 
     public void Dispose()
     {
+        // A write that its caller does not await may still be using the connection.
+        if (_writeConnection.State is ConnectionState.Open)
+        {
+            _ = _writeLock.Wait(s_disposeTimeout, CancellationToken.None);
+        }
+
         foreach (var insert in _preparedInserts.Values)
         {
             insert.Dispose();
