@@ -16,7 +16,7 @@ public sealed partial class RequestTargetTests(PushApi api)
 
     [Theory]
     [InlineData("/api/users/ada/tokens", "ada")]
-    [InlineData("/api/users/a%2Fb/tokens?x=1", "a/b")]
+    [InlineData("/api/users/a%2Fb/tokens?language=en", "a/b")]
     [InlineData("/api/users/a%252Fb/tokens", "a%2Fb")]
     [InlineData("http://portal/api/users/ada/tokens", "ada")]
     [InlineData("http://users/api/users/a%252Fb/tokens", "a%2Fb")]
