@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="Note">The text that the door must confirm, or null.</param>
 /// <param name="Barcodes">All barcodes, including the guessable ones that a reader may not hold, or null.</param>
 /// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
+/// <param name="BookingId">The ID of its booking, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -19,5 +20,6 @@ public sealed record CertificateChange(
     bool Blocked = false,
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
-    bool Erased = false
+    bool Erased = false,
+    Guid? BookingId = null
 );

@@ -13,6 +13,7 @@ namespace Actors.Tallying;
 /// <param name="Erased">
 /// Whether the personal data has been erased. The data, the metadata and the QR code text are then empty for good.
 /// </param>
+/// <param name="Booking">The booking that the certificate belongs to, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -30,7 +31,8 @@ public sealed record CertificateInfo(
     string? Note = null,
     PastTicketTerms[]? PastTerms = null,
     BarcodeHash[]? Barcodes = null,
-    bool Erased = false
+    bool Erased = false,
+    Booking? Booking = null
 )
 {
     public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);
@@ -49,8 +51,8 @@ public sealed record CertificateInfo(
 
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
     public CertificateChange ToChangeWithoutData() =>
-        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased);
+        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased, BookingId: Booking?.Id);
 
     /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>
-    public CertificateInfo WithoutPersonalData() => this with { Data = [], Metadata = [], QrText = "", Note = null };
+    public CertificateInfo WithoutPersonalData() => this with { Data = [], Metadata = [], QrText = "", Note = null, Booking = null };
 }

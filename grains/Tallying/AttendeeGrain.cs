@@ -234,6 +234,7 @@ internal sealed class AttendeeGrain(
             {
                 Type = change.Type ?? old.Type,
                 Blocked = change.Blocked ?? old.Blocked,
+                Booking = change.Booking ?? old.Booking,
             };
         CampaignHint.Set(replacementId, content.Campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);

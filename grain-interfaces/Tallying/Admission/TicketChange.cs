@@ -4,19 +4,21 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the new ticket type, or an empty string to remove the type.</param>
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
 /// <param name="Barcodes">The barcodes that replace the current ones, or an empty array to remove them.</param>
+/// <param name="Booking">The new booking, or <see cref="Booking.None"/> to leave the current one.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,
     bool? Blocked = null,
     string? Note = null,
-    BarcodeHash[]? Barcodes = null
+    BarcodeHash[]? Barcodes = null,
+    Booking? Booking = null
 )
 {
     public const int MaxNoteLength = 200;
 
     /// <summary>Returns the change that gives another certificate the same fields, except for the barcodes.</summary>
     public static TicketChange CopyFrom(CertificateInfo certificate) =>
-        new(certificate.Type, certificate.Blocked, certificate.Note);
+        new(certificate.Type, certificate.Blocked, certificate.Note, Booking: certificate.Booking);
 
     /// <summary>Applies everything but the barcodes, which must first be checked for uniqueness.</summary>
     public CertificateInfo ApplyTo(CertificateInfo certificate) =>
@@ -25,6 +27,7 @@ public sealed record TicketChange(
             Type = Merge(Type, certificate.Type),
             Blocked = Blocked ?? certificate.Blocked,
             Note = Merge(Note, certificate.Note),
+            Booking = Booking == Booking.None ? null : Booking ?? certificate.Booking,
         };
 
     private static string? Merge(string? change, string? current) => change is "" ? null : change ?? current;

@@ -43,9 +43,12 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         "given name",
     ];
 
-    public string Name => GetDisplayName(Certificate.Id, Certificate.Data);
+    public string Name => GetDisplayName(Certificate.Id, Certificate.Data, Certificate.Booking?.BuyerName);
 
     public string? Email => FindField(Certificate.Metadata, EmailField);
+
+    /// <inheritdoc cref="GetRecipient"/>
+    public string Recipient => GetRecipient(Email, Certificate.Booking);
 
     public string? Reference => FindField(Certificate.Metadata, ReferenceField);
 
@@ -57,6 +60,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// </summary>
     public string SearchKey =>
         new[] { Name, Email, Reference }
+            .Concat(Certificate.Booking is { } booking ? [booking.Reference, booking.BuyerEmail, booking.BuyerName] : [])
             .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
             .OfType<string>()
             .Select(text => ColumnText.Truncate(NameKey.From(text)))
@@ -92,9 +96,13 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
         return Certificate.Blocked ? AttendeeStatuses.Blocked : AttendeeStatuses.Expected;
     }
 
-    /// <summary>Returns the attendee's name or, if the certificate has none, its masked UUID.</summary>
-    internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data) =>
-        FindName(data) ?? new MaskedUuid(certificate).ToString();
+    /// <summary>The name to show: the attendee's, otherwise the buyer's, otherwise the masked UUID.</summary>
+    internal static string GetDisplayName(Guid certificate, ImmutableArray<TextPair> data, string? buyerName = null) =>
+        FindName(data) ?? (buyerName is { Length: > 0 } ? buyerName : new MaskedUuid(certificate).ToString());
+
+    /// <summary>The address that gets the ticket: the attendee's, otherwise the buyer's, otherwise empty.</summary>
+    public static string GetRecipient(string? email, Booking? booking) =>
+        string.IsNullOrEmpty(email) ? booking?.BuyerEmail ?? "" : email;
 
     /// <summary>
     /// Builds a name from data fields such as <c>name</c> and <c>first_name</c>. Without such fields, returns the first

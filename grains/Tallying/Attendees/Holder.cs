@@ -12,6 +12,7 @@ namespace Actors.Tallying;
 /// <param name="IsWalkIn">Whether a reader added the certificate at the door, or the lost one that it replaces.</param>
 /// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
+/// <param name="Booking">The booking that the certificate belongs to, or null.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -26,7 +27,8 @@ public sealed record Holder(
     BarcodeHash[]? Barcodes = null,
     bool IsWalkIn = false,
     bool Blocked = false,
-    bool Erased = false
+    bool Erased = false,
+    Booking? Booking = null
 )
 {
     public const string CategoryField = "category";
@@ -36,8 +38,8 @@ public sealed record Holder(
     /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>
     public bool CanBeIssued => !Revoked && !Blocked && !Erased;
 
-    /// <summary>The attendee's name or, if the certificate has none, its masked UUID.</summary>
-    public string Name => Attendee.GetDisplayName(Id, Data);
+    /// <inheritdoc cref="Attendee.GetDisplayName"/>
+    public string Name => Attendee.GetDisplayName(Id, Data, Booking?.BuyerName);
 
     public string NameOrEmpty => Attendee.FindName(Data) ?? "";
 
@@ -51,6 +53,9 @@ public sealed record Holder(
     public string Category => GetField(Data, CategoryField);
 
     public string Email => GetField(Metadata, Attendee.EmailField);
+
+    /// <inheritdoc cref="Attendee.GetRecipient"/>
+    public string Recipient => Attendee.GetRecipient(Email, Booking);
 
     public string Reference => GetField(Metadata, Attendee.ReferenceField);
 

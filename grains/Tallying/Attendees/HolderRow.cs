@@ -13,6 +13,12 @@ internal record HolderRow : CertificateRowBase
 
     public required bool IsWalkIn { get; init; }
 
+    public required string? BookingReference { get; init; }
+
+    public required string? BuyerName { get; init; }
+
+    public required string? BuyerEmail { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -28,6 +34,7 @@ internal record HolderRow : CertificateRowBase
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             IsWalkIn,
             Blocked,
-            Erased
+            Erased,
+            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail)
         );
 }

@@ -46,6 +46,7 @@ internal static class CertificateEdits
                 Version = 0,
                 Revision = 0,
                 Erased = false,
+                BookingId = null,
             };
     }
 

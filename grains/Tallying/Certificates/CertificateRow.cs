@@ -3,7 +3,8 @@ namespace Actors.Tallying;
 /// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
 public record CertificateRow : ReaderCertificateRow
 {
-    public const string Columns = $"{ReaderColumns}, campaign, metadata, qr_text, past_terms";
+    public const string Columns =
+        $"{ReaderColumns}, campaign, metadata, qr_text, past_terms, booking_reference, buyer_name, buyer_email";
 
     /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
     public const string OuterJoinColumns = """
@@ -11,17 +12,21 @@ public record CertificateRow : ReaderCertificateRow
         coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
         coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
         coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
-        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased
+        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased,
+        c.booking, c.booking_reference, c.buyer_name, c.buyer_email
         """;
 
     /// <summary>The columns that every save replaces.</summary>
     public const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
+        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
         + "blocked boolean, note text, past_terms text, erased boolean";
 
     /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
-    public const string ErasePersonalDataSql = "data = '[]', metadata = '[]', qr_text = '', note = NULL";
+    public const string ErasePersonalDataSql =
+        "data = '[]', metadata = '[]', qr_text = '', note = NULL, "
+        + "booking = NULL, booking_reference = NULL, buyer_name = NULL, buyer_email = NULL";
 
     public required string Campaign { get; init; }
 
@@ -30,6 +35,12 @@ public record CertificateRow : ReaderCertificateRow
     public required string QrText { get; init; }
 
     public required string? PastTerms { get; init; }
+
+    public required string? BookingReference { get; init; }
+
+    public required string? BuyerName { get; init; }
+
+    public required string? BuyerEmail { get; init; }
 
     public CertificateInfo ToCertificate() =>
         new(
@@ -48,7 +59,8 @@ public record CertificateRow : ReaderCertificateRow
             Note,
             ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-            Erased
+            Erased,
+            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail)
         );
 
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
@@ -66,12 +78,18 @@ public record CertificateRow : ReaderCertificateRow
             certificate.QrText,
             certificate.Revision,
             certificate.Type,
+            certificate.Booking?.Id,
+            NullIfEmpty(certificate.Booking?.Reference),
+            NullIfEmpty(certificate.Booking?.BuyerName),
+            NullIfEmpty(certificate.Booking?.BuyerEmail),
             certificate.Blocked,
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
             certificate.Erased,
             BarcodeStore.ToColumnValue(certificate.Barcodes),
         ];
+
+    private static string? NullIfEmpty(string? text) => text is "" ? null : text;
 }
 
 /// <summary>The part of a <see cref="CertificateRow"/> that readers download.</summary>
@@ -79,7 +97,7 @@ public abstract record ReaderCertificateRow : CertificateRowBase
 {
     public const string ReaderColumns =
         "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
-        + "barcodes, erased";
+        + "booking, barcodes, erased";
 
     public required long Version { get; init; }
 
@@ -100,6 +118,7 @@ public abstract record ReaderCertificateRow : CertificateRowBase
             Blocked,
             Note,
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
-            Erased
+            Erased,
+            BookingId: Booking
         );
 }

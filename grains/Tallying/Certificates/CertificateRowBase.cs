@@ -20,4 +20,9 @@ public abstract record CertificateRowBase
     public required string? Barcodes { get; init; }
 
     public required bool Erased { get; init; }
+
+    public required Guid? Booking { get; init; }
+
+    protected Booking? ToBooking(string? reference, string? buyerName, string? buyerEmail) =>
+        Booking is { } id ? new(id, reference ?? "", buyerName ?? "", buyerEmail ?? "") : null;
 }
