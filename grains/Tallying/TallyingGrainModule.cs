@@ -110,6 +110,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton(TallyingRetention.Campaigns)
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
+            .AddSingleton<CodeMailCounter>()
             .AddSingleton<CodeMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>

@@ -86,6 +86,12 @@ internal sealed class CodeService(
         );
 
     /// <summary>
+    /// Emails the tickets that were sent with other dates or times again, with a notice of the change. It is
+    /// idempotent, and fails if there are such tickets but no mail server.
+    /// </summary>
+    public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) => ResendCodesAsync(caller, slug, []);
+
+    /// <summary>
     /// Cancels the ticket emails that have not been sent yet. The next <see cref="SendCodesAsync"/> call queues them
     /// again.
     /// </summary>
