@@ -9,13 +9,7 @@ internal sealed class PrebuiltSyncRequest
     private const string TypePlaceholder = "seen";
     private const string TimePlaceholder = "0000000000.000000";
 
-    /// <summary>
-    /// The time of the most recent scan, in Unix seconds. A reader that only polls starts its <c>since</c> cursor just
-    /// before this time.
-    /// </summary>
-    private static double s_lastScanTime;
-
-    /// <summary>How far a request's <c>since</c> cursor lies before the most recent scan, in seconds.</summary>
+    /// <summary>How far a request's <c>since</c> cursor lies in the past, in seconds.</summary>
     private const double CursorLagSeconds = 0.05;
 
     private static ReadOnlySpan<byte> CursorJsonPrefix => "\"timestamp\":"u8;
@@ -25,7 +19,6 @@ internal sealed class PrebuiltSyncRequest
     private readonly int[] _timeOffsets;
     private readonly int[] _typeOffsets;
     private readonly int _scansPerRequest;
-    private bool _hasCursorFromResponse;
 
     /// <param name="server">The base address of the API.</param>
     /// <param name="reader">The reader's UUID.</param>
@@ -55,6 +48,7 @@ internal sealed class PrebuiltSyncRequest
         _uuidOffsets = FindOffsets(text, UuidPlaceholder, 2 * batch);
         _timeOffsets = FindOffsets(text, TimePlaceholder, batch + 1);
         _typeOffsets = FindOffsets(text, TypePlaceholder, batch);
+        WriteTime(GetUnixSeconds() - CursorLagSeconds, _timeOffsets[0]);
     }
 
     /// <summary>Posts a batch of entries or a batch of exits, and checks that the API accepted each one.</summary>
@@ -87,23 +81,18 @@ internal sealed class PrebuiltSyncRequest
             response
                 .Slice(response.IndexOf(CursorJsonPrefix) + CursorJsonPrefix.Length, TimePlaceholder.Length)
                 .CopyTo(_bytes.AsSpan(_timeOffsets[0]));
-            _hasCursorFromResponse = true;
         }
     }
 
     private void WriteScans(Func<Guid> certificate)
     {
-        var now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
-        if (_scansPerRequest > 0 || !_hasCursorFromResponse)
+        if (_scansPerRequest == 0)
         {
-            WriteTime((_scansPerRequest > 0 ? now : s_lastScanTime) - CursorLagSeconds, _timeOffsets[0]);
+            return;
         }
 
-        if (_scansPerRequest > 0)
-        {
-            s_lastScanTime = now;
-        }
-
+        var now = GetUnixSeconds();
+        WriteTime(now - CursorLagSeconds, _timeOffsets[0]);
         for (var i = 0; i < _scansPerRequest; i++)
         {
             certificate().TryFormat(_bytes.AsSpan(_uuidOffsets[2 * i]), out _);
@@ -124,6 +113,8 @@ internal sealed class PrebuiltSyncRequest
 
     private void WriteTime(double time, int offset) =>
         time.TryFormat(_bytes.AsSpan(offset), out _, TimePlaceholder, CultureInfo.InvariantCulture);
+
+    private static double GetUnixSeconds() => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
     private static int[] FindOffsets(string text, string what, int count)
     {

@@ -46,6 +46,13 @@ internal sealed class TallyLoad : IDisposable
                 usesNumericCursor
             ))
             .ToArray();
+        if (batch == 0)
+        {
+            // A cursor beyond the end of the log looks like a restored database, and would list the whole day again.
+            var scan = new PrebuiltSyncRequest(_fixture.Api.BaseAddress, _fixture.Readers[0], batch: 1);
+            scan.Send(_connections[0], () => certificate(0));
+        }
+
         return Measure(Math.Max(1, batch), maxDuration, maxScans, (caller, connection) =>
             posts[caller].Send(connection, () => certificate(caller))
         );
