@@ -60,6 +60,9 @@ public sealed class Batcher<TItem, TResult> : IDisposable
     {
         while (await _queue.Reader.WaitToReadAsync())
         {
+            // The first item resumes this loop ahead of all other work, so a busy process would run batches of one.
+            // Yielding lets the requests that are already waiting for a thread add their items.
+            await Task.Yield();
             try
             {
                 if (_beforeBatch is not null)

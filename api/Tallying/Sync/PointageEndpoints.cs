@@ -22,6 +22,7 @@ internal static class PointageEndpoints
             .WithTags("Scanning");
         pages
             .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
+            .DisableValidation()
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .ReadsBody(typeof(SyncRequestSchema), "application/json")
             .Produces<Enveloped<SyncResponseSchema>>()
@@ -42,6 +43,7 @@ internal static class PointageEndpoints
             .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
                 SyncAsync(http, sync, reader)
             )
+            .DisableValidation()
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
             .ReadsBody(typeof(SyncRequestSchema), "application/json")
             .Produces<Enveloped<SyncResponseSchema>>()
