@@ -7,6 +7,7 @@ namespace Actors.Tallying;
 /// <param name="Barcodes">All barcodes, including the guessable ones that a reader may not hold, or null.</param>
 /// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
 /// <param name="BookingId">The ID of its booking, or null.</param>
+/// <param name="ExtraEntries">See <see cref="Pass.ExtraEntries"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -21,5 +22,6 @@ public sealed record CertificateChange(
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
     bool Erased = false,
-    Guid? BookingId = null
+    Guid? BookingId = null,
+    int ExtraEntries = 0
 );

@@ -14,6 +14,7 @@ namespace Actors.Tallying;
 /// Whether the personal data has been erased. The data, the metadata and the QR code text are then empty for good.
 /// </param>
 /// <param name="Booking">The booking that the certificate belongs to, or null.</param>
+/// <param name="Pass">The top-ups, renewals and period, or null if the certificate has never had any.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -32,10 +33,12 @@ public sealed record CertificateInfo(
     PastTicketTerms[]? PastTerms = null,
     BarcodeHash[]? Barcodes = null,
     bool Erased = false,
-    Booking? Booking = null
+    Booking? Booking = null,
+    Pass? Pass = null
 )
 {
-    public TicketTerms GetCurrentTerms() => new(Type, ValidityStart, ValidityEnd, Revoked, Blocked);
+    public TicketTerms GetCurrentTerms() =>
+        new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0);
 
     public bool HasContent(CertificateContent content) =>
         Data.SequenceEqual(content.Data)
@@ -51,7 +54,7 @@ public sealed record CertificateInfo(
 
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
     public CertificateChange ToChangeWithoutData() =>
-        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased, BookingId: Booking?.Id);
+        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased, ExtraEntries: Pass?.ExtraEntries ?? 0, BookingId: Booking?.Id);
 
     /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>
     public CertificateInfo WithoutPersonalData() => this with { Data = [], Metadata = [], QrText = "", Note = null, Booking = null };

@@ -5,13 +5,15 @@ namespace Actors.Tallying;
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
 /// <param name="Barcodes">The barcodes that replace the current ones, or an empty array to remove them.</param>
 /// <param name="Booking">The new booking, or <see cref="Booking.None"/> to leave the current one.</param>
+/// <param name="Pass">The pass that a replacement takes over, together with the end of validity.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,
     bool? Blocked = null,
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
-    Booking? Booking = null
+    Booking? Booking = null,
+    Pass? Pass = null
 )
 {
     public const int MaxNoteLength = 200;
@@ -27,6 +29,7 @@ public sealed record TicketChange(
             Type = Merge(Type, certificate.Type),
             Blocked = Blocked ?? certificate.Blocked,
             Note = Merge(Note, certificate.Note),
+            Pass = Pass ?? certificate.Pass,
             Booking = Booking == Booking.None ? null : Booking ?? certificate.Booking,
         };
 

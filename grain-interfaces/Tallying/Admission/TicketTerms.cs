@@ -2,11 +2,13 @@ namespace Actors.Tallying;
 
 /// <summary>The properties of a certificate that decide whether it may enter.</summary>
 /// <param name="Type">The ID of the ticket type, or null if the certificate has none.</param>
+/// <param name="ExtraEntries">See <see cref="Pass.ExtraEntries"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-terms")]
 public sealed record TicketTerms(
     string? Type,
     DateTimeOffset? ValidityStart,
     DateTimeOffset? ValidityEnd,
     bool Revoked,
-    bool Blocked
+    bool Blocked,
+    int ExtraEntries = 0
 );

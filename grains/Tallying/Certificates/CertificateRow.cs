@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 public record CertificateRow : ReaderCertificateRow
 {
     public const string Columns =
-        $"{ReaderColumns}, campaign, metadata, qr_text, past_terms, booking_reference, buyer_name, buyer_email";
+        $"{ReaderColumns}, campaign, metadata, qr_text, past_terms, pass, booking_reference, buyer_name, buyer_email";
 
     /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
     public const string OuterJoinColumns = """
@@ -12,6 +12,7 @@ public record CertificateRow : ReaderCertificateRow
         coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
         coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
         coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
+        c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
         c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased,
         c.booking, c.booking_reference, c.buyer_name, c.buyer_email
         """;
@@ -21,6 +22,7 @@ public record CertificateRow : ReaderCertificateRow
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
         + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
+        + "pass text, extra_entries integer, "
         + "blocked boolean, note text, past_terms text, erased boolean";
 
     /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
@@ -42,6 +44,8 @@ public record CertificateRow : ReaderCertificateRow
 
     public required string? BuyerEmail { get; init; }
 
+    public required string? Pass { get; init; }
+
     public CertificateInfo ToCertificate() =>
         new(
             Certificate,
@@ -60,7 +64,8 @@ public record CertificateRow : ReaderCertificateRow
             ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
-            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail)
+            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
+            Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass)
         );
 
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
@@ -78,6 +83,8 @@ public record CertificateRow : ReaderCertificateRow
             certificate.QrText,
             certificate.Revision,
             certificate.Type,
+            certificate.Pass is null ? null : ColumnTypes.ToJson(certificate.Pass),
+            certificate.Pass?.ExtraEntries ?? 0,
             certificate.Booking?.Id,
             NullIfEmpty(certificate.Booking?.Reference),
             NullIfEmpty(certificate.Booking?.BuyerName),
@@ -97,13 +104,15 @@ public abstract record ReaderCertificateRow : CertificateRowBase
 {
     public const string ReaderColumns =
         "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
-        + "booking, barcodes, erased";
+        + "extra_entries, booking, barcodes, erased";
 
     public required long Version { get; init; }
 
     public required long Revision { get; init; }
 
     public required string? Note { get; init; }
+
+    public required int ExtraEntries { get; init; }
 
     public CertificateChange ToChange() =>
         new(
@@ -119,6 +128,7 @@ public abstract record ReaderCertificateRow : CertificateRowBase
             Note,
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
-            BookingId: Booking
+            BookingId: Booking,
+            ExtraEntries: ExtraEntries
         );
 }
