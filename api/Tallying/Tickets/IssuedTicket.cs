@@ -29,6 +29,8 @@ internal sealed record IssuedTicket(
 
     public string Place => Event.Place ?? "";
 
+    public TicketTimes Times => new(Validity);
+
     public DateOnly? FirstDay => Event.StartDate ?? Event.EndDate;
 
     /// <summary>The ID by which calendars and wallets recognise the ticket. It does not reveal the UUID.</summary>

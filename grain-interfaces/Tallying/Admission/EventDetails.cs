@@ -4,10 +4,16 @@ namespace Actors.Tallying;
 /// <param name="TimeZone">An IANA time zone ID, such as <c>Europe/Paris</c>.</param>
 /// <param name="StartDate">The first day, or null if it has not been set.</param>
 /// <param name="EndDate">The last day, or null if it has not been set.</param>
+/// <param name="StartTime">When the event starts, in its time zone, or null if it lasts all day.</param>
+/// <param name="EndTime">When it ends, or null if that is not known. Midnight is the end of the last day.</param>
+/// <param name="Description">Plain text for attendees, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-details")]
 public sealed record EventDetails(
     string TimeZone,
     DateOnly? StartDate = null,
     DateOnly? EndDate = null,
-    string? Place = null
+    string? Place = null,
+    TimeOnly? StartTime = null,
+    TimeOnly? EndTime = null,
+    string? Description = null
 );

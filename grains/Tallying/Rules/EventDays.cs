@@ -24,4 +24,24 @@ public static class EventDays
         var day = ZoneDays.GetDay(rules, rules.Zones[0], window.From);
         return ZoneDays.GetPeriod(rules, rules.Zones[0], day) == window ? day : null;
     }
+
+    /// <summary>Returns the day that starts at a time, in the calendar or in the main zone, or null.</summary>
+    public static DateOnly? FindDayStartingAt(DateTimeOffset time, EntryRules rules)
+    {
+        var date = GetDate(time, rules.Event);
+        if (ZoneDays.GetPeriod(rules.Event, TimeOnly.MinValue, date).From == time)
+        {
+            return date;
+        }
+
+        var day = ZoneDays.GetDay(rules, rules.Zones[0], time);
+        return ZoneDays.GetPeriod(rules, rules.Zones[0], day).From == time ? day : null;
+    }
+
+    /// <summary>Returns the calendar date of a time in the event's time zone.</summary>
+    public static DateOnly GetDate(DateTimeOffset time, EventDetails details) =>
+        DateOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(time));
+
+    /// <summary>Returns whether a time is so extreme that it stands for "no limit".</summary>
+    public static bool IsUnlimited(DateTimeOffset time) => time.Year is <= 1970 or >= 2999;
 }

@@ -6,16 +6,31 @@ namespace Actors.Tallying;
 public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTimeOffset? Start, DateTimeOffset? End)
 {
     /// <summary>Returns the span from the first valid moment to the last, or null if there is none.</summary>
-    public TimeWindow? GetSpan()
+    public TimeWindow? GetSpan() =>
+        GetWindows() is { Count: > 0 } windows ? new TimeWindow(windows[0].From, windows[^1].Until) : null;
+
+    /// <summary>Returns the valid periods in order. Periods that touch or overlap are joined.</summary>
+    public IReadOnlyList<TimeWindow> GetWindows()
     {
         var own = new TimeWindow(Start ?? DateTimeOffset.MinValue, End ?? DateTimeOffset.MaxValue);
-        var periods = (Type?.Windows ?? [own])
+        var windows = (Type?.Windows ?? [own])
             .Select(window => Intersect(window, own))
-            .Where(period => period.From < period.Until)
-            .ToList();
-        return periods.Count == 0
-            ? null
-            : new TimeWindow(periods.Min(period => period.From), periods.Max(period => period.Until));
+            .Where(window => window.From < window.Until)
+            .OrderBy(window => window.From);
+        var joined = new List<TimeWindow>();
+        foreach (var window in windows)
+        {
+            if (joined.Count == 0 || joined[^1].Until < window.From)
+            {
+                joined.Add(window);
+            }
+            else if (joined[^1].Until < window.Until)
+            {
+                joined[^1] = joined[^1] with { Until = window.Until };
+            }
+        }
+
+        return joined;
     }
 
     /// <summary>Describes the limits in the event's time zone. Returns an empty string if there are none.</summary>

@@ -1,0 +1,80 @@
+namespace Actors.Tallying;
+
+/// <summary>Formats the dates of an event.</summary>
+public static class EventDateTexts
+{
+    /// <summary>Returns the dates and times, such as "16 March 2027, 19:30–22:00", or null without dates.</summary>
+    public static string? FormatRange(Language language, EventDetails details) =>
+        new EventHours(details, dayEnds: TimeOnly.MinValue).GetPeriod() is { } period
+            ? FormatPeriod(language, period, details)
+            : null;
+
+    /// <summary>Returns the days of a period and, unless it lasts all day, its times.</summary>
+    public static string FormatPeriod(Language language, TicketPeriod period, EventDetails details)
+    {
+        var days = FormatDays(language, period.FirstDay, period.LastDay);
+        if (period.Start is not { } start)
+        {
+            return days;
+        }
+
+        var timeZone = TimeZones.Find(details.TimeZone);
+        var from = timeZone.ToLocalTime(start);
+        var startTime = language.FormatTime(TimeOnly.FromDateTime(from));
+        if (period.End is not { } end)
+        {
+            return $"{days}, {startTime}";
+        }
+
+        var until = timeZone.ToLocalTime(end);
+        var endTime = FormatEndTime(language, TimeOnly.FromDateTime(until));
+        if (period.HasDailyHours)
+        {
+            return $"{days}, {startTime}–{endTime}";
+        }
+
+        var first = FormatDays(language, period.FirstDay, period.FirstDay);
+        var lastDate = DateOnly.FromDateTime(until.AddTicks(-1));
+        return until - from < TimeSpan.FromDays(1)
+            ? $"{first}, {startTime}–{endTime}"
+            : $"{first}, {startTime} – {FormatDays(language, lastDate, lastDate)}, {endTime}";
+    }
+
+    /// <summary>Formats the time at which something ends. Midnight belongs to the day that it ends.</summary>
+    public static string FormatEndTime(Language language, TimeOnly time) =>
+        time == TimeOnly.MinValue ? "24:00" : language.FormatTime(time);
+
+    /// <summary>Returns a range of days, such as "16–17 March 2027".</summary>
+    public static string FormatDays(Language language, DateOnly first, DateOnly last)
+    {
+        var end = $"{FormatDayAndMonth(language, last)} {last.Year}";
+        if (first == last)
+        {
+            return end;
+        }
+
+        if (first.Year != last.Year)
+        {
+            return $"{FormatDayAndMonth(language, first)} {first.Year} – {end}";
+        }
+
+        return first.Month == last.Month
+            ? $"{FormatDay(language, first)}–{end}"
+            : $"{FormatDayAndMonth(language, first)} – {end}";
+    }
+
+    /// <summary>Returns the dates and the place, or null if the event has neither.</summary>
+    public static string? FormatRangeAndPlace(Language language, EventDetails details)
+    {
+        string?[] parts = [FormatRange(language, details), details.Place];
+        var text = string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
+        return text.Length == 0 ? null : text;
+    }
+
+    /// <summary>Some languages write the day as an ordinal number, such as "16." in German.</summary>
+    public static string FormatDay(Language language, DateOnly date) =>
+        language.P("day of the month", "{day}", date.Day);
+
+    public static string FormatDayAndMonth(Language language, DateOnly date) =>
+        $"{FormatDay(language, date)} {date.ToString("MMMM", language.Culture)}";
+}
