@@ -50,10 +50,10 @@ public interface ICampaignGrain : IGrainWithStringKey
     [Alias("rotate"), AtMostOnce]
     Task<RotateKeyOutcome> RotateKeyAsync();
 
-    /// <summary>Signs a payload with the newest key (ES256, RFC 9053 §2.1).</summary>
-    /// <returns>The text of the QR code: <c>AC1:</c> followed by the COSE_Sign1 message in Base45.</returns>
+    /// <summary>Signs payloads with the newest key (ES256, RFC 9053 §2.1).</summary>
+    /// <returns>The text of each QR code: <c>AC1:</c> followed by the COSE_Sign1 message in Base45.</returns>
     [Alias("sign"), Idempotent, AlwaysInterleave]
-    Task<string?> SignAsync(ImmutableArray<byte> payload);
+    Task<ImmutableArray<string>?> SignAsync(ImmutableArray<ImmutableArray<byte>> payloads);
 
     /// <summary>
     /// Returns the campaign's 32-byte secret, which never changes and must never be sent to a client. Short codes and

@@ -17,9 +17,6 @@ namespace Actors.Tallying;
 /// is rejected. Null skips this check.
 /// </param>
 /// <param name="Ticket">Changes to the ticket type, the block, the note and the barcodes, or null to keep them.</param>
-/// <param name="IsImport">
-/// Whether the certificate is one of many that are saved together. A new one is then not kept in memory.
-/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.save-certificate")]
 public sealed record SaveCertificate(
     string Campaign,
@@ -28,6 +25,5 @@ public sealed record SaveCertificate(
     DateTimeOffset? ValidityStart,
     DateTimeOffset? ValidityEnd,
     CertificateContent? Expected = null,
-    TicketChange? Ticket = null,
-    bool IsImport = false
+    TicketChange? Ticket = null
 );

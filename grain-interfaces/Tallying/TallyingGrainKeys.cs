@@ -27,6 +27,9 @@ public static class TallyingGrainKeys
     public static ICertificateGrain GetCertificateGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<ICertificateGrain>($"certificate:{id:N}");
 
+    public static ICertificateIssuerGrain GetCertificateIssuerGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrainCached<ICertificateIssuerGrain>("campaign:" + slug);
+
     public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
         grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
 

@@ -1,3 +1,5 @@
+using System.Security.Cryptography.Cose;
+
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignGrain"/>
@@ -24,7 +26,7 @@ internal sealed partial class CampaignGrain(
     /// written.
     /// </summary>
     private CampaignState? _savedState;
-    private ECDsa? _signingKey;
+    private CoseSigner? _signer;
     private IGrainTimer? _storeCountsTimer;
 
     private string Slug => this.GetId();
@@ -51,7 +53,7 @@ internal sealed partial class CampaignGrain(
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
-        _signingKey?.Dispose();
+        _signer?.Key?.Dispose();
         return Task.CompletedTask;
     }
 
@@ -115,8 +117,10 @@ internal sealed partial class CampaignGrain(
         return new(RotateKeyStatus.Rotated, _savedState.ToInfo(Slug));
     }
 
-    public Task<string?> SignAsync(ImmutableArray<byte> payload) =>
-        Task.FromResult(_signingKey is null ? null : CertificateText.Sign(payload.AsSpan(), _signingKey));
+    public Task<ImmutableArray<string>?> SignAsync(ImmutableArray<ImmutableArray<byte>> payloads) =>
+        Task.FromResult<ImmutableArray<string>?>(
+            _signer is null ? null : [.. payloads.Select(payload => CertificateText.Sign(payload.AsSpan(), _signer))]
+        );
 
     public Task<ImmutableArray<byte>?> GetSecretAsync() =>
         Task.FromResult<ImmutableArray<byte>?>(_savedState is null ? null : [.. _savedState.DeriveSecret()]);
@@ -318,12 +322,13 @@ internal sealed partial class CampaignGrain(
     private void ApplyState(CampaignState? stored)
     {
         _savedState = stored;
-        _signingKey?.Dispose();
-        _signingKey = null;
+        _signer?.Key?.Dispose();
+        _signer = null;
         if (stored is { Keys: [.., var newest] })
         {
-            _signingKey = ECDsa.Create();
-            _signingKey.ImportPkcs8PrivateKey(newest.PrivateKey, out _);
+            var key = ECDsa.Create();
+            key.ImportPkcs8PrivateKey(newest.PrivateKey, out _);
+            _signer = CertificateText.CreateSigner(key);
         }
     }
 

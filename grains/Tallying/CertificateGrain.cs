@@ -80,14 +80,13 @@ internal sealed partial class CertificateGrain(
         throw CreateWriteConflictException();
     }
 
-    public Task<CertificateInfo?> GetAsync() => Task.FromResult(_cached.Content);
+    /// <remarks>This call interleaves with writes, so it must not change the cache.</remarks>
+    public async Task<CertificateInfo?> GetAsync() => _cached.Content ?? (await store.FindAsync(Id)).Content;
 
-    public Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys) =>
-        Task.FromResult<ImmutableArray<TextPair>?>(
-            _cached.Content is { } certificate && certificate.Campaign == campaign
-                ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
-                : null
-        );
+    public async Task<ImmutableArray<TextPair>?> ReadMetadataAsync(string campaign, ImmutableArray<string> keys) =>
+        await GetAsync() is { } certificate && certificate.Campaign == campaign
+            ? [.. certificate.Metadata.Where(pair => keys.Contains(pair.Key))]
+            : null;
 
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
@@ -107,12 +106,6 @@ internal sealed partial class CertificateGrain(
         if (CertificateEdits.Validate(_cached.Content, command) is { } problem)
         {
             return Reject(problem);
-        }
-
-        if (command.IsImport && _cached.Content is null)
-        {
-            // The first scan is usually days away. It activates the grain again.
-            DeactivateOnIdle();
         }
 
         var next = _cached.Content;
@@ -203,7 +196,19 @@ internal sealed partial class CertificateGrain(
     /// from returning the content that it cached before, and from writing that content back. A scan does neither.
     /// </remarks>
     Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context) =>
-        _cached?.Content is { } certificate ? ReloadAndInvokeAsync(certificate.Campaign, context) : context.Invoke();
+        _cached?.Content is { } certificate ? ReloadAndInvokeAsync(certificate.Campaign, context) : InvokeEmptyAsync(context);
+
+    /// <summary><see cref="CertificateIssuerGrain"/> may have created the certificate since it was looked up.</summary>
+    private async Task InvokeEmptyAsync(IIncomingGrainCallContext context)
+    {
+        var looksItUp = context.MethodName is nameof(ScanAsync) or nameof(GetAsync) or nameof(ReadMetadataAsync);
+        if (!looksItUp)
+        {
+            _cached = await store.FindAsync(Id);
+        }
+
+        await context.Invoke();
+    }
 
     private async Task<SaveCertificateOutcome> SaveWithChangeAsync(CertificateInfo certificate, TicketChange? change)
     {
@@ -267,7 +272,7 @@ internal sealed partial class CertificateGrain(
     private async ValueTask<TallyRow> BuildRowAsync(Scan scan, EntryRulesHistory rules)
     {
         var row = await decider.DecideAsync(Id, _cached, _passages, scan, rules);
-        if (!ScanDecider.DependsOnContent(row.Scan.Terms?.Objection ?? row.Scan.Answer))
+        if (_cached.Content is not null && !ScanDecider.DependsOnContent(row.Scan.Terms?.Objection ?? row.Scan.Answer))
         {
             return row;
         }

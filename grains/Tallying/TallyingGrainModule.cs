@@ -82,6 +82,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SpeedWarningStore>()
             .AddSingleton<RecoveryStore>()
             .AddSingleton<CertificateStore>()
+            .AddSingleton<BulkWriteSize>()
             .AddSingleton<ChangedCampaigns>()
             .AddSingleton<BarcodeStore>()
             .AddSingleton<CampaignStore>()

@@ -4,7 +4,7 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>
-/// Saves a batch of certificates, with up to 64 saves in parallel. To limit memory use, it keeps only the line number,
+/// Saves a batch of certificates in parts, while it is being read. To limit memory use, it keeps only the line number,
 /// UUID and QR code URL of each saved row.
 /// </summary>
 /// <param name="language">The language of the errors in the report.</param>
@@ -17,10 +17,10 @@ internal sealed class BatchImport(
 )
 {
     private const int MaxRows = 100_000;
-    private const int MaxConcurrency = 64;
+    private const int FirstPartSize = 64;
     private const int MaxReportedRejections = 1_000;
 
-    private readonly Lock _lock = new();
+    private readonly List<(int Line, BatchedSave Save)> _pending = [];
     private readonly List<SavedLine> _savedRows = [];
     private readonly List<RefusedLine> _rejectedRows = [];
     private int _rejectedCount;
@@ -29,16 +29,7 @@ internal sealed class BatchImport(
     public bool HasSavedGuessableBarcodes { get; private set; }
 
     /// <summary>The number of rows that are known to be saved. After a failure, others may be saved too.</summary>
-    public int SavedRowCount
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _savedRows.Count;
-            }
-        }
-    }
+    public int SavedRowCount => _savedRows.Count;
 
     /// <summary>
     /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
@@ -46,19 +37,29 @@ internal sealed class BatchImport(
     /// </summary>
     public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
     {
-        await FanOut.ForEachByKeyAsync(
-            FilterValidRowsAsync(rows, cancellationToken),
-            row => row.Id,
-            MaxConcurrency,
-            SaveAsync,
-            cancellationToken
-        );
+        var pendingLength = 0;
+        await foreach (var row in FilterValidRowsAsync(rows, cancellationToken))
+        {
+            var (campaign, body) = row.Request!;
+            var save = new BatchedSave(row.Id, await body.ToCommandAsync(campaign, secrets));
+            _pending.Add((row.Line, save));
+            pendingLength += CertificateBatchWriter.GetTextLength(save);
+
+            // The parts double in size, because the number of rows is not known in advance.
+            var partSize = Math.Clamp(_savedRows.Count, FirstPartSize, BulkWriteSize.Large);
+            if (_pending.Count >= partSize || pendingLength >= CertificateBatchWriter.MaxTextLength)
+            {
+                await SavePendingAsync(cancellationToken);
+                pendingLength = 0;
+            }
+        }
+
+        await SavePendingAsync(cancellationToken);
         var lastLines = _savedRows
             .GroupBy(line => line.Id)
             .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
-        var ordered = _savedRows.OrderBy(line => line.Line).ToList();
-        var current = ordered.Where(line => line.Line == lastLines[line.Id]);
-        var replaced = ordered.Where(line => line.Line != lastLines[line.Id]);
+        var current = _savedRows.Where(line => line.Line == lastLines[line.Id]);
+        var replaced = _savedRows.Where(line => line.Line != lastLines[line.Id]);
         return new BatchReport(
             lastLines.Count,
             _rejectedCount,
@@ -99,37 +100,34 @@ internal sealed class BatchImport(
         }
     }
 
-    private async Task SaveAsync(BatchRow row)
+    private async Task SavePendingAsync(CancellationToken cancellationToken)
     {
-        var (campaign, body, expected) = row.Request!;
-        var command = await body.ToCommandAsync(campaign, secrets, expected);
-        CampaignHint.Set(row.Id, command.Campaign);
-        var outcome = await grains.GetCertificateGrain(row.Id).SaveAsync(command with { IsImport = true });
-        if (TallyProblems.FromOutcome(outcome) is { } problem)
+        var saves = _pending.ConvertAll(row => row.Save);
+        var results = await CertificateBatchWriter.SaveAsync(grains, saves, cancellationToken);
+        foreach (var (row, result) in _pending.Zip(results))
         {
-            Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
-            return;
-        }
+            if (TallyProblems.FromOutcome(result.Outcome) is { } problem)
+            {
+                Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
+                continue;
+            }
 
-        var saved = outcome.Certificate!;
-        var link = await links.CreateAsync(caller, campaign, row.Id);
-        lock (_lock)
-        {
-            _savedRows.Add(new SavedLine(row.Line, row.Id, link.QrCodeUrl, saved.Barcodes?.Length));
+            var saved = result.Outcome.Certificate!;
+            var link = await links.CreateAsync(caller, saved.Campaign, saved.Id);
+            _savedRows.Add(new SavedLine(row.Line, saved.Id, link.QrCodeUrl, saved.Barcodes?.Length));
             HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);
         }
+
+        _pending.Clear();
     }
 
     private void Reject(RefusedLine line, bool isComplete)
     {
-        lock (_lock)
+        _rejectedCount++;
+        _wasWholeBodyRead &= isComplete;
+        if (_rejectedRows.Count < MaxReportedRejections)
         {
-            _rejectedCount++;
-            _wasWholeBodyRead &= isComplete;
-            if (_rejectedRows.Count < MaxReportedRejections)
-            {
-                _rejectedRows.Add(line);
-            }
+            _rejectedRows.Add(line);
         }
     }
 }

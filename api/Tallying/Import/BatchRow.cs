@@ -30,14 +30,6 @@ internal sealed record BatchRow(
     public static BatchRow Invalid(int line, LocalizableText error, string code = "invalid") =>
         new(line, default, Request: null, error, code);
 
-    public static BatchRow Create(
-        int line,
-        Guid id,
-        CertificateBody body,
-        string campaign,
-        CertificateContent? expected = null
-    ) => new(line, id, new BatchRowRequest(campaign, body, expected), RequestBodies.GetValidationError(body));
-
     public static BatchRow From(int line, BatchCertificate certificate, string campaign, TimeZoneInfo timeZone)
     {
         if (certificate.Id == Guid.Empty)
@@ -47,7 +39,7 @@ internal sealed record BatchRow(
 
         try
         {
-            var request = new BatchRowRequest(campaign, certificate.ToBody(timeZone), Expected: null);
+            var request = new BatchRowRequest(campaign, certificate.ToBody(timeZone));
             return new(line, certificate.Id ?? Guid.NewGuid(), request, Error: null)
             {
                 HasRandomId = certificate.Id is null,
@@ -61,5 +53,4 @@ internal sealed record BatchRow(
 }
 
 /// <summary>The certificate in a row of a batch.</summary>
-/// <param name="Expected">See <see cref="SaveCertificate.Expected"/>.</param>
-internal sealed record BatchRowRequest(string Campaign, CertificateBody Body, CertificateContent? Expected);
+internal sealed record BatchRowRequest(string Campaign, CertificateBody Body);

@@ -8,12 +8,11 @@ internal sealed class ImportWriter(
     ImportBaselineStore baselineStore,
     ImportProgressStore progressStore,
     CertificateSecrets secrets,
-    CertificateLinks links,
     ReplacementService replacements,
     AuditTrail audit
 )
 {
-    private const int BatchSize = 200;
+    private const int ProgressSteps = 20;
     private const int MaxConcurrentTransfers = 16;
 
     public async Task AddTicketTypesAsync(string slug, TicketType[] types)
@@ -29,15 +28,17 @@ internal sealed class ImportWriter(
     public async Task SaveRowsAsync(Caller caller, string slug, ImportPlan plan, IProgress<int>? progress)
     {
         var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
+        var batchSize = Math.Clamp(plan.Rows.Count / ProgressSteps, BulkWriteSize.Small, BulkWriteSize.Large);
         var done = 0;
         try
         {
-            foreach (var batch in plan.Rows.Chunk(BatchSize))
+            foreach (var batch in plan.Rows.Chunk(batchSize))
             {
-                await SaveAsync(caller, slug, batch);
+                var issued = await SaveAsync(slug, batch, plan.Baselines);
+                await TransferAndRevokeAsync(caller, slug, batch);
 
                 // If this write is lost, the tickets agree with the file, so the next import only repeats it.
-                var saved = batch.Where(HasTicketAfterImport);
+                var saved = batch.Where(HasTicketAfterImport).Except(issued);
                 await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
                 await progressStore.UpdateAsync(slug, import, done + batch.Length, CancellationToken.None);
                 done += batch.Length;
@@ -72,32 +73,48 @@ internal sealed class ImportWriter(
                 or ImportOutcome.Unchanged
                 or ImportOutcome.Blocked;
 
-    private async Task SaveAsync(Caller caller, string slug, PersonRow[] rows)
+    /// <summary>Creates and updates tickets. Returns the rows whose baselines were stored with their tickets.</summary>
+    private async Task<List<PersonRow>> SaveAsync(string slug, PersonRow[] rows, ImportBaselines baselines)
     {
-        var changed = rows.Index()
-            .Where(row =>
-                row.Item.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Blocked
-            )
-            .Select(row =>
-                BatchRow.Create(
-                    row.Index,
-                    row.Item.CertificateId,
-                    row.Item.ToCertificateBody(),
-                    slug,
-                    row.Item.ExistingCertificate?.Content
-                )
-            )
-            .ToList();
-        var import = new BatchImport(grains, secrets, links, caller, Language.English);
-        var report = await import.RunAsync(changed.ToAsyncEnumerable(), CancellationToken.None);
-        foreach (var (index, code, reason) in report.Refused)
+        var newBaselines = baselines.GetChanges(rows.Where(row => row.Result.Outcome is ImportOutcome.New));
+        var changed = new List<(PersonRow Row, BatchedSave Save)>();
+        foreach (var row in rows.Where(ChangesItsTicket))
         {
-            // The report's messages are already in English. Look up the translatable version, by error code or by row.
-            var error = changed.Find(row => row.Line == index)?.Error;
-            var problem = PersonRowProblems.FindSaveProblem(code) ?? new ImportProblem(code, error ?? Verbatim(reason));
-            rows[index].Result = rows[index].Result.RejectIfProblem(problem);
+            var body = row.ToCertificateBody();
+            if (RequestBodies.GetValidationError(body) is { } error)
+            {
+                row.Result = row.Result.RejectIfProblem(new(Problem.Invalid.Code, error));
+                continue;
+            }
+
+            var command = await body.ToCommandAsync(slug, secrets, row.ExistingCertificate?.Content);
+            changed.Add((row, new(row.CertificateId, command, newBaselines.GetValueOrDefault(row.CertificateId))));
         }
 
+        var saves = changed.ConvertAll(change => change.Save);
+        var results = await CertificateBatchWriter.SaveAsync(grains, saves, CancellationToken.None);
+        var issued = new List<PersonRow>();
+        foreach (var ((row, _), result) in changed.Zip(results))
+        {
+            if (TallyProblems.FromOutcome(result.Outcome) is { } refusal)
+            {
+                var problem = PersonRowProblems.FindSaveProblem(refusal.Code) ?? new(refusal.Code, refusal.Title);
+                row.Result = row.Result.RejectIfProblem(problem);
+            }
+            else if (result.IsIssued)
+            {
+                issued.Add(row);
+            }
+        }
+
+        return issued;
+    }
+
+    private static bool ChangesItsTicket(PersonRow row) =>
+        row.Result.Outcome is ImportOutcome.New or ImportOutcome.Updated or ImportOutcome.Blocked;
+
+    private async Task TransferAndRevokeAsync(Caller caller, string slug, PersonRow[] rows)
+    {
         await Parallel.ForEachAsync(
             rows.Where(row => row.Result.Outcome is ImportOutcome.Transferred),
             new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrentTransfers },

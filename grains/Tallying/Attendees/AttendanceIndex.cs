@@ -14,6 +14,7 @@ public sealed class AttendanceIndex(
     Tables tables,
     AttendanceStore store,
     AttendanceBacklog backlog,
+    BulkWriteSize writeSize,
     SkippedItemTracker skipped
 )
 {
@@ -28,6 +29,9 @@ public sealed class AttendanceIndex(
     /// </summary>
     private const int MaxCatchUpBatches = 50;
     private const int ScansPerRead = 1_000;
+
+    /// <summary>The length of metadata that needs about as much memory as one scan.</summary>
+    private const int MetadataLengthPerScan = 2_000;
 
     private readonly AttendeeChangeReader _reader = new(tables, store, skipped);
     private readonly AttendanceWriter _writer = new(tables);
@@ -159,25 +163,38 @@ public sealed class AttendanceIndex(
         CancellationToken cancellationToken
     )
     {
+        var limit = update.HasFewScans ? writeSize.Current : update.ChangeBatchSize;
         var rows = await tables.ListAsync<ChangeRow>(
-            """
-            SELECT certificate, change AS position FROM tally_certificate
-            WHERE campaign = @Campaign AND change > @after ORDER BY change LIMIT @ChangeBatchSize
+            $"""
+            SELECT certificate, change AS position, CAST(length(metadata) / {MetadataLengthPerScan} + coalesce(
+              (SELECT max(number) FROM tally_event e WHERE e.certificate = c.certificate), 0) AS bigint) AS weight
+            FROM tally_certificate c WHERE campaign = @Campaign AND change > @after ORDER BY change LIMIT @limit
             """,
             new
             {
                 update.Campaign,
                 after,
-                update.ChangeBatchSize,
+                limit,
             },
             cancellationToken
         );
-        var lastPosition = rows is [.., var last] ? last.Position : after;
-        return new CertificateBatch(
-            [.. rows.Select(row => row.Certificate)],
-            lastPosition,
-            rows.Length < update.ChangeBatchSize
-        );
+
+        // A batch exceeds the usual size only as long as its certificates are cheap to load.
+        var certificates = new HashSet<Guid>();
+        var weight = 0L;
+        foreach (var row in rows)
+        {
+            weight += row.Weight;
+            if (certificates.Count >= update.ChangeBatchSize && weight > AttendanceUpdate.TargetRowsPerBatch)
+            {
+                return new CertificateBatch(certificates, after, IsLast: false);
+            }
+
+            certificates.Add(row.Certificate);
+            after = row.Position;
+        }
+
+        return new CertificateBatch(certificates, after, IsLast: rows.Length < limit);
     }
 
     /// <summary>
@@ -237,7 +254,7 @@ public sealed class AttendanceIndex(
         return new ScanPage(after, rows);
     }
 
-    private sealed record ChangeRow(Guid Certificate, long Position);
+    private sealed record ChangeRow(Guid Certificate, long Position, long Weight);
 
     private sealed record CertificateBatch(HashSet<Guid> Certificates, long LastPosition, bool IsLast);
 }

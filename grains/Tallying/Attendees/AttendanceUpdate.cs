@@ -19,7 +19,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     /// How many certificates and scans a batch should load. A changed certificate is loaded with all its scans, so long
     /// histories need smaller batches.
     /// </summary>
-    private const int TargetRowsPerBatch = 2_000;
+    public const int TargetRowsPerBatch = 2_000;
 
     private readonly HashSet<Guid> _rebuiltCertificates = [];
     private AttendanceCursor? _lastCursor;
@@ -37,6 +37,9 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
 
     /// <summary>The maximum number of scanned certificates in the next batch.</summary>
     public int ScanBatchSize { get; private set; } = InitialScanBatchSize;
+
+    /// <summary>Whether most certificates of the last batch had no scans, as after an import.</summary>
+    public bool HasFewScans { get; private set; }
 
     /// <summary>Whether the last batch was written. It is not if another update has moved the cursor first.</summary>
     public bool HasWrittenBatch { get; private set; }
@@ -73,6 +76,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
         if (changes.Count > 0)
         {
             var rowsPerAttendee = 1 + changes.Average(change => change.Attendee.Rows.Count);
+            HasFewScans = changes.Count(change => change.Attendee.Rows.Count == 0) * 2 > changes.Count;
             ChangeBatchSize = Math.Clamp((int)(TargetRowsPerBatch / rowsPerAttendee), 1, LargeBatchSize);
             ScanBatchSize =
                 _batchCount < MaxSmallBatches ? Math.Min(InitialScanBatchSize, ChangeBatchSize) : ChangeBatchSize;

@@ -18,6 +18,20 @@ internal static class CertificateEdits
     public static long GetNextVersion(CertificateInfo? current, DateTimeOffset now) =>
         Math.Max(now.ToUnixTimeSeconds(), (current?.Version ?? 0) + 1);
 
+    /// <summary>Returns the next version of a certificate, with the command's content. It has yet to be signed.</summary>
+    public static CertificateInfo SetContent(Guid id, CertificateInfo? current, SaveCertificate command, DateTimeOffset now)
+    {
+        current ??= new(id, command.Campaign, [], [], ValidityStart: null, ValidityEnd: null, Version: 0, Revoked: false, QrText: "");
+        return current with
+        {
+            Data = command.Data,
+            Metadata = command.Metadata,
+            ValidityStart = command.ValidityStart,
+            ValidityEnd = command.ValidityEnd,
+            Version = GetNextVersion(current, now),
+        };
+    }
+
     /// <summary>Numbers a change, and keeps the previous terms for scans that were made before it.</summary>
     public static CertificateInfo CreateRevision(CertificateInfo previous, CertificateInfo next, DateTimeOffset now)
     {

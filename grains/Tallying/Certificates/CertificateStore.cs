@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Stores certificates, batching concurrent reads and writes. Only certificate grains write to it.</summary>
+/// <summary>Stores certificates, batching concurrent reads and writes. Only its own grain changes one.</summary>
 public class CertificateStore : IDisposable
 {
     private static readonly string s_columns = Tables.GetColumnNames(CertificateRow.OverwrittenColumnDefinitions);
@@ -43,6 +43,39 @@ public class CertificateStore : IDisposable
     /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
     internal Task<bool> SaveAsync(CertificateInfo certificate, string code, bool hadBarcodes = false) =>
         _writeBatcher.AddAsync(new PendingWrite(certificate, code, hadBarcodes || certificate.Barcodes is not null));
+
+    /// <summary>Inserts certificates in one transaction, and returns them, except for those that existed.</summary>
+    /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
+    internal async Task<List<CertificateInfo>> AddAsync(List<NewCertificate> rows)
+    {
+        var certificates = rows.ConvertAll(row => row.Certificate);
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
+                TallyCounters.Certificates,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
+                "tally_certificate",
+                "change",
+                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, import_baseline text",
+                "ON CONFLICT (certificate) DO NOTHING",
+                rows.ConvertAll<object?[]>(row => [.. CertificateRow.ToColumnValues(row.Certificate, row.ShortCode), row.ImportBaseline]),
+                BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null))
+            )
+        );
+        _changed.Add(certificates.Select(certificate => certificate.Campaign));
+        _tables.Signals.Publish(TallySignals.Certificates);
+        return [.. certificates.Where((_, index) => written.IsRowStored[index])];
+    }
+
+    /// <summary>Returns those of the UUIDs that belong to a certificate of any campaign.</summary>
+    internal ValueTask<ImmutableArray<Guid>> ListExistingAsync(IEnumerable<Guid> ids, CancellationToken cancellationToken) =>
+        _tables.ListAsync<Guid>(
+            $"""
+            SELECT certificate FROM {_tables.JsonRowsSql("@ids", "wanted uuid")}
+            CROSS JOIN tally_certificate WHERE certificate = wanted
+            """,
+            new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
 
     /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
     internal async Task<CertificateChanges> ReadChangesAsync(

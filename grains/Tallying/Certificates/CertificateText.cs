@@ -10,11 +10,14 @@ internal static class CertificateText
 {
     public const string Prefix = "AC1:";
 
-    public static string Sign(ReadOnlySpan<byte> claims, ECDsa key)
+    public static string Sign(ReadOnlySpan<byte> claims, CoseSigner signer) =>
+        Prefix + Base45.Encode(CoseSign1Message.SignEmbedded(claims, signer));
+
+    /// <summary>Creates a signer to keep, because computing the key's ID costs more than a signature.</summary>
+    public static CoseSigner CreateSigner(ECDsa key)
     {
         var header = new CoseHeaderMap();
         header.Add(CoseHeaderLabel.KeyIdentifier, SigningKeys.ComputeKeyId(key));
-        var message = CoseSign1Message.SignEmbedded(claims, new CoseSigner(key, HashAlgorithmName.SHA256, header));
-        return Prefix + Base45.Encode(message);
+        return new CoseSigner(key, HashAlgorithmName.SHA256, header);
     }
 }

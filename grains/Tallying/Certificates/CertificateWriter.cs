@@ -16,40 +16,23 @@ internal sealed class CertificateWriter(
     /// <summary>Returns the certificate with new content and a new QR code, or null if there is no campaign.</summary>
     public async Task<CertificateInfo?> SignAsync(Guid id, CertificateInfo? current, SaveCertificate command)
     {
-        var version = CertificateEdits.GetNextVersion(current, time.GetUtcNow());
-        var claims = new CertificateClaims(
-            id,
-            version,
-            command.ValidityStart?.ToUnixTimeSeconds(),
-            command.ValidityEnd?.ToUnixTimeSeconds(),
-            command.Data
-        );
-        var qrText = await grains.GetCampaignGrain(command.Campaign).SignAsync([.. ClaimsCodec.Encode(claims)]);
-        if (qrText is null)
-        {
-            return null;
-        }
+        var unsigned = CertificateEdits.SetContent(id, current, command, time.GetUtcNow());
+        return (await SignAsync(command.Campaign, [unsigned])).SingleOrDefault();
+    }
 
-        current ??= new(
-            id,
-            command.Campaign,
-            [],
-            [],
-            ValidityStart: null,
-            ValidityEnd: null,
-            version,
-            Revoked: false,
-            qrText
-        );
-        return current with
-        {
-            Data = command.Data,
-            Metadata = command.Metadata,
-            ValidityStart = command.ValidityStart,
-            ValidityEnd = command.ValidityEnd,
-            Version = version,
-            QrText = qrText,
-        };
+    /// <summary>Returns the certificates with new QR codes, or none if there is no campaign.</summary>
+    public async Task<List<CertificateInfo>> SignAsync(string campaign, List<CertificateInfo> certificates)
+    {
+        var claims = certificates.Select(certificate => new CertificateClaims(
+            certificate.Id,
+            certificate.Version,
+            certificate.ValidityStart?.ToUnixTimeSeconds(),
+            certificate.ValidityEnd?.ToUnixTimeSeconds(),
+            certificate.Data
+        ));
+        var payloads = claims.Select(claim => ClaimsCodec.Encode(claim).ToImmutableArray());
+        var texts = await grains.GetCampaignGrain(campaign).SignAsync([.. payloads]);
+        return [.. certificates.Zip(texts ?? [], (certificate, text) => certificate with { QrText = text })];
     }
 
     /// <summary>
@@ -128,7 +111,7 @@ internal sealed class CertificateWriter(
     /// Returns whether the campaign gets its first barcode or its first guessable one. Both change the configuration of
     /// its readers.
     /// </summary>
-    private async Task<bool> IsAnyFirstOfKindAsync(string campaign, BarcodeHash[] barcodes)
+    public async Task<bool> IsAnyFirstOfKindAsync(string campaign, BarcodeHash[] barcodes)
     {
         var kinds = await barcodeStore.GetKindsAsync(campaign, CancellationToken.None);
         return Array.Exists(barcodes, barcode => barcode.IsGuessable ? !kinds.HasGuessable : !kinds.HasAny);

@@ -44,6 +44,9 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             $"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
                 + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : "")
         );
+
+        // A statement that writes several rows otherwise copies every page that it changes to a temporary file.
+        _writeConnection.Execute("PRAGMA temp_store = MEMORY");
     }
 
     public override bool IsPostgres => false;

@@ -55,11 +55,11 @@ public sealed class MemoryTests
         );
         var reader = await world.CreateReaderAsync();
         var ticket = Guid.NewGuid();
-        var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null, IsImport: true);
+        var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null);
 
-        await world.GetCertificateGrain(ticket).SaveAsync(command);
+        await world.Cluster.Grains.GetCertificateIssuerGrain(command.Campaign).IssueAsync([new(ticket, command)]);
 
-        await Poll.UntilAsync(() => Task.FromResult(tracker.CountActive<CertificateGrain>() == 0), Cancellation);
+        Assert.Equal(0, tracker.CountActive<CertificateGrain>());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(ticket))).GetEffect());
     }
 

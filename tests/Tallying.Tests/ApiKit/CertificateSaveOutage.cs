@@ -19,10 +19,14 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
 
     public Task Invoke(IOutgoingGrainCallContext context)
     {
-        var isFailing =
-            context.Request.GetArgumentCount() > 0
-            && context.Request.GetArgument(0) is SaveCertificate command
-            && _remainingSaves.AddOrUpdate(command.Campaign, int.MaxValue, (_, remaining) => remaining - 1) < 0;
+        var argument = context.Request.GetArgumentCount() > 0 ? context.Request.GetArgument(0) : null;
+        var (campaign, count) = argument switch
+        {
+            SaveCertificate command => (command.Campaign, 1),
+            ImmutableArray<BatchedSave> saves => (saves[0].Command.Campaign, saves.Length),
+            _ => ("", 0),
+        };
+        var isFailing = _remainingSaves.AddOrUpdate(campaign, int.MaxValue, (_, remaining) => remaining - count) < 0;
         return isFailing ? Task.FromException(new TimeoutException("The silo did not respond.")) : context.Invoke();
     }
 }

@@ -200,7 +200,11 @@ public sealed class CertificateTests
         var none = world.Cluster.Grains.GetCampaignGrain("none");
 
         Assert.Null(await none.GetAsync());
-        Assert.Null(await none.SignAsync([1]));
+        Assert.Null(
+            await none.SignAsync([
+                [1],
+            ])
+        );
         Assert.Null(await none.ReadEventsAsync(0, 10));
         Assert.Null(await none.ReadChangesAsync(0, 10));
         Assert.Null(await none.GetStatisticsAsync());

@@ -23,7 +23,7 @@ public sealed class CertificateTextTests : IDisposable
     [Fact]
     public void Sign_Claims_VerifyOnlyWithTheMatchingKey()
     {
-        var text = CertificateText.Sign(ClaimsCodec.Encode(s_claims), _key);
+        var text = CertificateText.Sign(ClaimsCodec.Encode(s_claims), CertificateText.CreateSigner(_key));
         var read = QrText.VerifyAndReadClaims(
             text,
             [SigningKeys.GetPublicKeyInfo(_otherKey, s_now), SigningKeys.GetPublicKeyInfo(_key, s_now)]
@@ -51,6 +51,10 @@ public sealed class CertificateTextTests : IDisposable
         var claims = s_claims with { Data = [new("k", new string('v', CertificateLimits.MaxDataBytes - 7))] };
         Assert.Equal(CertificateLimits.MaxDataBytes, ClaimsCodec.GetEncodedByteCount(claims.Data));
         // The largest QR code holds 3,391 characters in alphanumeric mode with error correction level M.
-        Assert.InRange(CertificateText.Sign(ClaimsCodec.Encode(claims), _key).Length, 2_000, 3_391);
+        Assert.InRange(
+            CertificateText.Sign(ClaimsCodec.Encode(claims), CertificateText.CreateSigner(_key)).Length,
+            2_000,
+            3_391
+        );
     }
 }

@@ -117,6 +117,22 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
                 );
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task IndexUpdate_AfterAnImport_WritesALargeBatchOnlyOnSqliteWhileTheDoorsAreQuiet(bool isQuiet)
+    {
+        await SaveCertificatesAsync(BulkWriteSize.Small + 30);
+        await Scans.EnterAsync(Guid.NewGuid());
+        Storage.Clock.Advance(isQuiet ? BulkWriteSize.QuietPeriod : TimeSpan.Zero);
+        var update = await Index.StartUpdateAsync("expo", Cancellation);
+        await Index.IndexNextBatchAsync(update, Cancellation);
+
+        var isFinished = await Index.IndexNextBatchAsync(update, Cancellation);
+
+        Assert.Equal(isQuiet && !Storage.GetService<Tables>().IsPostgres, isFinished);
+    }
+
     [Fact]
     public async Task IndexUpdate_CertificateIsEditedMidway_StillListsIt()
     {

@@ -84,6 +84,24 @@ public abstract partial class CertificateStoreConformance<THarness>
             await Record.ExceptionAsync(() => SaveBarcodesAsync(Guid.NewGuid(), 1, [barcode]));
     }
 
+    [Fact]
+    public async Task Add_BesideAnExistingCertificate_StoresOnlyTheNewOneWithItsBarcodeAndBaseline()
+    {
+        await SaveBarcodesAsync(_certificateId, 1, barcodes: null);
+        var existing = CreateCertificate(_certificateId, 2) with { Barcodes = [_guessable] };
+        var added = CreateCertificate(Guid.NewGuid(), 1) with { Barcodes = [_strong] };
+        Assert.Equal(existing.Id, Assert.Single(await Store.ListExistingAsync([existing.Id, added.Id], Cancellation)));
+
+        var stored = await Store.AddAsync([new(existing, "ABCD1234", "first"), new(added, "ABCD1235", "second")]);
+
+        Assert.Same(added, Assert.Single(stored));
+        Assert.Equal(1, (await Store.FindAsync(existing.Id)).Content!.Version);
+        Assert.Null(await FindOwnerAsync(_guessable));
+        Assert.Equal(added.Id, await FindOwnerAsync(_strong));
+        var baselines = await Storage.GetService<ImportBaselineStore>().ListAsync("expo", Cancellation);
+        Assert.Equal(KeyValuePair.Create(added.Id, "second"), Assert.Single(baselines));
+    }
+
     private Task<bool> SaveBarcodesAsync(Guid id, long version, BarcodeHash[]? barcodes) =>
         Store.SaveAsync(CreateCertificate(id, version) with { Barcodes = barcodes }, "ABCD1234", version > 1);
 
