@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Actors;
 
 /// <summary>Parses and formats times for the API. Scans use Unix seconds, and user input uses ISO 8601.</summary>
-public static class Times
+public static partial class Times
 {
     /// <summary>9999-12-31T23:59:59Z in Unix seconds.</summary>
     private const double MaxUnixSeconds = 253402300799;
@@ -17,6 +19,8 @@ public static class Times
         from offset in (string[])["K", "zz"]
         select day + hour + offset,
     ];
+
+    private static readonly string[] s_timeOfDayFormats = ["H:mm", "H'H'mm", "H'H'"];
 
     /// <summary>
     /// Converts Unix seconds from a reader's clock. Out-of-range values are clamped rather than rejected, so that scans
@@ -76,6 +80,7 @@ public static class Times
 
     /// <summary>
     /// Parses an ISO 8601 time from 1970 onwards. A date without a time means midnight, and empty text yields null.
+    /// 24:00 is the midnight that ends a day.
     /// </summary>
     /// <param name="zone">The time zone to assume if the text has no offset.</param>
     /// <param name="extraFormats">Additional formats to accept.</param>
@@ -99,11 +104,12 @@ public static class Times
         var decimals = point < 0 ? 0 : text.Skip(point + 1).TakeWhile(char.IsAsciiDigit).Count();
         var excessDigits = decimals - MaxFractionDigits;
         var exact = excessDigits > 0 ? text.Remove(point + 1 + MaxFractionDigits, excessDigits) : text;
+        var ordinary = EndOfDayRegex().Replace(exact, "${before}00${after}");
         string[] formats = [.. s_formats, .. extraFormats];
         if (
             text.Length > MaxTextLength
             || !DateTime.TryParseExact(
-                exact,
+                ordinary,
                 formats,
                 CultureInfo.InvariantCulture,
                 DateTimeStyles.AdjustToUniversal,
@@ -112,6 +118,12 @@ public static class Times
         )
         {
             return false;
+        }
+
+        if (ordinary != exact)
+        {
+            // The day is added in local time, because it may have 23 or 25 hours.
+            parsed = parsed.AddTicks(Math.Min(TimeSpan.TicksPerDay, DateTime.MaxValue.Ticks - parsed.Ticks));
         }
 
         // Some clients send 0001-01-01 to mean "no value". Any other time before 1970 is invalid.
@@ -124,4 +136,20 @@ public static class Times
         time = instant < DateTimeOffset.UnixEpoch ? DateTimeOffset.UnixEpoch : instant;
         return true;
     }
+
+    /// <summary>Parses a time of day, such as 19:30 or 19h30. Both 00:00 and 24:00 are midnight.</summary>
+    public static bool TryParseTimeOfDay(string text, out TimeOnly time) =>
+        TimeOnly.TryParseExact(
+            EndOfDayRegex().Replace(text.Trim().ToUpperInvariant(), "${before}00${after}"),
+            s_timeOfDayFormats,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out time
+        );
+
+    [GeneratedRegex(
+        @"(?<before>^|[T ])24(?<after>(:00(:00(\.0+)?)?|0000|H(00)?)(Z|[+-][\d:]+)?)$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex EndOfDayRegex();
 }

@@ -18,13 +18,22 @@ public sealed record QuietHoursJson(
     [property: StringLength(64)] string TimeZone
 ) : IValidatableObject
 {
-    private const string TimePattern = "([01][0-9]|2[0-3]):[0-5][0-9]";
+    private const string TimePattern = "(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)";
     private const string TimePatternError = "{0} must be a time of day, such as 22:00.";
 
-    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
-        TimeZones.TryFind(TimeZone, out _)
-            ? []
-            : [Translatable("timeZone must be a name such as Europe/Paris.").ToValidationResult(nameof(TimeZone))];
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    {
+        if (!TimeZones.TryFind(TimeZone, out _))
+        {
+            yield return Translatable("timeZone must be a name such as Europe/Paris.")
+                .ToValidationResult(nameof(TimeZone));
+        }
+
+        if (From == "00:00" && To == "24:00")
+        {
+            yield return Translatable("Quiet hours cannot last the whole day.").ToValidationResult(nameof(To));
+        }
+    }
 
     internal static QuietHoursJson? Create(QuietHours? quiet) =>
         quiet is null ? null : new(FormatTime(quiet.From), FormatTime(quiet.To), quiet.TimeZone);
@@ -35,5 +44,5 @@ public sealed record QuietHoursJson(
         new TimeOnly(minute / 60, minute % 60).ToString("HH:mm", CultureInfo.InvariantCulture);
 
     private static int ParseMinutes(string text) =>
-        (int)TimeOnly.Parse(text, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
+        text == "24:00" ? 0 : (int)TimeOnly.Parse(text, CultureInfo.InvariantCulture).ToTimeSpan().TotalMinutes;
 }

@@ -208,17 +208,11 @@ internal static class EntryRulesParser
             return TimeOnly.MinValue;
         }
 
-        return TimeOnly.TryParseExact(
-            text,
-            TimeOfDayFormat,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var time
-        )
+        return Times.TryParseTimeOfDay(text, out var time)
             ? time
             : throw ProblemException.ForField(
                 "dayEnds",
-                Translatable("Enter the end of the day as a time from 00:00 to 23:59.")
+                Translatable("Enter the end of the day as a time from 00:00 to 24:00.")
             );
     }
 

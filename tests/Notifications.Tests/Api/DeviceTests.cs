@@ -361,7 +361,8 @@ public sealed class DeviceTests(PushApi api)
     [InlineData("""{"mutedOrigins":["two\nlines"]}""")]
     [InlineData("""{"mutedOrigins":[null]}""")]
     [InlineData("""{"quiet":{"from":"","to":"07:00","timeZone":"Europe/Paris"}}""")]
-    [InlineData("""{"quiet":{"from":"22:00","to":"24:00","timeZone":"Europe/Paris"}}""")]
+    [InlineData("""{"quiet":{"from":"22:00","to":"24:01","timeZone":"Europe/Paris"}}""")]
+    [InlineData("""{"quiet":{"from":"00:00","to":"24:00","timeZone":"Europe/Paris"}}""")]
     [InlineData("""{"quiet":{"from":"22:00","to":"07:00","timeZone":"Europe/Atlantis"}}""")]
     public async Task UpdateDevice_WithAnInvalidBody_IsRejected(string body)
     {

@@ -41,7 +41,7 @@ public sealed partial class CampaignRouteTests
     [InlineData("zones/a", """{"windows":[["2037-01-02","2037-01-01"]]}""", "windows")]
     [InlineData("zones/a", """{"windows":[["0001-01-01","2037-01-01"]]}""", "windows")]
     [InlineData("zones/a", """{"windows":[["2037-01-01","9999-12-31"]]}""", "windows")]
-    [InlineData("zones/a", """{"dayEnds":"24:00"}""", "dayEnds")]
+    [InlineData("zones/a", """{"dayEnds":"24:01"}""", "dayEnds")]
     [InlineData("zones/a", """{"capacity":-1}""", "capacity")]
     [InlineData("zones/a", """{"refuseWhenFull":true}""", "capacity")]
     [InlineData("ticket-types/a", """{"colour":"red"}""", "colour")]

@@ -148,6 +148,11 @@ public sealed class SyncBodyTests
     [InlineData("2024-01-25 10:00:00+03", "2024-01-25T07:00:00Z")]
     [InlineData("2024-01-25t10:00:00,5+0530", "2024-01-25T04:30:00Z")]
     [InlineData("20240125T100000Z", "2024-01-25T10:00:00Z")]
+    [InlineData("2024-03-31T24:00", "2024-03-31T22:00:00Z")]
+    [InlineData("2024-12-31 24:00:00.000+02:00", "2024-12-31T22:00:00Z")]
+    [InlineData("20240228T240000Z", "2024-02-29T00:00:00Z")]
+    [InlineData("9999-12-31T24:00Z", "9999-12-31T23:59:59Z")]
+    [InlineData("2024-01-25T10:24:00Z", "2024-01-25T10:24:00Z")]
     [InlineData("0001-01-01T00:00:00", null)]
     [InlineData("2024-01-25T10:00:00+01:00", "2024-01-25T09:00:00Z")]
     [InlineData("2024-01-25 10:00:00.123456Z", "2024-01-25T10:00:00Z")]
@@ -163,10 +168,19 @@ public sealed class SyncBodyTests
     [InlineData("25/01/2024")]
     [InlineData("2024-13-01")]
     [InlineData("2024-01-25T25:00:00Z")]
+    [InlineData("2024-01-25T24:00:01Z")]
     [InlineData("1969-12-31")]
     [InlineData("now")]
     public void TryParse_InvalidTimes_AreRejected(string text) =>
         Assert.False(Times.TryParse(text, TimeZoneInfo.Utc, out _));
+
+    [Theory]
+    [InlineData("24:00", "00:00")]
+    [InlineData("24h", "00:00")]
+    [InlineData("9h24", "09:24")]
+    [InlineData("24:30", null)]
+    public void TryParseTimeOfDay_UpToTheEndOfTheDay_IsRead(string text, string? expected) =>
+        Assert.Equal(expected, Times.TryParseTimeOfDay(text, out var time) ? $"{time:HH:mm}" : null);
 
     private static ReadOnlySequence<byte> CreateBody(string eventMembers, string cursor)
     {
