@@ -1,4 +1,8 @@
 namespace Actors.Api.Importing;
 
 /// <summary>A sheet of a workbook, or a whole CSV file.</summary>
-public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows);
+public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows)
+{
+    /// <summary>Whether most delimiters of a CSV file are followed by a space, as punctuation is.</summary>
+    public bool HasSpacedDelimiters { get; init; }
+}

@@ -241,7 +241,8 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             throw CreateUnclosedQuoteException(csv.Row);
         }
 
-        return new("CSV", rows);
+        var spacedCount = text.AsSpan().Count($"{delimiter} ");
+        return new("CSV", rows) { HasSpacedDelimiters = spacedCount * 2 > text.AsSpan().Count(delimiter) };
     }
 
     /// <summary>

@@ -89,5 +89,5 @@ internal static class HeaderFinder
 
     private static bool IsEmail(string cell) => cell.Contains('@', StringComparison.Ordinal);
 
-    private static bool IsText(string cell) => cell.Any(char.IsLetter) && !cell.Any(char.IsDigit) && !IsEmail(cell);
+    public static bool IsText(string cell) => cell.Any(char.IsLetter) && !cell.Any(char.IsDigit) && !IsEmail(cell);
 }

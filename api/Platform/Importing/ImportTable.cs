@@ -212,13 +212,16 @@ public sealed partial record ImportTable(
 
     private static ImportTable Create(Sheet sheet, IReadOnlyList<ImportField> fields, int? chosenLine)
     {
+        if (fields.Any(field => field.Content is FieldContent.Name))
+        {
+            sheet = NameList.Rejoin(sheet, row => CountKnownHeaders(row, fields) > 0);
+        }
+
         var headerLine = chosenLine ?? 0;
         SheetRow? possibleHeader = null;
         if (chosenLine is null)
         {
-            (headerLine, possibleHeader) = HeaderFinder.Find(sheet, row =>
-                MapFieldsToColumns(row.Cells, fields).Values.Count(column => column > 0)
-            );
+            (headerLine, possibleHeader) = HeaderFinder.Find(sheet, row => CountKnownHeaders(row, fields));
         }
 
         var rows = sheet.Rows.Where(row => row.Line > headerLine).ToList();
@@ -258,6 +261,9 @@ public sealed partial record ImportTable(
         var ofBuyer = parts.FindAll(pair => BuyerRegex().IsMatch(headers[pair.Value - 1]));
         return parts.Count == 2 && ofBuyer.Count == 1 ? columns.SetItem(ofBuyer[0].Key, 0) : columns;
     }
+
+    private static int CountKnownHeaders(SheetRow row, IReadOnlyList<ImportField> fields) =>
+        MapFieldsToColumns(row.Cells, fields).Values.Count(column => column > 0);
 
     private static ImmutableDictionary<ImportField, int> MapFieldsToColumns(
         IEnumerable<string> names,

@@ -12,5 +12,5 @@ internal sealed record ImportContext(
     CertificateSecret Secret
 )
 {
-    public NameColumns Names { get; } = new(Table);
+    public required NameColumns Names { get; init; }
 }

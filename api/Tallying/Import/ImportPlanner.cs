@@ -137,7 +137,10 @@ internal sealed class ImportPlanner(
             .Select(row => row[typeColumn]);
         var types = new TicketTypeMatcher(rules);
         types.Ask(questions, typeColumn, labels);
-        return new(table, TimeZones.Find(rules.Event.TimeZone), screening, types, detector, secret);
+        return new(table, TimeZones.Find(rules.Event.TimeZone), screening, types, detector, secret)
+        {
+            Names = new NameColumns(table, questions, known),
+        };
     }
 
     /// <summary>Returns the ticket types to create, and adds a warning to the rows whose type does not fit.</summary>

@@ -16,14 +16,17 @@ internal sealed class NameColumns
     private readonly int _particleColumn;
     private readonly int _secondSurnameColumn;
     private readonly bool _hasFullNames;
+    private readonly InvertedNames _inverted;
 
-    public NameColumns(ImportTable table)
+    public NameColumns(ImportTable table, QuestionList questions, IReadOnlyList<Holder> known)
     {
         _nameColumn = table.Columns[AttendeeFields.Name];
         _givenColumn = table.Columns[AttendeeFields.GivenName];
         _surnameColumn = table.Columns[AttendeeFields.Surname];
         _particleColumn = FindUnmappedColumn(table, "tussenvoegsel", "tussenvoegsels", "voorvoegsel");
         _secondSurnameColumn = FindUnmappedColumn(table, "segundo apellido", "apellido materno", "apellido 2");
+        int[] mapped = [.. new[] { _nameColumn, _givenColumn, _surnameColumn }.Where(column => column > 0)];
+        _inverted = new InvertedNames(table, mapped is [var only] ? only : 0, questions, known);
         var sample = table
             .Rows.Select(row => (Name: row[_nameColumn], Given: row[_givenColumn], Surname: row[_surnameColumn]))
             .Where(row => row.Name.Length > 0 && row.Given.Length + row.Surname.Length > 0)
@@ -67,7 +70,7 @@ internal sealed class NameColumns
         }
 
         var hasParts = given.Length > 0 && surname.Length > 0 && PersonName.MakeUp(full, given, surname);
-        return hasParts ? new PersonName(given, surname, full) : new PersonName("", "", full);
+        return hasParts ? new PersonName(given, surname, full) : _inverted.Find(full) ?? new PersonName("", "", full);
     }
 
     private static int FindUnmappedColumn(ImportTable table, params string[] headers) =>

@@ -13,4 +13,31 @@ public sealed partial class ImportTests
 
         Assert.Single((await ListAttendeesAsync()).DistinctBy(holder => holder.ValidityEnd));
     }
+
+    [Theory]
+    [InlineData("Name\nCurie, Marie\nTuring, Alan", "", "Alan Turing|Marie Curie")]
+    [InlineData("Nom\nCurie;Marie\nTuring;Alan", "", "Alan Turing|Marie Curie")]
+    [InlineData("Nom, Prénom\nCurie, Marie", "", "Marie Curie")]
+    [InlineData("Name, Vorname;E-Mail\nvon Suttner, Bertha;b@example.org", "", "Bertha von Suttner")]
+    [InlineData("Name\n\"Curie, Marie\"\nTuring, Alan\n\"ACME, Inc.\"", "", "ACME, Inc.|Alan Turing|Marie Curie")]
+    [InlineData("García López, Ana\nTuring, Alan", "headerLine=0", "Alan Turing|Ana García López")]
+    [InlineData("Name\nAda King\nBo Li, mayor\nCy Roy", "", "Ada King|Bo Li, mayor|Cy Roy")]
+    [InlineData("Name\nCurie, Marie", "answers=name-order:asWritten", "Curie, Marie")]
+    public async Task Import_NamesWithACommaInOneColumn_AreReadLikeMostOfThem(string file, string query, string names)
+    {
+        Assert.Empty(await ListOpenQuestionsAsync(file, query));
+
+        await ImportAsync(file, query);
+
+        Assert.Equal(names, string.Join('|', (await ListAttendeesAsync()).Select(holder => holder.Name)));
+    }
+
+    [Fact]
+    public async Task Reimport_OfNamesThatWereStoredWithTheirComma_CreatesNoSecondTicket()
+    {
+        const string Rows = "Name\nCurie, Marie\nTuring, Alan";
+        await ImportAsync(Rows, "answers=name-order:asWritten");
+
+        Assert.Equal("2 unchanged", await ImportAsync(Rows));
+    }
 }

@@ -11,6 +11,7 @@ public sealed partial class ImportTests
     [InlineData("hievents.csv", "", "2 new, 2 cancelled, line 4 on_hold")]
     [InlineData("pretix-checkinlist.csv", "", "3 new, 2 cancelled, line 4 on_hold, line 5 on_hold")]
     [InlineData("noheader.csv", "headerLine=0", "3 new")]
+    [InlineData("onecolumn-comma.csv", "", "2 new")]
     [InlineData("vorname-name.csv", "", "2 new")]
     [InlineData("badge-names.csv", "", "15 new")]
     [InlineData("mail-idn.csv", "", "30 new")]
