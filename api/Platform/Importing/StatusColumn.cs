@@ -13,6 +13,7 @@ internal sealed partial class StatusColumn
     private const int MaxListedValues = 20;
     private const int MaxWordLength = 60;
     private const int MaxCodeLength = 3;
+    private const int MinRowsForPattern = 4;
 
     /// <summary>The number of different values that are searched for known words.</summary>
     private const int MaxSearchedValues = 1_000;
@@ -21,7 +22,11 @@ internal sealed partial class StatusColumn
     private readonly string _header;
     private readonly int _rowCount;
     private readonly List<CellValue> _values;
+
+    /// <summary>The values by which the column is classified.</summary>
+    private readonly List<CellValue> _typical;
     private readonly bool _isRecognised;
+    private readonly bool _isDecidedByUser;
     private readonly Dictionary<string, RowStatus> _statuses = new(StringComparer.Ordinal);
     private RowStatus _statusOfOtherValues;
 
@@ -36,12 +41,16 @@ internal sealed partial class StatusColumn
                 .Rows.GroupBy(row => row[column], StringComparer.Ordinal)
                 .Select(rows => new CellValue(rows.Key, rows.Count(), rows.First())),
         ];
-        _isRecognised = isChosen || StatusWords.IsStatusHeader(_header) || ListRefusals().Any();
+        _typical = WithoutOddValue(_values);
+        _isDecidedByUser = table.Answers.ContainsKey(QuestionId);
+        _isRecognised = isChosen || StatusWords.IsStatusHeader(_header) || HasValuesOfStatus();
         IsLikely = _isRecognised || HasShapeOfStatus();
     }
 
     /// <summary>Whether the column is likely to be a status. If it only might be, ignoring it is suggested.</summary>
     public bool IsLikely { get; }
+
+    private string QuestionId => $"column-{_column}";
 
     /// <summary>Returns the columns that are not imported as a field and may hold a status.</summary>
     public static IEnumerable<StatusColumn> Find(ImportTable table)
@@ -50,9 +59,10 @@ internal sealed partial class StatusColumn
         return Enumerable
             .Range(1, table.Headers.Length)
             .Where(column => mapped[column].All(field => field.IsStatus))
+            .Where(column => mapped.Contains(column) || !StatusWords.IsPlaceHeader(table.Headers[column - 1]))
             .Where(column => table.Rows.Any(row => row[column].Length > 0))
             .Select(column => new StatusColumn(table, column, isChosen: mapped.Contains(column)))
-            .Where(column => column.IsLikely || column.MightBeStatus());
+            .Where(column => column.IsLikely || column.MightBeStatus() || column.ListRefusals().Any());
     }
 
     public RowStatus GetStatus(SheetRow row) => _statuses.GetValueOrDefault(row[_column], _statusOfOtherValues);
@@ -79,9 +89,21 @@ internal sealed partial class StatusColumn
             new(Use, Translatable("Yes, it is a status")),
             new(Ignore, Translatable("No, ignore it")),
         ];
-        var question = new ImportQuestion($"column-{_column}", topic, text, _rowCount, uses) { Column = _column };
+        var question = new ImportQuestion(QuestionId, topic, text, _rowCount, uses) { Column = _column };
         question = question with { Answer = _isRecognised ? Use : null, Suggestion = IsLikely ? null : Ignore };
-        if (questions.Ask(question) != Use)
+        var use = IsLikely || _isDecidedByUser || MightBeStatus() ? questions.Ask(question) : Ignore;
+        if (use == Ignore && !_isDecidedByUser)
+        {
+            // A "cancelled" among notes concerns only its own rows. A lone "pending" among job titles is a job title.
+            foreach (var value in ListRefusals().OrderByDescending(value => value.Count).Take(MaxListedValues))
+            {
+                var isHarmless = value.Count == 1 && StatusWords.IsOnlyDescriptiveHeader(_header);
+                var answer = isHarmless ? choices.ToAnswer(RowStatus.Valid) : null;
+                _statuses[value.Text] = AskMeaning(CreateQuestion(value) with { Answer = answer });
+            }
+        }
+
+        if (use != Use)
         {
             return;
         }
@@ -89,39 +111,47 @@ internal sealed partial class StatusColumn
         var listed = ListValuesToAsk();
         foreach (var value in listed)
         {
-            var shown = Show(value);
-            _statuses[value.Text] = AskMeaning(
-                QuestionList.CreateId($"status-{_column}", value.Text),
-                shown.Length > 0
-                    ? Translatable("“{name}” is “{value}”", _header, shown)
-                    : Translatable("“{name}” is empty", _header),
-                value.Count,
-                shown,
-                StatusWords.Suggest(_header, value.Text)
-            );
+            var suggestion = choices.ToAnswer(StatusWords.Suggest(_header, value.Text));
+            _statuses[value.Text] = AskMeaning(CreateQuestion(value) with { Suggestion = suggestion });
         }
 
         var otherCount = _rowCount - listed.Sum(value => value.Count);
         if (otherCount > 0)
         {
             var other = Translatable("“{name}” has any other value", _header);
-            _statusOfOtherValues = AskMeaning($"status-{_column}-other", other, otherCount, null, null);
+            _statusOfOtherValues = AskMeaning(new($"status-{_column}-other", topic, other, otherCount, choices.All));
         }
 
         string Show(CellValue value) => ColumnText.Truncate(show(value.FirstRow, value.Text));
 
-        RowStatus AskMeaning(string id, LocalizableText label, int count, string? cell, RowStatus? suggestion) =>
-            StatusChoices.ToStatus(
-                questions.Ask(
-                    new ImportQuestion(id, topic, label, count, choices.All)
-                    {
-                        Column = _column,
-                        Value = cell,
-                        Suggestion = choices.ToAnswer(suggestion),
-                    }
-                )
-            );
+        RowStatus AskMeaning(ImportQuestion asked) =>
+            StatusChoices.ToStatus(questions.Ask(asked with { Column = _column }));
+
+        ImportQuestion CreateQuestion(CellValue value)
+        {
+            var shown = Show(value);
+            var label =
+                shown.Length > 0
+                    ? Translatable("“{name}” is “{value}”", _header, shown)
+                    : Translatable("“{name}” is empty", _header);
+            var id = QuestionList.CreateId($"status-{_column}", value.Text);
+            return new(id, topic, label, value.Count, choices.All) { Value = shown };
+        }
     }
+
+    /// <summary>Leaves out the only word among numbers, such as "n/a", or the only number among words.</summary>
+    private static List<CellValue> WithoutOddValue(List<CellValue> values)
+    {
+        var kinds = values.Where(value => value.Text.Length > 0).GroupBy(value => IsWord(value.Text));
+        return
+            kinds.OrderBy(CountRows).ToList() is [var rare, var usual]
+            && CountRows(rare) == 1
+            && CountRows(usual) >= MinRowsForPattern
+            ? values.FindAll(value => value.Text != rare.First().Text)
+            : values;
+    }
+
+    private static int CountRows(IEnumerable<CellValue> values) => values.Sum(value => value.Count);
 
     private static bool IsWord(string text) =>
         text.Length is > 0 and <= MaxWordLength && !text.Any(letter => letter is '@' or (>= '0' and <= '9'));
@@ -146,16 +176,27 @@ internal sealed partial class StatusColumn
         return [.. frequent.Union(ListRefusals()).Take(MaxListedValues)];
     }
 
+    /// <summary>Returns whether known statuses fill most cells, or several cells of a likely column.</summary>
+    private bool HasValuesOfStatus()
+    {
+        var filled = _values.FindAll(value => value.Text.Length > 0);
+        var knownCount = CountRows(
+            filled.Take(MaxSearchedValues).Where(value => StatusWords.ReadValue(value.Text) is not null)
+        );
+        return knownCount > 1 && ListRefusals().Any() && (knownCount * 2 > CountRows(filled) || HasShapeOfStatus());
+    }
+
     private bool HasShapeOfStatus()
     {
         // A "no" needs an explanation, even if it is in every row or under a header such as "Amount received".
-        var filled = _values.FindAll(value => value.Text.Length > 0);
-        if (_rowCount > 1 && StatusWords.MayRefuseByNo(_header, filled.ConvertAll(value => value.Text)))
+        var filled = _typical.FindAll(value => value.Text.Length > 0);
+        var isLoneValue = CountRows(filled) == 1 && StatusWords.IsOnlyDescriptiveHeader(_header);
+        if (_rowCount > 1 && !isLoneValue && StatusWords.MayRefuseByNo(_header, filled.ConvertAll(value => value.Text)))
         {
             return true;
         }
 
-        if (_values.Count < 2 || StatusWords.IsOnlyDescriptiveHeader(_header))
+        if (_typical.Count < 2 || StatusWords.IsOnlyDescriptiveHeader(_header))
         {
             return false;
         }
@@ -164,7 +205,7 @@ internal sealed partial class StatusColumn
         var hasWords = filled.Count(value => IsWord(value.Text)) * 2 >= filled.Count;
         if (StatusWords.IsDescriptiveHeader(_header))
         {
-            return _values.Count <= MaxStatusValues && hasWords;
+            return _typical.Count <= MaxStatusValues && hasWords;
         }
 
         // A date in a few rows often says when they were cancelled.
@@ -177,8 +218,8 @@ internal sealed partial class StatusColumn
         // Single digits are codes or flags, unless they merely number the rows of a short file.
         var hasCodes =
             filled.TrueForAll(value => value.Text is [>= '0' and <= '9'] or "-1")
-            && (_values.Count * 2 <= _rowCount || filled.TrueForAll(value => value.Text is "0" or "1" or "-1"));
-        return _values.Count <= MaxStatusValues && (hasCodes || hasWords);
+            && (_typical.Count * 2 <= _rowCount || filled.TrueForAll(value => value.Text is "0" or "1" or "-1"));
+        return _typical.Count <= MaxStatusValues && (hasCodes || hasWords);
     }
 
     /// <summary>Returns whether a few words or codes fill most rows, or some rows lack a date.</summary>
@@ -189,21 +230,21 @@ internal sealed partial class StatusColumn
             return false;
         }
 
-        if (_values is [var only])
+        if (_typical is [var only])
         {
             return HasWord(only.Text) || only.Text == "0";
         }
 
-        var filled = _values.FindAll(value => value.Text.Length > 0);
-        if (filled.Count < _values.Count && filled.TrueForAll(value => DateRegex().IsMatch(value.Text)))
+        var filled = _typical.FindAll(value => value.Text.Length > 0);
+        if (filled.Count < _typical.Count && filled.TrueForAll(value => DateRegex().IsMatch(value.Text)))
         {
             return true;
         }
 
-        var common = _values.OrderByDescending(value => value.Count).Take(MaxStatusValues).ToList();
+        var common = _typical.OrderByDescending(value => value.Count).Take(MaxStatusValues).ToList();
         var isRepetitive = common[0].Count > 1 && common.Sum(value => value.Count) * 3 >= _rowCount * 2;
         var hasCodes =
-            _values.Count * 2 <= _rowCount
+            _typical.Count * 2 <= _rowCount
             && filled.TrueForAll(value => value.Text.Length <= MaxCodeLength && int.TryParse(value.Text, out _));
         return isRepetitive && (hasCodes || common.Exists(value => HasWord(value.Text)));
     }

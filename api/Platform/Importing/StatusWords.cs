@@ -38,13 +38,22 @@ public static partial class StatusWords
     private static readonly string[] s_partialWords = ToKeys("partial, partie, teilweise");
     private static readonly string[] s_statusHeaders = ToKeys("status, statut, статус");
 
+    private static readonly string[] s_placeHeaders = ToKeys(
+        "city, town, hometown, village, municipality, locality, location, suburb, borough, district, county, region, "
+            + "province, country, residence, birthplace, ville, commune, localité, lieu, domicile, quartier, canton, "
+            + "pays, stadt, ort, wohnort, standort, geburtsort, gemeinde, bundesland, land, ciudad, localidad, "
+            + "municipio, población, provincia, país, città, comune, località, cidade, plaats, woonplaats, gemeente, "
+            + "stad, kommune, kommun, poststed, kaupunki, paikkakunta, miasto, miejscowość, město, obec, város, город"
+    );
+
     private static readonly string[] s_descriptiveHeaders = ToKeys(
         "name, nom, prénom, vorname, имя, отчество, title, titre, titel, civilité, anrede, gender, sexe, job, "
-            + "fonction, city, ville, stadt, country, pays, land, language, langue, locale, currency, devise, diet, "
+            + "fonction, language, langue, locale, currency, devise, diet, "
             + "dietary, meal, repas, size, taille, seat, place, workshop, atelier, quantity, quantité, total, price, "
             + "prix, preis, amount, montant, checked, attention, created, updated, problem, problème, "
             + "apellido, tussenvoegsel, company, organisation, organization, entreprise, société, firma, type, "
-            + "category, catégorie, kategorie"
+            + "category, catégorie, kategorie, department, département, abteilung, school, école, schule, university, "
+            + "université, team, équipe, club, verein, profession, occupation, beruf, nationality, nationalité"
     );
 
     /// <summary>Words that do not change what a descriptive header is about, as in "Dietary needs".</summary>
@@ -52,7 +61,8 @@ public static partial class StatusWords
         "of, de, du, d, des, la, l, attendee, participant, adhérent, member, buyer, acheteur, payeur, invoice, "
             + "address, order, commande, ticket, billet, product, event, first, last, middle, given, family, full, "
             + "famille, primer, segundo, paterno, materno, needs, requirements, preference, preferred, choice, choix, "
-            + "t, shirt, in, out, automatically, requires, special, date, code"
+            + "t, shirt, in, out, automatically, requires, special, date, code, home, your, votre, or, ou, di, "
+            + "birth, naissance, origin, origine, residencia, residenza, billing, facturation, postal, plz"
     );
 
     /// <summary>Words in the headers of yes/no columns that are about the day of the event.</summary>
@@ -68,11 +78,15 @@ public static partial class StatusWords
     }
 
     /// <summary>Returns whether a header describes the attendee or the order, as "Country" and "Price" do.</summary>
-    public static bool IsDescriptiveHeader(string header) => GetWords(header).Intersect(s_descriptiveHeaders).Any();
+    public static bool IsDescriptiveHeader(string header) => GetWords(header).Exists(IsDescriptiveWord);
+
+    /// <summary>Returns whether a header announces places, which can be named Stornoway or Void.</summary>
+    public static bool IsPlaceHeader(string header) =>
+        IsOnlyDescriptiveHeader(header) && GetWords(header).Intersect(s_placeHeaders).Any();
 
     /// <summary>Returns whether a header has only familiar words, unlike "Workshop outcome".</summary>
     public static bool IsOnlyDescriptiveHeader(string header) =>
-        IsDescriptiveHeader(header) && !GetWords(header).Except(s_descriptiveHeaders).Except(s_qualifiers).Any();
+        IsDescriptiveHeader(header) && GetWords(header).Except(s_qualifiers).All(IsDescriptiveWord);
 
     /// <summary>Returns whether a column holds only yes and no, and has a "no" that may refuse a ticket.</summary>
     public static bool MayRefuseByNo(string header, IReadOnlyList<string> values) =>
@@ -138,6 +152,9 @@ public static partial class StatusWords
 
         return StartsWithAny(key, s_onHoldPrefixes) ? RowStatus.OnHold : null;
     }
+
+    private static bool IsDescriptiveWord(string word) =>
+        s_descriptiveHeaders.Contains(word) || s_placeHeaders.Contains(word);
 
     private static RowStatus? ReadHeader(string header)
     {
