@@ -32,6 +32,7 @@ public sealed class CodesConsoleTests
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
         await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("2036-04-04 00:00");
+        await Expect(desk.Field("Company")).ToBeHiddenAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-import");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         var refused = await desk.DownloadAsync("Download refused rows");
