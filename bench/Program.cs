@@ -52,6 +52,12 @@ Scenario[] scenarios =
         AttendeeLists.RunAsync
     ),
     new(
+        "import",
+        "CPU time and bytes written for an import, also for ACTORS_BASELINE if it is set (arguments: number of rows, "
+            + "default 100000; any of file, barcodes, batch and scans)",
+        ImportCost.RunAsync
+    ),
+    new(
         "deletion",
         "time to delete an event with 100,000 tickets while another event scans, and the latency of those scans "
             + "compared with rest; exits with 1 if a scan fails (argument: anonymise, to anonymise it first)",
