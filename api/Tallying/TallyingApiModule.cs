@@ -41,6 +41,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketLookup>();
         services.AddSingleton<TicketMessageService>();
         services.AddSingleton<TicketMail>();
+        services.AddSingleton<EventMail>();
         services.AddSingleton<TicketMailSender>();
         services.AddSingleton<TicketPage>();
         services.AddSingleton<TicketPdf>();
@@ -48,6 +49,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketFileService>();
         services.AddSingleton<WalletPass>();
         services.AddHostedService<CodeMailer>();
+        services.AddHostedService<SentTimesConversion>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
         services.AddSingleton<ReaderSearchService>();

@@ -112,6 +112,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
             .AddSingleton<CodeMailCounter>()
+            .AddSingleton<CodeMailQueueStore>()
             .AddSingleton<CodeMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>

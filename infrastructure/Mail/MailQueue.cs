@@ -10,6 +10,18 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
     /// <exception cref="ArgumentException">The id or the recipients are missing, or an address is invalid.</exception>
     public async ValueTask EnqueueAsync(OutgoingMail mail, CancellationToken cancellationToken)
     {
+        foreach (var row in Prepare(mail))
+        {
+            await store.EnqueueAsync(row.Id, row.Payload, time.GetUtcNow(), cancellationToken);
+        }
+
+        signals.Publish(SignalName);
+    }
+
+    /// <summary>Returns an email's rows, one for each recipient, without storing them.</summary>
+    /// <exception cref="ArgumentException">The id or the recipients are missing, or an address is invalid.</exception>
+    public IReadOnlyList<PreparedMail> Prepare(OutgoingMail mail)
+    {
         if (mail.Id.Length == 0)
         {
             throw new ArgumentException("The email must have an id.", nameof(mail));
@@ -33,12 +45,9 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
             throw new ArgumentException("The email must have at least one recipient.", nameof(mail));
         }
 
-        foreach (var recipient in recipients)
-        {
-            var payload = JsonSerializer.SerializeToUtf8Bytes(new MailPayload(normalized, recipient, now));
-            await store.EnqueueAsync($"{mail.Id}>{recipient.ToLowerInvariant()}", payload, now, cancellationToken);
-        }
-
-        signals.Publish(SignalName);
+        return Array.ConvertAll(recipients, recipient => new PreparedMail(
+            $"{mail.Id}>{recipient.ToLowerInvariant()}",
+            JsonSerializer.SerializeToUtf8Bytes(new MailPayload(normalized, recipient, now))
+        ));
     }
 }

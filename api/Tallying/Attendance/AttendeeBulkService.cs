@@ -136,8 +136,7 @@ internal sealed class AttendeeBulkService(
                     return Task.FromResult(BulkOutcome.Refuse(TallyProblems.CertificateBlocked.Title));
                 }
 
-                var email = attendee.Certificate.Metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField);
-                if (email is null || !MailAddresses.IsValid(email.Value))
+                if (Recipients.GetKey(attendee.Recipient).Length == 0)
                 {
                     return Task.FromResult(
                         BulkOutcome.Refuse(Translatable("The email address is missing or not valid."))

@@ -19,10 +19,22 @@ internal static class CodeEndpoints
         campaign
             .MapPost("mailing", SendAsync)
             .WithName("sendCodes")
-            .WithSummary("Emails each attendee's ticket to the address in their `email` metadata.")
+            .WithSummary("Emails each ticket to its `email` metadata or else to its buyer, in one email per address.")
             .WithDescription(
                 "Tickets that were already sent to the same address are skipped, so the request is safe to retry."
             )
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapGet("mailing/plan", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
+                codes.PlanMailingAsync(caller, slug, cancellationToken)
+            )
+            .WithName("planMailing")
+            .WithSummary("Counts the tickets and the emails that would be sent now.");
+        campaign
+            .MapPost("mailing/outdated", SendOutdatedAsync)
+            .WithName("sendOutdatedTickets")
+            .WithSummary("Emails the tickets whose dates or times have changed since they were sent, with a notice.")
+            .WithDescription("The request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapPut(
@@ -111,6 +123,9 @@ internal static class CodeEndpoints
         var id = RouteValues.ParseUuid(certificateId, TallyProblems.CertificateUnknown);
         return ToAccepted(slug, await codes.ResendCodeAsync(caller, slug, id, body));
     }
+
+    private static async Task<Accepted<MailCountResponse>> SendOutdatedAsync(Caller caller, CodeService codes, string slug) =>
+        ToAccepted(slug, await codes.SendOutdatedAsync(caller, slug));
 
     private static async Task<NoContent> StopAsync(Caller caller, CodeService codes, string slug)
     {

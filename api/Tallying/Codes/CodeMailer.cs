@@ -2,10 +2,10 @@ namespace Actors.Api.Tallying;
 
 /// <summary>
 /// Adds requested ticket emails to the mail queue in small batches, so that a large campaign does not delay other
-/// email. Adding an email twice is harmless, because the queue deduplicates by ID.
+/// email. Overlapping runs are harmless, because the store queues a requested ticket only once.
 /// </summary>
 internal sealed class CodeMailer(
-    CodeMailStore mails,
+    CodeMailQueueStore mails,
     MailServerProvider mailServer,
     TicketLookup tickets,
     TicketMailSender sender,
@@ -30,7 +30,7 @@ internal sealed class CodeMailer(
             return;
         }
 
-        await mails.RemoveWithdrawnFromQueueAsync(cancellationToken);
+        await mails.RecallWithdrawnAsync(cancellationToken);
         if (!mailServer.Current.IsSendingEnabled)
         {
             return;
@@ -52,7 +52,7 @@ internal sealed class CodeMailer(
             {
                 skipped.RecordSkippedItem(
                     nameof(CodeMailer),
-                    $"the email of ticket {new MaskedUuid(mail.Holder.Id)}",
+                    $"the email of ticket {new MaskedUuid(mail.Tickets[0].Holder.Id)}",
                     exception
                 );
                 var reason = $"{CodeMail.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
@@ -60,8 +60,7 @@ internal sealed class CodeMailer(
             }
         }
 
-        await mails.RemoveErasedFromQueueAsync(requested, cancellationToken);
-        await mails.SyncWithQueueAsync(requested.Select(mail => mail.Holder.Id), cancellationToken);
+        await mails.SyncWithQueueAsync(cancellationToken);
     }
 
     private async Task<TicketContext> GetContextAsync(string campaign, Dictionary<string, TicketContext> loaded)

@@ -5,6 +5,7 @@ internal sealed class CodeService(
     IGrainFactory grains,
     HolderStore holders,
     CodeMailStore mails,
+    CodeMailCounter counter,
     TicketLookup tickets,
     MailServerProvider mailServer,
     ActionLimiter actions,
@@ -28,11 +29,17 @@ internal sealed class CodeService(
             !mailServer.Current.Enabled,
             template?.Subject,
             template?.Text,
-            await mails.CountAsync(slug, cancellationToken),
+            await counter.CountAsync(slug, context.Rules, cancellationToken),
             template?.Language,
             sample.Page,
             sample.Pdf
         );
+    }
+
+    public async Task<MailingPlan> PlanMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        return await counter.PlanAsync(slug, context.Rules, cancellationToken);
     }
 
     /// <param name="failed">Whether to list only emails with an error, including those that will be retried.</param>
@@ -73,7 +80,7 @@ internal sealed class CodeService(
                 await actions.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(template, CancellationToken.None);
                 var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
-                return new MailCountResponse(
+                return MailCountResponse.From(
                     await mails.RequestEmailsAsync(
                         slug,
                         people,
@@ -82,24 +89,39 @@ internal sealed class CodeService(
                     )
                 );
             },
-            ordered => $"{ordered.Count} mails"
+            ordered => $"{ordered.Emails} mails"
         );
 
     /// <summary>
     /// Emails the tickets that were sent with other dates or times again, with a notice of the change. It is
     /// idempotent, and fails if there are such tickets but no mail server.
     /// </summary>
-    public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) => ResendCodesAsync(caller, slug, []);
+    public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var outdated = await counter.ListOutdatedAsync(slug, context.Rules, CancellationToken.None);
+            if (outdated.Count == 0)
+            {
+                return new MailCountResponse(Count: 0, Emails: 0);
+            }
+
+            RequireMailServer();
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await EnsureSavedMessageIsValidAsync(context);
+            await actions.CountMailingAsync(caller, CancellationToken.None);
+            return MailCountResponse.From(await mails.RequestOutdatedAsync(slug, outdated, CancellationToken.None));
+        });
 
     /// <summary>
     /// Cancels the ticket emails that have not been sent yet. The next <see cref="SendCodesAsync"/> call queues them
     /// again.
     /// </summary>
-    public Task<MailCountResponse> StopMailingAsync(Caller caller, string slug) =>
+    public Task<int> StopMailingAsync(Caller caller, string slug) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
         {
             await AuthorizeAndGetContextAsync(caller, slug);
-            return new MailCountResponse(await mails.CancelPendingAsync(slug, CancellationToken.None));
+            return await mails.CancelPendingAsync(slug, CancellationToken.None);
         });
 
     /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
@@ -113,11 +135,14 @@ internal sealed class CodeService(
             await actions.CountMailingAsync(caller, CancellationToken.None);
             var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
             var expected = holder.Content;
-            holder = holder with
+
+            // The buyer's address must not become the attendee's own just because a form repeats it.
+            if (request.Email?.Trim() is { } address && address != holder.Recipient.Trim())
             {
-                Metadata = Holder.SetField(holder.Metadata, Attendee.EmailField, request.Email?.Trim() ?? holder.Email),
-            };
-            if (!MailAddresses.IsValid(holder.Email))
+                holder = holder with { Metadata = Holder.SetField(holder.Metadata, Attendee.EmailField, address) };
+            }
+
+            if (Recipients.GetKey(holder.Recipient).Length == 0)
             {
                 throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
             }
@@ -127,7 +152,7 @@ internal sealed class CodeService(
                 .GetCertificateGrain(uuid)
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
             TallyProblems.ThrowIfRejected(saved);
-            return new MailCountResponse(
+            return MailCountResponse.From(
                 await mails.RequestEmailsAsync(
                     slug,
                     [holder],
@@ -159,7 +184,7 @@ internal sealed class CodeService(
             }
 
             MailState[] finished = [MailState.Sent, MailState.Failed];
-            return new MailCountResponse(await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None));
+            return MailCountResponse.From(await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None));
         });
 
     private void RequireMailServer()

@@ -7,7 +7,6 @@ internal static class DefaultCodeMail
     public static IEnumerable<Language> OfferedLanguages =>
         Languages.All.Where(language => language.IsOfferedIn(IssuedTicket.LanguageArea));
 
-    /// <summary>The subject names the attendee, because several tickets can go to one address.</summary>
     public static string GetSubject(Language language) =>
         language.L("{event}: ticket for {name}", TicketPlaceholders.Event, TicketPlaceholders.Name);
 
@@ -18,4 +17,20 @@ internal static class DefaultCodeMail
             TicketPlaceholders.Name,
             TicketPlaceholders.Event
         );
+
+    /// <summary>Adapts a template to an email with several tickets, as far as staff have not reworded it.</summary>
+    public static CodeMailTemplate ToPlural(CodeMailTemplate template, Language language)
+    {
+        var subject = language.L("{event}: your tickets", TicketPlaceholders.Event);
+        var text = language.L(
+            "Hello,\n\nHere are your tickets for {event}. "
+                + "Show each QR code at the entrance, on your phone or on paper.",
+            TicketPlaceholders.Event
+        );
+        return template with
+        {
+            Subject = template.Subject == GetSubject(language) ? subject : template.Subject,
+            Text = template.Text == GetText(language) ? text : template.Text,
+        };
+    }
 }

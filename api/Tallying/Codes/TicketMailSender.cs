@@ -1,17 +1,21 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Composes a requested ticket email and adds it to the mail queue.</summary>
-internal sealed class TicketMailSender(MailQueue queue, TicketMail ticketMail, PublicOptions publicOptions)
+internal sealed class TicketMailSender(
+    MailQueue queue,
+    CodeMailQueueStore store,
+    TicketMail ticketMail,
+    PublicOptions publicOptions
+)
 {
-    public async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
+    public Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
     {
-        var (holder, queueId, address, template) = requested;
-        var recipient = MailAddresses.Parse(address);
-        var id = queueId.Split('>')[0];
-
-        // The template's site came from a request's Host header, so the configured address wins.
-        var site = publicOptions.Url?.GetLeftPart(UriPartial.Authority) ?? template.Site;
-        var mail = ticketMail.Create(id, recipient, template, context.CreateTicket(holder, site));
-        await queue.EnqueueAsync(mail, cancellationToken);
+        var holders = requested.Tickets.Select(ticket => ticket.Holder);
+        var bundle = TicketBundle.Create(context, holders, requested.Template.GetSite(publicOptions)) with
+        {
+            HasNewTimes = requested.ChangesTimes(context.Rules),
+        };
+        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", requested.Template, bundle);
+        return store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
 }

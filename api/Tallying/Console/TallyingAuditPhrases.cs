@@ -91,6 +91,7 @@ internal static class TallyingAuditPhrases
             "POST /api/campaigns/*/mailing",
             "POST /api/campaigns/*/mailing/resend"
         ),
+        new(Translatable("Sent updated tickets"), "SendOutdated", "POST /api/campaigns/*/mailing/outdated"),
         new(Translatable("Resent a ticket"), "ResendCode", "POST /api/campaigns/*/mails/*"),
         new(Translatable("Stopped sending tickets"), "StopMailing", "DELETE /api/campaigns/*/mailing"),
         new(Translatable("Changed the ticket email"), "SaveTicketMessage", "PUT /api/campaigns/*/mailing/message"),

@@ -1,80 +1,82 @@
 using System.Net;
-using Actors.Api.Branding;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Writes the email that delivers a ticket.</summary>
-internal sealed class TicketMail(
-    MailLayout layout,
-    OrganisationProvider organisations,
-    BrandImages images,
-    TicketPdf pdf,
-    WalletPass wallet
-)
+/// <summary>Writes the email that delivers the tickets of one address.</summary>
+internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organisations, TicketPdf pdf, WalletPass wallet)
 {
-    private const string QrCodeId = "qr-code@actors";
+    /// <summary>More tickets are only listed, because mail clients cut long emails. The PDF has all codes.</summary>
+    private const int MaxShownTickets = 10;
 
-    public Language GetLanguage(CodeMailTemplate template) =>
-        Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+    public Language GetLanguage(CodeMailTemplate template) => eventMail.GetLanguage(template);
 
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail Create(string id, MailParty recipient, CodeMailTemplate template, IssuedTicket ticket)
+    public OutgoingMail Create(string id, CodeMailTemplate template, TicketBundle bundle)
     {
-        var mail = CreateWithoutPdf(id, recipient, template, ticket);
-        var content = pdf.Write(ticket, GetLanguage(template));
-        var file = new MailAttachment(ticket.GetFileName("pdf"), "application/pdf", content);
+        var mail = CreateWithoutPdf(id, template, bundle);
+        var content = pdf.Write(bundle.Tickets, GetLanguage(template));
+        var file = new MailAttachment(bundle.Tickets[0].GetFileName("pdf"), "application/pdf", content);
         return mail with { Attachments = mail.Attachments.Add(file) };
     }
 
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail CreateWithoutPdf(string id, MailParty recipient, CodeMailTemplate template, IssuedTicket ticket)
+    public OutgoingMail CreateWithoutPdf(string id, CodeMailTemplate template, TicketBundle bundle)
     {
         var language = GetLanguage(template);
-        var organisation = organisations.Current;
-        var subject = TicketPlaceholders.Fill(template.Subject, ticket, recipient.Address, organisation.Name, language);
-        if (string.IsNullOrWhiteSpace(subject))
+        var tickets = bundle.Tickets;
+        var mail = eventMail.Fill(id, tickets.Count > 1 ? DefaultCodeMail.ToPlural(template, language) : template, bundle);
+        List<Section> sections = [new(mail.Text.TrimEnd(), MailLayout.ConvertToHtml(mail.Text))];
+        var closing = WriteClosing(tickets.Count, canReply: mail.ReplyTo is not null, language);
+        if (tickets.Count <= MaxShownTickets)
         {
-            // A subject such as "{company}" is empty for an attendee who has none.
-            subject = ticket.EventName;
+            sections.AddRange([.. tickets.Select((ticket, index) => ShowTicket(ticket, index, language)), closing]);
+        }
+        else
+        {
+            var byTimes = tickets.GroupBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal);
+            sections.AddRange([closing, .. byTimes.Select(group => ListTickets([.. group], language))]);
         }
 
-        var message = TicketPlaceholders.Fill(template.Text, ticket, recipient.Address, organisation.Name, language);
-        var replyTo =
-            organisation.ContactEmail is { } contact && MailAddresses.IsValid(contact)
-                ? MailAddresses.Parse(contact)
-                : null;
-        var closing = replyTo is null
-            ? language.L("Your ticket is also attached as a PDF.")
-            : language.L("Your ticket is also attached as a PDF. If you have a question, just reply to this email.");
-        var links = ListLinks(ticket, language);
-        var qrCode = new MailAttachment("qr-code.png", "image/png", QrImage.ToPng(ticket.QrText, label: null))
+        if (bundle.HasNewTimes)
         {
-            ContentId = QrCodeId,
-        };
-        var colours = organisation.Palette.Light;
-        var mail = new OutgoingMail(id, [recipient], subject, WriteText(ticket, message, links, closing, language))
+            var notice = language.L("The date or time has changed. Please check it below, and update your calendar.");
+            sections.Insert(0, new(notice, $"<p style=\"margin:0 0 12px\"><b>{Encode(notice)}</b></p>"));
+            mail = mail with { Subject = language.L("New date or time – {subject}", mail.Subject) };
+        }
+
+        mail = mail with
         {
-            Html = $"""
-                {MailLayout.ConvertToHtml(message)}{RenderTicket(ticket, colours, language)}{RenderLinks(links)}
-                <p style="margin:16px 0 12px;color:{colours.InkSoft}">{Encode(closing)}</p>
-                """,
-            Language = language.Code,
-            ReplyTo = replyTo,
-            Attachments = [qrCode],
+            Text = string.Join("\n\n", sections.Select(section => section.Text)) + "\n",
+            Html = string.Concat(sections.Select(section => section.Html)),
+            Attachments = [.. sections.Select(section => section.Image).OfType<MailAttachment>()],
         };
-        return layout.Frame(mail, RenderBanner(ticket, language), GetSmallLogo(), ticket.Links.Privacy);
+        var kind = tickets switch
+        {
+            [{ IsSample: true }] => IssuedTicket.GetSampleNotice(language),
+            [_] => language.L("Your ticket"),
+            _ => language.L("Your {number} tickets", tickets.Count),
+        };
+        return eventMail.Frame(mail, kind, bundle, language);
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
-    private static string WriteText(
-        IssuedTicket ticket,
-        string message,
-        List<(string Label, string Url)> links,
-        string closing,
-        Language language
-    )
+    private Section WriteClosing(int ticketCount, bool canReply, Language language)
     {
+        var attached = ticketCount == 1
+            ? language.L("Your ticket is also attached as a PDF.")
+            : language.L("The attached PDF has one page for each ticket, with its QR code.");
+        var text = canReply ? $"{attached} {language.L("If you have a question, just reply to this email.")}" : attached;
+        var colour = organisations.Current.Palette.Light.InkSoft;
+        return new(text, $"<p style=\"margin:16px 0 12px;color:{colour}\">{Encode(text)}</p>");
+    }
+
+    private Section ShowTicket(IssuedTicket ticket, int index, Language language)
+    {
+        var name = index == 0 ? "qr-code" : $"qr-code-{index + 1}";
+        var imageId = $"{name}@actors";
+        var image = new MailAttachment($"{name}.png", "image/png", QrImage.ToPng(ticket.QrText, label: null));
+        var links = ListLinks(ticket, language);
         string[] facts =
         [
             ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : "",
@@ -85,26 +87,38 @@ internal sealed class TicketMail(
         ];
         string[] paragraphs =
         [
-            message.TrimEnd(),
             string.Join('\n', facts.Where(fact => fact.Length > 0)),
             .. links.Select(link => $"{link.Label}\n{link.Url}"),
-            closing,
         ];
-        return string.Join("\n\n", paragraphs) + "\n";
+        var html = RenderTicket(ticket, imageId, organisations.Current.Palette.Light, language) + RenderLinks(links);
+        return new(string.Join("\n\n", paragraphs), html, image with { ContentId = imageId });
     }
 
-    private static string RenderBanner(IssuedTicket ticket, Language language)
+    /// <summary>Lists tickets that have the same times, below these times and their calendar entry.</summary>
+    private static Section ListTickets(List<IssuedTicket> tickets, Language language)
     {
-        var kind = ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : language.L("Your ticket");
-        return $"""
-            <div>{Encode(kind)}</div>
-            <h1 style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{Encode(ticket.EventName)}</h1>
-            <div>{Encode(EventDateTexts.FormatRangeAndPlace(language, ticket.Event) ?? "")}</div>
-            """;
+        var first = tickets[0];
+        var links = tickets.ConvertAll(ticket => (Label: $"{ticket.Code} {ticket.Name.Full}", Url: ticket.Links.Page));
+        var hasLinks = first.Links.Site.Length > 0;
+        if (hasLinks && !first.Times.Periods.IsEmpty)
+        {
+            links.Insert(0, (language.L("Add to calendar"), first.Links.Calendar));
+        }
+
+        var heading = first.FormatDates(language);
+        var lines = links.Select(link => hasLinks ? $"{link.Label}\n{link.Url}" : link.Label);
+        var anchors = links.Select(link => hasLinks ? RenderLink(link) : Encode(link.Label));
+        return new(
+            string.Join('\n', lines.Prepend(heading)),
+            $"<p style=\"line-height:1.8\"><b>{Encode(heading)}</b><br>{string.Join("<br>\n", anchors)}</p>"
+        );
     }
+
+    private static string RenderLink((string Label, string Url) link) =>
+        $"<a href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>";
 
     /// <summary>The two inline blocks stack on a phone without a media query, which some mail clients remove.</summary>
-    private static string RenderTicket(IssuedTicket ticket, ColourScheme colours, Language language)
+    private static string RenderTicket(IssuedTicket ticket, string imageId, ColourScheme colours, Language language)
     {
         var facts = ticket
             .ListFacts(language)
@@ -119,7 +133,7 @@ internal sealed class TicketMail(
         return $"""
             <div style="margin:20px 0;padding:8px;border:1px solid {colours.Line};border-radius:12px">
             <div style="display:inline-block;width:244px;max-width:100%;vertical-align:middle;text-align:center">
-            <img src="cid:{QrCodeId}" alt="{Encode(language.L("Ticket QR code"))}" width="244" height="244"
+            <img src="cid:{imageId}" alt="{Encode(language.L("Ticket QR code"))}" width="244" height="244"
             style="display:block;max-width:100%;height:auto;background:#ffffff">
             <div style="padding-bottom:6px;font-family:Consolas,Menlo,monospace;letter-spacing:1px">{ticket.Code}</div>
             </div>
@@ -138,7 +152,7 @@ internal sealed class TicketMail(
         }
 
         var button = MailLayout.CreateButton(links[0].Label, links[0].Url);
-        var others = links.Skip(1).Select(link => $"<a href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>");
+        var others = links.Skip(1).Select(RenderLink);
         return $"""
             <div><span style="display:inline-block;margin-right:16px">{button}</span>
             <span style="display:inline-block;padding:10px 0">{string.Join(" · ", others)}</span></div>
@@ -167,15 +181,5 @@ internal sealed class TicketMail(
         return links;
     }
 
-    /// <summary>
-    /// Returns the logo at twice the size at which it is shown, because each queued ticket holds a copy. The layout
-    /// uses the width and height only for their ratio.
-    /// </summary>
-    private OrganisationLogo? GetSmallLogo() =>
-        organisations.Logo is { } logo
-            ? logo with
-            {
-                Png = images.GetLogo(2 * MailLayout.MaxLogoWidth, 2 * MailLayout.LogoHeight),
-            }
-            : null;
+    private sealed record Section(string Text, string Html, MailAttachment? Image = null);
 }

@@ -21,7 +21,7 @@ internal sealed class TicketMessageService(
         var context = await GetContextAsync(slug);
         var template = message.ToTemplate(context, caller.BaseUrl);
         var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
-        var mail = ticketMail.CreateWithoutPdf("preview", new MailParty("camille@example.org"), template, ticket);
+        var mail = ticketMail.CreateWithoutPdf("preview", template, new(new MailParty("camille@example.org"), [ticket]));
         return new TicketMailPreview(mail.Subject, mail.Text, MailLayout.GetStandaloneHtml(mail));
     }
 
@@ -55,9 +55,9 @@ internal sealed class TicketMessageService(
             await actions.CountAsync(caller, s_testLimit, CancellationToken.None);
             var ticket = context.CreateSample(ticketMail.GetLanguage(template), template.Site);
             var id = $"{TallyingMailKinds.TestTicket.IdPrefix}{Guid.NewGuid():N}";
-            var mail = ticketMail.Create(id, MailAddresses.Parse(request.To), template, ticket);
+            var mail = ticketMail.Create(id, template, new(MailAddresses.Parse(request.To), [ticket]));
             await queue.EnqueueAsync(mail, CancellationToken.None);
-            return new MailCountResponse(1);
+            return new MailCountResponse(Count: 1, Emails: 1);
         });
 
     private async Task<TicketContext> GetContextAsync(string slug) =>

@@ -5,7 +5,7 @@ using PdfSharp.Pdf;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Draws a ticket on one A4 page. All measures are in points.</summary>
+/// <summary>Draws each ticket on one A4 page. All measures are in points.</summary>
 internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisations, BrandImages images)
 {
     private const double PageWidth = 595.28;
@@ -21,18 +21,22 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
     /// <summary>The side of the QR code, which is 78 mm.</summary>
     private const double QrSize = 220;
 
-    /// <summary>Returns the PDF.</summary>
-    public byte[] Write(IssuedTicket ticket, Language language)
+    /// <summary>Returns the PDF of one ticket.</summary>
+    public byte[] Write(IssuedTicket ticket, Language language) => Write([ticket], language);
+
+    /// <summary>Returns the PDF of several tickets of one event.</summary>
+    public byte[] Write(IReadOnlyList<IssuedTicket> tickets, Language language)
     {
         var organisation = organisations.Current;
-        using var document = new PdfDocument { Info = { Title = ticket.EventName, Author = organisation.Name } };
-        var page = document.AddPage();
-        page.Width = XUnit.FromPoint(PageWidth);
-        page.Height = XUnit.FromPoint(PageHeight);
+        using var document = new PdfDocument { Info = { Title = tickets[0].EventName, Author = organisation.Name } };
         using var text = new PdfTextWriter(fonts, document, language.Code);
-        using (var canvas = new PdfCanvas(page))
+        var logo = organisations.Logo is null ? null : new PdfPicture(document, images.GetLogo(450, 90));
+        foreach (var ticket in tickets)
         {
-            var logo = organisations.Logo is null ? null : new PdfPicture(document, images.GetLogo(450, 90));
+            var page = document.AddPage();
+            page.Width = XUnit.FromPoint(PageWidth);
+            page.Height = XUnit.FromPoint(PageHeight);
+            using var canvas = new PdfCanvas(page);
             var sheet = new Sheet(canvas, text, organisation, language);
             sheet.DrawOrganisation(logo);
             var coverBottom = sheet.DrawCover(ticket, top: Margin + LogoHeight + 18);

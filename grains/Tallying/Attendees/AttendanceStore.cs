@@ -354,7 +354,6 @@ public sealed class AttendanceStore(Tables tables)
     private static string? FindCompany(string metadata) =>
         ColumnTypes.FromJson<List<TextPair>>(metadata).Find(pair => pair.Key == Attendee.CompanyField)?.Value;
 
-    /// <remarks><see cref="CodeMailStore"/> explains how <c>entry</c> shows that an address is still current.</remarks>
     private ValueTask<ImmutableArray<DetailsRow>> ReadDetailsAsync(
         IEnumerable<Guid> certificates,
         CancellationToken cancellationToken
@@ -364,7 +363,7 @@ public sealed class AttendanceStore(Tables tables)
             SELECT c.certificate, c.metadata, EXISTS (
               SELECT 1 FROM tally_code_mail m
               WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
-                AND replace(c.metadata, m.entry, '') <> c.metadata) AS is_email_undelivered
+                AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered
             FROM tally_certificate c WHERE c.certificate IN (SELECT wanted FROM {WantedIdsSql})
             """,
             ToIdsParameter(certificates),

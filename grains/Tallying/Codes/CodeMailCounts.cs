@@ -1,14 +1,11 @@
 namespace Actors.Tallying;
 
-/// <summary>The number of attendees whose ticket is not revoked or blocked, by the status of their email.</summary>
-/// <param name="Unsent">The number of attendees whose current address has not been emailed yet.</param>
+/// <summary>The number of tickets that are not revoked or blocked, by the status of their email.</summary>
+/// <param name="Unsent">The number of tickets that have not been emailed to their current address yet.</param>
 public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
 {
     public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
 
-    /// <summary>
-    /// The number of tickets that were sent with other dates or times than they have now. The page
-    /// <c>/console/campaigns/{slug}/tickets</c> offers to send these and the unsent ones.
-    /// </summary>
+    /// <summary>How many of the sent and queued tickets now have other dates or times than their email.</summary>
     public int Outdated { get; init; }
 }

@@ -9,4 +9,8 @@ public sealed record CodeMailTemplate(
     string Text,
     string Site,
     string? Language = null
-);
+)
+{
+    /// <summary>Prefers the configured address, because the template's came from a request's Host header.</summary>
+    public string GetSite(PublicOptions options) => options.Url?.GetLeftPart(UriPartial.Authority) ?? Site;
+}

@@ -72,7 +72,10 @@ internal sealed class AttendeeDataHandler(
         return AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position));
     }
 
-    /// <remarks>There are no audit traces, because the audit log names a ticket only by its UUID.</remarks>
+    /// <remarks>
+    /// There are no audit traces, because the audit log names a ticket only by its UUID. Queued emails are left to
+    /// <see cref="CertificateEraser"/>, because other tickets can share them.
+    /// </remarks>
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
     {
         var chain = await ReadChainAsync(id, cancellationToken);
@@ -81,7 +84,6 @@ internal sealed class AttendeeDataHandler(
             .OfType<string>();
         return new RecordTraces
         {
-            MailIds = [.. chain.Select(ticket => ticket.MailId?.Split('>')[0]).OfType<string>()],
             MailRecipients = [.. addresses.Distinct()],
             Webhooks = [.. chain.Select(ticket => new WebhookTrace("tally.", "certificate", $"{ticket.Certificate}"))],
         };

@@ -45,7 +45,7 @@ internal static class AttendeeExport
             CreateSection(
                 "emails",
                 Translatable("Ticket emails"),
-                tickets.Where(ticket => ticket.MailId is not null).Select(DescribeMail)
+                tickets.Where(ticket => ticket.MailAddress is not null).Select(DescribeMail)
             ),
         ];
     }

@@ -10,9 +10,7 @@ public sealed record AttendeeTicket : CertificateRow
     /// <summary>Whether the attendee's ticket has since been transferred to another person.</summary>
     public required bool IsTransferred { get; init; }
 
-    /// <summary>The email's ID in the mail queue, or null if no email was requested.</summary>
-    public required string? MailId { get; init; }
-
+    /// <summary>The address of the email, or null if none was requested.</summary>
     public required string? MailAddress { get; init; }
 
     /// <summary>The <c>state</c> column that <see cref="CodeMailStore"/> describes.</summary>

@@ -61,7 +61,7 @@ public sealed class CampaignOverviewStore(Tables tables)
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
               (SELECT count(*) FROM {CodeMailStore.MailWithCertificateSql}
                 WHERE m.campaign = @campaign AND m.state = {(int)MailState.Failed} AND {HolderStore.CanBeIssuedSql}
-                  AND replace(c.metadata, m.entry, '') <> c.metadata) AS failed_emails
+                  AND {OutboxSql.IsCurrentAddress}) AS failed_emails
             FROM tally_attendee a WHERE campaign = @campaign
             """,
             new { campaign },

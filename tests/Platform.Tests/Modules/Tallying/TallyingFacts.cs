@@ -55,6 +55,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /api/campaigns/{slug}/mailing
             tally.write               POST   /api/campaigns/{slug}/mailing
             tally.write               PUT    /api/campaigns/{slug}/mailing/message
+            tally.write               POST   /api/campaigns/{slug}/mailing/outdated
+            tally.write               GET    /api/campaigns/{slug}/mailing/plan
             tally.write               POST   /api/campaigns/{slug}/mailing/preview
             tally.write               POST   /api/campaigns/{slug}/mailing/resend
             tally.write               POST   /api/campaigns/{slug}/mailing/test

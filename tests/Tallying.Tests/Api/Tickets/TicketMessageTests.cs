@@ -119,6 +119,45 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Equal(ada.Uuid, (string?)listed["certificateId"]);
     }
 
+    [Theory]
+    [InlineData(3, 3)]
+    [InlineData(300, 0)]
+    public async Task Mailing_SeveralTicketsForOneAddress_SendsOneEmailWithAllOfThem(int count, int images)
+    {
+        var rows = Enumerable.Range(1, count).Select(number => $"Pupil {number};school@example.org;T{number}\n");
+        using var file = new StringContent($"Name;Email;Ticket number\n{string.Concat(rows)}");
+        using var imported = await _campaign.StaffClient.PostAsync(GetPath("import").ToUri(), file, Cancellation);
+        imported.EnsureSuccessStatusCode();
+
+        var (_, queued) = await PostAsync("mailing", new TicketMessage("Tickets", "Hello {name}", "en"));
+
+        var mail = await _smtp.WaitForNextMailAsync();
+        Assert.Equal((count, 1), ((int)queued["count"]!, (int)queued["emails"]!));
+        Assert.Equal(count, ((string)mail["text"]!).AsSpan().Count("/ticket/"));
+        Assert.Equal(images, ((string)mail["html"]!).AsSpan().Count("cid:qr-code"));
+        var pdf = Assert.Single(mail["attachments"]!.AsArray(), part => (string?)part!["type"] == "application/pdf");
+        Assert.InRange((int)pdf!["size"]!, count * 1_000, 60_000 + (count * 10_000));
+    }
+
+    [Fact]
+    public async Task SendOutdated_AfterTheDatesChanged_SendsTheNewDateWithANoticeOnce()
+    {
+        await _campaign.PutAsync("", new { name = "The fair", startDate = "2037-06-01", endDate = "2037-06-01" });
+        await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
+        await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
+        Assert.Equal("Ticket", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
+        await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), mailing => (int)mailing["counts"]!["sent"]! == 1);
+        await _campaign.PutAsync("", new { name = "The fair", startDate = "2037-07-01", endDate = "2037-07-01" });
+        Assert.Equal(1, (int)(await _campaign.GetAsync("/mailing/plan"))["outdated"]!["emails"]!);
+
+        Assert.Equal(1, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
+        Assert.Equal(0, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
+
+        var mail = await _smtp.WaitForNextMailAsync();
+        Assert.Equal("New date or time – Ticket", (string?)mail["subject"]);
+        Assert.Contains("Jul", (string)mail["text"]!, StringComparison.Ordinal);
+    }
+
     private string GetPath(string path) => $"/api/campaigns/{_campaign.Slug}/{path}";
 
     private async Task<(HttpStatusCode Status, JsonNode Body)> PostAsync(string path, object body)

@@ -95,23 +95,22 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
     public async Task Erase_ListedAndMailedAttendee_LeavesNoCopyEvenIfAMailingIsRunning()
     {
         var mails = Storage.GetService<CodeMailStore>();
-        var queue = Storage.GetService<MailStore>();
+        var queue = Storage.GetService<CodeMailQueueStore>();
         var certificate = await AddCertificateAsync("expo", "Zoé");
         var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
         await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await mails.RequestEmailsAsync("expo", holders, [], Cancellation);
-        var requested = await mails.ListRequestedAsync(maxUnattempted: 1, Cancellation);
+        var requested = await queue.ListRequestedAsync(maxUnattempted: 1, Cancellation);
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var ticket = Assert.Single(await Records.ReadChainAsync(certificate.Id, Cancellation));
-        Assert.Equal(requested[0].QueueId, ticket.MailId);
+        Assert.Equal(holders[0].Email, ticket.MailAddress);
 
         await SaveAsync(ToErased(certificate));
         await mails.EraseAsync("expo", certificate.Id, Cancellation);
         await Records.EraseFromListsAsync("expo", certificate.Id, Cancellation);
-        await queue.EnqueueAsync(requested[0].QueueId, [1], Storage.Clock.GetUtcNow(), Cancellation);
-        await mails.RemoveErasedFromQueueAsync(requested, Cancellation);
+        await queue.EnqueueAsync(requested[0], new("code-1", [1]), EntryRules.CreateDefault("UTC"), Cancellation);
 
-        Assert.Equal(0, await mails.RequestEmailsAsync("expo", holders, [], Cancellation));
+        Assert.Equal(new(0, 0), await mails.RequestEmailsAsync("expo", holders, [], Cancellation));
         const string CountCopies = """
             SELECT (SELECT count(*) FROM tally_code_mail) + (SELECT count(*) FROM mail WHERE state = 1)
               + (SELECT count(*) FROM tally_attendee

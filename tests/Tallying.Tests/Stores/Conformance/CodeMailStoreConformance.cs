@@ -3,9 +3,17 @@ namespace Actors.Tallying.Tests.Stores;
 public abstract class CodeMailStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
+    private readonly EntryRules _june = CreateRules(new DateOnly(2027, 6, 1));
+    private readonly EntryRules _july = CreateRules(new DateOnly(2027, 7, 1));
     private long _lastCertificateVersion;
 
     private CodeMailStore Store => Storage.GetService<CodeMailStore>();
+
+    private CodeMailQueueStore Outbox => Storage.GetService<CodeMailQueueStore>();
+
+    private CodeMailCounter Counter => Storage.GetService<CodeMailCounter>();
+
+    private MailStore Queue => Storage.GetService<MailStore>();
 
     private HolderStore Holders => Storage.GetService<HolderStore>();
 
@@ -23,7 +31,7 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
 
         Assert.Equal("Zoé", Assert.Single(queued.Items).Name);
         Assert.Equal("Bad", Assert.Single(failed.Items).Name);
-        Assert.Equal("de", Assert.Single(await Store.ListRequestedAsync(10, Cancellation)).Template.Language);
+        Assert.Equal("de", Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation)).Template.Language);
     }
 
     [Fact]
@@ -33,37 +41,35 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         await SaveCertificateAsync("Zoé", "zoe@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
         await RequestMailsAsync();
-        var mail = Assert.Single(await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation));
-        await queue.EnqueueAsync(mail.QueueId, [1], now, Cancellation);
-        await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
+        var mail = Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+        await EnqueueAsync(mail);
 
         await queue.DeleteUnsentAsync(now.AddDays(1), 10, Cancellation);
-        await Store.SyncWithQueueAsync([], Cancellation);
+        await Outbox.SyncWithQueueAsync(Cancellation);
 
-        Assert.Equal(new(0, Unsent: 1, 0, 0, 0), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(0, Unsent: 1, 0, 0, 0), await CountAsync());
     }
 
     [Fact]
-    public async Task RemoveWithdrawnFromQueue_OneOfTwoTicketsRevoked_RemovesOnlyItsEmail()
+    public async Task RecallWithdrawn_OneOfTwoTicketsRevoked_RemovesOnlyItsEmail()
     {
         var queue = Storage.GetService<MailStore>();
         var zoe = await SaveCertificateAsync("Zoé", "zoe@example.org");
         await SaveCertificateAsync("Léo", "leo@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         await RequestMailsAsync();
-        var requested = await Store.ListRequestedAsync(maxUnattempted: 2, Cancellation);
+        var requested = await Outbox.ListRequestedAsync(maxUnattempted: 2, Cancellation);
         foreach (var mail in requested)
         {
-            await queue.EnqueueAsync(mail.QueueId, [1], Storage.Clock.GetUtcNow(), Cancellation);
-            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
+            await EnqueueAsync(mail);
         }
 
         await SaveCertificateAsync("Zoé", "zoe@example.org", zoe, revoked: true);
-        await Store.RemoveWithdrawnFromQueueAsync(Cancellation);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
 
         foreach (var mail in requested)
         {
-            Assert.Equal(mail.Holder.Id != zoe, await queue.IsQueuedAsync(mail.QueueId, Cancellation));
+            Assert.Equal(mail.Tickets[0].Holder.Id != zoe, await queue.IsQueuedAsync(GetQueueId(mail), Cancellation));
         }
     }
 
@@ -72,37 +78,36 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     {
         var (queue, now) = (Storage.GetService<MailStore>(), Storage.Clock.GetUtcNow());
         var zoe = await SaveCertificateAsync("Zoé", "Zoe+1@example.org");
-        await SaveCertificateAsync("Léo", "Zoe+1@example.org");
+        await SaveCertificateAsync("Léo", "Zoe+2@example.org");
         await SaveCertificateAsync("Bad", "\"é\" at home");
         await SaveCertificateAsync("None", "");
         await SaveCertificateAsync("Gone", "gone@example.org", revoked: true);
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
-        Assert.Equal(new(1, Unsent: 3, 0, 0, 0), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(1, Unsent: 3, 0, 0, 0), await CountAsync());
 
         Assert.Equal(3, (await Task.WhenAll(RequestMailsAsync(), RequestMailsAsync())).Sum());
-        Assert.Equal(new(1, 0, Queued: 2, 0, Failed: 1), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(1, 0, Queued: 2, 0, Failed: 1), await CountAsync());
         foreach (var _ in Enumerable.Range(0, 2))
         {
-            var mail = Assert.Single(await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+            var mail = Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
             Assert.Equal(await Store.FindTemplateAsync("expo", Cancellation), mail.Template);
-            await queue.EnqueueAsync(mail.QueueId, [1], now, Cancellation);
-            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
-            Assert.Empty(await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation));
-            if (mail.Holder.Id == zoe)
+            await EnqueueAsync(mail);
+            Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation));
+            if (mail.Tickets[0].Holder.Id == zoe)
             {
-                await queue.MarkSentAsync(mail.QueueId, Cancellation);
+                await queue.MarkSentAsync(GetQueueId(mail), Cancellation);
             }
             else
             {
-                await queue.MarkFailedAsync(mail.QueueId, "550", retryAt: null, Cancellation);
+                await queue.MarkFailedAsync(GetQueueId(mail), "550", retryAt: null, Cancellation);
             }
 
-            await Store.SyncWithQueueAsync([], Cancellation);
+            await Outbox.SyncWithQueueAsync(Cancellation);
         }
 
         Assert.Equal(2, await queue.DeleteFinishedAsync(now.AddDays(1), 10, Cancellation));
         Assert.Equal(0, await RequestMailsAsync());
-        Assert.Equal(new(1, 0, 0, Sent: 1, Failed: 2), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(1, 0, 0, Sent: 1, Failed: 2), await CountAsync());
         Assert.Equal(
             "550",
             Assert
@@ -113,13 +118,13 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
 
         Storage.Clock.Advance(TimeSpan.FromHours(2));
         await SaveCertificateAsync("Zoé", "new@example.org", zoe);
-        Assert.Equal(1, (await Store.CountAsync("expo", Cancellation)).Unsent);
+        Assert.Equal(1, (await CountAsync()).Unsent);
         Assert.Equal(1, await Holders.CountAsync("expo", now.AddHours(1), Cancellation));
         Assert.Equal(1, await RequestMailsAsync());
         await SaveCertificateAsync("Zoé", "new@example.org", zoe, revoked: true);
         Assert.Equal(
             "Léo",
-            Assert.Single(await Store.ListRequestedAsync(maxUnattempted: 10, Cancellation)).Holder.Name
+            Assert.Single(await Outbox.ListRequestedAsync(maxUnattempted: 10, Cancellation)).Tickets[0].Holder.Name
         );
         Assert.Null(await Holders.FindAsync("gala", zoe, Cancellation));
     }
@@ -131,27 +136,26 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         await Task.WhenAll("abcde".Select(name => SaveCertificateAsync($"{name}", $"{name}@example.org")));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
         await RequestMailsAsync();
-        var mails = await Store.ListRequestedAsync(maxUnattempted: 5, Cancellation);
-        foreach (var (index, mail) in mails[..4].Index())
+        var mails = await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation);
+        foreach (var mail in mails[..4])
         {
-            await queue.EnqueueAsync(mail.QueueId, [1], now.AddSeconds(index), Cancellation);
-            await Store.SyncWithQueueAsync([mail.Holder.Id], Cancellation);
+            await EnqueueAsync(mail);
         }
 
         // The first mail is being sent, the second is deferred, and the third has not been attempted.
         await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancellation);
-        await queue.MarkFailedAsync(mails[1].QueueId, "451", now, Cancellation);
-        await Task.WhenAll(mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Holder.Id)));
-        Assert.Empty(await Store.ListRequestedAsync(maxUnattempted: 5, Cancellation));
+        await queue.MarkFailedAsync(GetQueueId(mails[1]), "451", now, Cancellation);
+        await Task.WhenAll(mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Holder.Id)));
+        Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Equal(2, await RequestMailsAsync());
 
         Assert.Equal(
             (0, 4),
             (await Store.CancelPendingAsync("gala", Cancellation), await Store.CancelPendingAsync("expo", Cancellation))
         );
-        Assert.Empty(await Store.ListRequestedAsync(maxUnattempted: 5, Cancellation));
+        Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Empty(await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 5, Cancellation));
-        Assert.Equal(new(0, Unsent: 4, Queued: 1, 0, 0), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(0, Unsent: 4, Queued: 1, 0, 0), await CountAsync());
         Assert.Equal(4, await RequestMailsAsync());
     }
 
@@ -166,25 +170,125 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         Storage.Clock.Advance(TimeSpan.FromHours(1));
         Assert.Equal(new(Waiting: 2, 0, Overdue: 2, null), await status.ReadQueueAsync(Cancellation));
 
-        await Store.MarkFailedAsync(
-            (await Store.ListRequestedAsync(maxUnattempted: 1, Cancellation))[0],
+        await Outbox.MarkFailedAsync(
+            (await Outbox.ListRequestedAsync(maxUnattempted: 1, Cancellation))[0],
             "Unreadable",
             Cancellation
         );
 
-        Assert.Equal(new(0, 0, Queued: 1, 0, Failed: 1), await Store.CountAsync("expo", Cancellation));
+        Assert.Equal(new(0, 0, Queued: 1, 0, Failed: 1), await CountAsync());
         Assert.Equal(new(Waiting: 1, 0, Overdue: 0, null), await status.ReadQueueAsync(Cancellation));
     }
 
-    private async Task<int> RequestMailsAsync(params MailState[] again) =>
-        await Store.RequestEmailsAsync(
-            "expo",
-            await Holders.ListAsync("expo", since: null, Cancellation),
-            again,
-            Cancellation
-        );
+    [Fact]
+    public async Task Request_SpellingsOfOneAddressAndItsBuyer_ShareOneEmailThatIsQueuedOnce()
+    {
+        await SaveCertificateAsync("Zoé", "roy@example.org");
+        await SaveCertificateAsync("Léo", " ROY@Example.org\u00a0");
+        var child = await SaveCertificateAsync("Max", "", buyer: "Roy@example.org");
+        await SaveCertificateAsync("Ada", "ada@example.org", buyer: "roy@example.org");
+        Assert.Equal(new(Tickets: 4, Emails: 2), (await Counter.PlanAsync("expo", _june, Cancellation)).Unsent);
 
-    private async Task<Guid> SaveCertificateAsync(string name, string email, Guid? id = null, bool revoked = false)
+        var mails = await QueueAllAsync();
+        await Outbox.EnqueueAsync(mails[1], new("again", [1]), _june, Cancellation);
+
+        Assert.Equal([1, 3], mails.Select(mail => mail.Tickets.Length));
+        Assert.False(await Queue.IsQueuedAsync("again", Cancellation));
+        Assert.Equal(new(0, 0, Queued: 4, 0, 0), await CountAsync());
+        await SaveCertificateAsync("Max", "max@example.org", child, buyer: "Roy@example.org");
+        Assert.Equal(new(0, Unsent: 1, Queued: 3, 0, 0), await CountAsync());
+    }
+
+    [Theory]
+    [InlineData("revoked")]
+    [InlineData("readdressed")]
+    [InlineData("erased")]
+    public async Task QueuedEmail_OneOfItsTicketsIsWithdrawn_IsWrittenAgainForTheOther(string change)
+    {
+        var zoe = await SaveCertificateAsync("Zoé", "roy@example.org");
+        var leo = await SaveCertificateAsync("Léo", "roy@example.org");
+        var queued = Assert.Single(await QueueAllAsync());
+
+        await (change switch
+        {
+            "revoked" => SaveCertificateAsync("Zoé", "roy@example.org", zoe, revoked: true),
+            "readdressed" => SaveCertificateAsync("Zoé", "zoe@example.org", zoe),
+            _ => Store.EraseAsync("expo", zoe, Cancellation),
+        });
+        await Outbox.RecallWithdrawnAsync(Cancellation);
+
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
+        var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        Assert.Equal(leo, Assert.Single(next.Tickets).Holder.Id);
+    }
+
+    [Fact]
+    public async Task RequestOutdated_RepeatedAndThenStopped_RequestsOnceAndStaysOutdated()
+    {
+        await SendOneTicketAsync();
+        Assert.Empty(await Counter.ListOutdatedAsync("expo", _june, Cancellation));
+        var outdated = await Counter.ListOutdatedAsync("expo", _july, Cancellation);
+
+        Assert.Equal(new(1, 1), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
+        Assert.Equal(new(0, 0), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
+
+        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        Assert.True(mail.ChangesTimes(_july));
+        await Outbox.EnqueueAsync(mail, new("july", [1]), _july, Cancellation);
+        Assert.Equal(0, (await CountAsync(_july)).Outdated);
+        await Store.CancelPendingAsync("expo", Cancellation);
+        Assert.Equal(new(0, 0, 0, Sent: 1, 0) { Outdated = 1 }, await CountAsync(_july));
+    }
+
+    [Fact]
+    public async Task Conversion_TicketSentByVersion1_IsOutdatedOnlyByALaterChange()
+    {
+        await SendOneTicketAsync();
+        var tables = Storage.GetService<Tables>();
+        await tables.WriteAsync("UPDATE tally_code_mail SET times = NULL, sent_times = NULL", null, Cancellation);
+        var now = Storage.Clock.GetUtcNow();
+        var history = new EntryRulesHistory(2, [_june, _july with { From = now.AddSeconds(1) }], 1);
+
+        await SentTimesConversion.ConvertAsync(tables, "expo", history, now, Cancellation);
+
+        Assert.Equal(0, (await CountAsync(_june)).Outdated);
+        Assert.Equal(1, (await CountAsync(_july)).Outdated);
+    }
+
+    private static EntryRules CreateRules(DateOnly day) =>
+        EntryRules.CreateDefault("UTC") with { Event = new("UTC", day, day) };
+
+    private static string GetQueueId(RequestedMail mail) => $"code>{mail.Tickets[0].Holder.Recipient}";
+
+    private Task EnqueueAsync(RequestedMail mail) =>
+        Outbox.EnqueueAsync(mail, new(GetQueueId(mail), [1]), _june, Cancellation);
+
+    private Task<CodeMailCounts> CountAsync(EntryRules? rules = null) =>
+        Counter.CountAsync("expo", rules ?? _june, Cancellation);
+
+    private async Task SendOneTicketAsync()
+    {
+        await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await Queue.MarkSentAsync(GetQueueId(Assert.Single(await QueueAllAsync())), Cancellation);
+        await Outbox.SyncWithQueueAsync(Cancellation);
+    }
+
+    private async Task<ImmutableArray<RequestedMail>> QueueAllAsync()
+    {
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        await RequestMailsAsync();
+        var mails = await Outbox.ListRequestedAsync(10, Cancellation);
+        await Task.WhenAll(mails.Select(EnqueueAsync));
+        return mails;
+    }
+
+    private async Task<int> RequestMailsAsync(params MailState[] again)
+    {
+        var holders = await Holders.ListAsync("expo", since: null, Cancellation);
+        return (await Store.RequestEmailsAsync("expo", holders, again, Cancellation)).Tickets;
+    }
+
+    private async Task<Guid> SaveCertificateAsync(string name, string email, Guid? id = null, bool revoked = false, string? buyer = null)
     {
         var certificate = new CertificateInfo(
             id ?? Guid.NewGuid(),
@@ -196,7 +300,8 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
             ++_lastCertificateVersion,
             revoked,
             "AC1:",
-            Revision: _lastCertificateVersion
+            Revision: _lastCertificateVersion,
+            Booking: buyer is null ? null : new Booking(Guid.NewGuid(), BuyerEmail: buyer)
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
         return certificate.Id;

@@ -1,0 +1,62 @@
+using System.Net;
+using Actors.Api.Branding;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Writes what all emails to attendees have in common: the organiser's words and the event's frame.</summary>
+internal sealed class EventMail(MailLayout layout, OrganisationProvider organisations, BrandImages images)
+{
+    public Language GetLanguage(CodeMailTemplate template) =>
+        Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+
+    /// <summary>Returns a plain email with the template's subject and text.</summary>
+    /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
+    public OutgoingMail Fill(string id, CodeMailTemplate template, TicketBundle bundle)
+    {
+        var language = GetLanguage(template);
+        var organisation = organisations.Current;
+        var ticket = bundle.Summarise();
+        var address = bundle.Recipient.Address;
+        var subject = TicketPlaceholders.Fill(template.Subject, ticket, address, organisation.Name, language);
+        if (string.IsNullOrWhiteSpace(subject))
+        {
+            // A subject such as "{company}" is empty for an attendee who has none.
+            subject = ticket.EventName;
+        }
+
+        var text = TicketPlaceholders.Fill(template.Text, ticket, address, organisation.Name, language);
+        var contact = organisation.ContactEmail;
+        return new OutgoingMail(id, [bundle.Recipient], subject, text)
+        {
+            Language = language.Code,
+            ReplyTo = contact is not null && MailAddresses.IsValid(contact) ? MailAddresses.Parse(contact) : null,
+        };
+    }
+
+    /// <param name="kind">The words above the event's name, or an empty string.</param>
+    public OutgoingMail Frame(OutgoingMail mail, string kind, TicketBundle bundle, Language language)
+    {
+        var ticket = bundle.Summarise();
+        string[] facts = [ticket.FormatDates(language), ticket.Place];
+        var banner = $"""
+            <div>{Encode(kind)}</div>
+            <h1 style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{Encode(ticket.EventName)}</h1>
+            <div>{Encode(string.Join(" · ", facts.Where(fact => fact.Length > 0)))}</div>
+            """;
+        return layout.Frame(mail, banner, GetSmallLogo(), ticket.Links.Privacy);
+    }
+
+    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+
+    /// <summary>
+    /// Returns the logo at twice the size at which it is shown, because each queued ticket holds a copy. The layout
+    /// uses the width and height only for their ratio.
+    /// </summary>
+    private OrganisationLogo? GetSmallLogo() =>
+        organisations.Logo is { } logo
+            ? logo with
+            {
+                Png = images.GetLogo(2 * MailLayout.MaxLogoWidth, 2 * MailLayout.LogoHeight),
+            }
+            : null;
+}

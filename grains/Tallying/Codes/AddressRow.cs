@@ -1,0 +1,22 @@
+namespace Actors.Tallying;
+
+/// <summary>The columns of a certificate <c>c</c> that decide where its emails go.</summary>
+internal record AddressRow
+{
+    public const string Columns = "c.certificate, c.metadata, c.buyer_email";
+
+    public required Guid Certificate { get; init; }
+
+    public required string Metadata { get; init; }
+
+    public required string? BuyerEmail { get; init; }
+
+    public string GetAddress() =>
+        Attendee.GetRecipient(
+            TextPairColumn.Parse(Metadata).FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value,
+            Booking.None with
+            {
+                BuyerEmail = BuyerEmail ?? "",
+            }
+        );
+}

@@ -1,0 +1,12 @@
+namespace Actors.Mail;
+
+/// <summary>The row of the mail queue for one recipient of an email, before it is stored.</summary>
+public sealed record PreparedMail(string Id, byte[] Payload)
+{
+    /// <summary>
+    /// Queues the row within another store's write, which must publish <see cref="MailQueue.SignalName"/>. Append the
+    /// condition under which the email is still wanted. It ignores tombstones, so the ID must be new.
+    /// </summary>
+    public const string InsertWhereSql =
+        "INSERT INTO mail (id, state, tries, next_attempt_at, payload) SELECT @Id, 1, 0, @now, @Payload WHERE";
+}
