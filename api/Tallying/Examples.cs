@@ -53,7 +53,7 @@ internal static class Examples
     public const string ReaderSearchResponse = """
         {"err":0,"data":{"certificates":[{"certificate":"1b4e28ba-2fa1-4d2e-883f-b9a761bde3fb","data":{"name":"Ada"},
         "validityStart":null,"validityEnd":null,"revoked":false,"version":1795350000,"type":"saturday","blocked":false,
-        "note":null,"revision":1}]}}
+        "note":null,"revision":1}],"more":false}}
         """;
 
     public const string ReaderContactsResponse = """

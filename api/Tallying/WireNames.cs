@@ -57,6 +57,14 @@ internal static class WireNames
 
     public static string Format(ReaderDirection direction) => s_directions[(int)direction];
 
+    public static string Format(NameSearch search) =>
+        search switch
+        {
+            NameSearch.Offline => "offline",
+            NameSearch.Online => "online",
+            _ => "none",
+        };
+
     public static string Format(ScanAnswer answer) => s_answers[(int)answer];
 
     public static string Format(EntryPolicy policy) => s_policies[(int)policy];

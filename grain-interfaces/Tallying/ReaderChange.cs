@@ -15,7 +15,8 @@ public sealed record ReaderChange(
     ValidityLimit? ValidityEnd = null,
     bool? FollowsCampaign = null,
     string[]? ReadableMetadata = null,
-    bool? OfflineRoster = null
+    bool? OfflineRoster = null,
+    NameSearch? NameSearch = null
 );
 
 /// <summary>The new start or end of a validity period.</summary>

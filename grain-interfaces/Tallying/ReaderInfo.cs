@@ -48,7 +48,8 @@ public sealed record ReaderInfo(
     string? Zone = null,
     bool? Supervisor = null,
     PastZone[]? PastZones = null,
-    bool? WalkIns = null
+    bool? WalkIns = null,
+    NameSearch NameSearch = NameSearch.OnlyWithRoster
 )
 {
     [JsonIgnore]

@@ -86,7 +86,7 @@ internal sealed class CampaignService(
         Caller caller,
         string slug,
         string[] readableMetadata,
-        bool offlineRoster
+        bool? offlineRoster
     ) =>
         audit.DoForCampaignAsync(
             caller,

@@ -18,10 +18,6 @@ internal sealed class DeskService(
     public const int MaxSearches = 120;
 
     private const int MaxResults = 10;
-    private const int MinLetters = 3;
-
-    /// <summary>From this character on, scripts write a syllable or a word with one character.</summary>
-    private const char FirstIdeograph = '\u2E80';
 
     private static readonly ActionLimit s_searchLimit = ActionLimit.ForSearches("desk-searches", MaxSearches);
 
@@ -60,7 +56,7 @@ internal sealed class DeskService(
     )
     {
         caller.EnsureScope(TallyScopes.Desk, slug);
-        if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !IsSpecific(search))
+        if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
         {
             throw ProblemException.ForField(
                 "search",
@@ -74,18 +70,4 @@ internal sealed class DeskService(
         await audit.AddAccessAsync(caller, slug);
         return new ListPage<DeskAttendee>([.. page.Items.Select(line => DeskAttendee.From(line, found))], page.Total);
     }
-
-    /// <summary>
-    /// Returns whether a search has enough letters. Words of one letter and repeated words do not count, because they
-    /// hardly narrow the search.
-    /// </summary>
-    private static bool IsSpecific(string search)
-    {
-        var words = search.Replace(',', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        var lengths = words.Select(NameKey.From).Distinct().Select(CountLetters);
-        return words.Length <= Lists.MaxSearchWords && lengths.Where(length => length > 1).Sum() >= MinLetters;
-    }
-
-    private static int CountLetters(string word) =>
-        word.Where(char.IsLetterOrDigit).Sum(letter => letter >= FirstIdeograph ? 2 : 1);
 }

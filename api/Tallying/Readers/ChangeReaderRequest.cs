@@ -17,6 +17,7 @@ namespace Actors.Api.Tallying;
 /// Whether the reader has the campaign's permissions instead of its own. Sending <c>readableMetadata</c> or
 /// <c>offlineRoster</c> sets it to false.
 /// </param>
+/// <param name="NameSearch"><c>none</c>, <c>online</c>, or <c>offline</c>, which also downloads all names.</param>
 public sealed record ChangeReaderRequest(
     [property:
         StringLength(TextRules.MaxNameLength),
@@ -37,5 +38,6 @@ public sealed record ChangeReaderRequest(
     string? ValidityEnd = null,
     string[]? ReadableMetadata = null,
     bool? OfflineRoster = null,
-    bool? FollowsCampaign = null
+    bool? FollowsCampaign = null,
+    [property: RegularExpression("none|online|offline")] string? NameSearch = null
 );

@@ -18,6 +18,10 @@ namespace Actors.Api.Tallying;
 /// A random UUID that becomes the credential in the reader's link. Send it to make the request safe to retry: an
 /// existing reader with this secret is returned unchanged. By default, one is generated.
 /// </param>
+/// <param name="NameSearch">
+/// <c>none</c>, <c>online</c>, or <c>offline</c>, which also downloads all names. By default, a reader that records
+/// scans and has the campaign's permissions can search at least online, unless the campaign forbids names.
+/// </param>
 public sealed record CreateReaderRequest(
     [property:
         Required,
@@ -39,7 +43,8 @@ public sealed record CreateReaderRequest(
     string? ValidityEnd = null,
     string[]? ReadableMetadata = null,
     bool? OfflineRoster = null,
-    string? Secret = null
+    string? Secret = null,
+    [property: RegularExpression("none|online|offline")] string? NameSearch = null
 )
 {
     /// <summary>Returns how the new reader differs from one with default settings.</summary>
@@ -55,6 +60,7 @@ public sealed record CreateReaderRequest(
             ValidityStart,
             ValidityEnd,
             ReadableMetadata,
-            OfflineRoster
+            OfflineRoster,
+            NameSearch: NameSearch
         );
 }

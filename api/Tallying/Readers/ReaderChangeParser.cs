@@ -33,7 +33,8 @@ internal static class ReaderChangeParser
             request.Zone,
             request.Supervisor,
             request.WalkIns,
-            request.Tally
+            request.Tally,
+            NameSearch: ParseNameSearch(request)
         );
         change = WithValidity(change, request, current, timeZone);
         return WithPermissions(change, request, current);
@@ -42,6 +43,18 @@ internal static class ReaderChangeParser
     public static bool AreValidKeys(IReadOnlyCollection<string> keys) =>
         keys.Count <= MaxReadableKeys
         && keys.All(key => key is { Length: > 0 and <= MaxKeyOrGateLength } && TextRules.IsSingleLine(key));
+
+    private static NameSearch? ParseNameSearch(ChangeReaderRequest request) =>
+        request switch
+        {
+            { NameSearch: "none" } => NameSearch.None,
+            { NameSearch: "online" } => NameSearch.Online,
+            { NameSearch: "offline" } => NameSearch.Offline,
+
+            // An earlier choice would otherwise override these permissions.
+            { OfflineRoster: not null } or { FollowsCampaign: true } => NameSearch.OnlyWithRoster,
+            _ => null,
+        };
 
     private static ReaderChange WithValidity(
         ReaderChange change,

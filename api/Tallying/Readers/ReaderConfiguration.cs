@@ -49,7 +49,8 @@ internal sealed class ReaderConfiguration(
                 Supervisor: reader.Supervisor is true,
                 HoldsNames: content.HasNames,
                 WalkIns: reader.WalkIns is true,
-                PrintsBadges: printsBadges
+                PrintsBadges: printsBadges,
+                SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online
             ),
             new ConfiguredCampaign(campaign.Slug, campaign.Name),
             JwkSet.From(campaign.Keys).Keys,

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>What a reader needs to work offline.</summary>
@@ -21,6 +23,7 @@ internal sealed record ReaderConfigurationResponse(
 /// <summary>A reader's settings and effective permissions.</summary>
 /// <param name="Uuid">The reader's credential.</param>
 /// <param name="Id">The public ID by which staff and other readers know it.</param>
+/// <param name="SearchesOnline">Whether the reader may search through the API although it holds no names.</param>
 internal sealed record ConfiguredReader(
     Guid Uuid,
     Guid Id,
@@ -35,7 +38,8 @@ internal sealed record ConfiguredReader(
     bool Supervisor,
     bool HoldsNames,
     bool WalkIns,
-    bool PrintsBadges
+    bool PrintsBadges,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false
 );
 
 /// <summary>The reader's campaign.</summary>

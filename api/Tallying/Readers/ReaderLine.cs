@@ -20,6 +20,7 @@ namespace Actors.Api.Tallying;
 /// When the reader last scanned faster than people can walk, or null. It is cleared after 24 hours, by voiding the
 /// reader's scans, or by dismissing the warning.
 /// </param>
+/// <param name="NameSearch"><c>none</c>, <c>online</c> or <c>offline</c>, within the campaign's limit.</param>
 public sealed record ReaderLine(
     Guid Id,
     string Name,
@@ -40,5 +41,6 @@ public sealed record ReaderLine(
     bool FollowsCampaign,
     IReadOnlyList<string> ReadableMetadata,
     bool OfflineRoster,
-    DateTimeOffset? SpeedWarningAt = null
+    DateTimeOffset? SpeedWarningAt = null,
+    string NameSearch = "none"
 );

@@ -164,6 +164,11 @@ public sealed class ReaderService(
             ValidityEnd: null,
             FollowsCampaign: true
         );
+        if (request is { ReadableMetadata: null, Tally: not false })
+        {
+            defaults = defaults with { NameSearch = NameSearch.AtLeastOnline };
+        }
+
         var change = await ParseChangeAsync(request.ToChange(), defaults);
         CampaignHint.Set(id, slug);
         var status = await grains.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
@@ -178,6 +183,15 @@ public sealed class ReaderService(
     private async Task<ReaderChange> ParseChangeAsync(ChangeReaderRequest request, ReaderInfo current)
     {
         var zone = await grains.ValidateReaderZoneAsync(current.Campaign, request.Zone);
+        var campaign = await grains.GetCampaignOrThrowAsync(current.Campaign);
+        if (request.NameSearch is "online" or "offline" && campaign.Doors?.OfflineRoster is false)
+        {
+            throw ProblemException.ForField(
+                "nameSearch",
+                Translatable("The event’s settings do not allow search by name.")
+            );
+        }
+
         var timeZone = await rules.GetTimeZoneAsync(current.Campaign);
         return ReaderChangeParser.Parse(request with { Zone = zone }, current, timeZone);
     }
@@ -317,7 +331,8 @@ public sealed class ReaderService(
             reader.ValidityEnd,
             reader.FollowsCampaign,
             reader.ReadableMetadata,
-            reader.OfflineRoster
+            reader.OfflineRoster,
+            NameSearch: WireNames.Format(reader.NameSearch)
         );
     }
 }

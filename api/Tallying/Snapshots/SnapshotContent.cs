@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>What a reader may hold for offline use, from a snapshot or from the certificates feed.</summary>
-/// <param name="HasNames">Whether it gets the certificates' data, and may search by email and ticket number.</param>
+/// <param name="HasNames">Whether it gets the certificates' data.</param>
 internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
 {
     public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>

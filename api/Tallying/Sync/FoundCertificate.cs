@@ -15,4 +15,5 @@ internal sealed record FoundCertificate(
 );
 
 /// <summary>The certificates that match a reader's search.</summary>
-internal sealed record FoundCertificates(IReadOnlyList<FoundCertificate> Certificates);
+/// <param name="More">Whether more certificates match than are listed.</param>
+internal sealed record FoundCertificates(IReadOnlyList<FoundCertificate> Certificates, bool More);

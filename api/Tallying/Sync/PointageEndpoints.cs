@@ -86,9 +86,9 @@ internal static class PointageEndpoints
             .Produces<Enveloped<FoundCertificates>>()
             .WithExample(Examples.ReaderSearchRequest, Examples.ReaderSearchResponse)
             .WithName("readerSearch")
-            .WithSummary("Finds up to 20 certificates by a whole email address or ticket number.")
+            .WithSummary("Finds up to 20 certificates by name, or by a whole email address or ticket number.")
             .WithDescription(
-                "Returns 403 unless the reader may download names, and 429 after 60 searches in ten minutes."
+                "Returns 403 unless the reader may search by name, and 429 after 60 searches in ten minutes."
             );
         pages
             .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
@@ -276,7 +276,7 @@ internal static class PointageEndpoints
                 body.Search,
                 http.RequestAborted
             );
-            return Envelope.Success(new FoundCertificates([.. found.Select(CertificateResponses.ForReader)]));
+            return Envelope.Success(found);
         });
 
     private static Task<IResult> GetMetadataAsync(

@@ -35,10 +35,22 @@ public static class ReaderRules
             ReadableMetadata = doors?.ReadableMetadata is { } allowed
                 ? [.. reader.FollowsCampaign ? allowed : reader.ReadableMetadata.Intersect(allowed)]
                 : reader.ReadableMetadata,
-            OfflineRoster = doors?.OfflineRoster is { } mayHold
-                ? mayHold && (reader.FollowsCampaign || reader.OfflineRoster)
-                : reader.OfflineRoster,
+            OfflineRoster = GetNameSearch(reader, doors) == NameSearch.Offline,
+            NameSearch = GetNameSearch(reader, doors),
         };
+
+    /// <summary>Returns whether the reader may search offline, only online, or not at all.</summary>
+    public static NameSearch GetNameSearch(ReaderInfo reader, DoorSettings? doors)
+    {
+        var hasRoster = reader.OfflineRoster || (reader.FollowsCampaign && doors?.OfflineRoster is true);
+        return reader.NameSearch switch
+        {
+            _ when doors?.OfflineRoster is false => NameSearch.None,
+            NameSearch.OnlyWithRoster => hasRoster ? NameSearch.Offline : NameSearch.None,
+            NameSearch.AtLeastOnline => hasRoster ? NameSearch.Offline : NameSearch.Online,
+            var chosen => chosen,
+        };
+    }
 
     /// <summary>Returns a copy of the reader with the changed settings.</summary>
     public static ReaderInfo Apply(ReaderInfo reader, ReaderChange change)
@@ -58,6 +70,7 @@ public static class ReaderRules
             FollowsCampaign = change.FollowsCampaign ?? reader.FollowsCampaign,
             ReadableMetadata = change.ReadableMetadata is { } keys ? [.. keys] : reader.ReadableMetadata,
             OfflineRoster = change.OfflineRoster ?? reader.OfflineRoster,
+            NameSearch = change.NameSearch ?? reader.NameSearch,
         };
     }
 

@@ -7,6 +7,37 @@ public sealed class SearchTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Search_OnANewScanner_AsksTheApi_AndOfflineSaysWhatIsMissing()
+    {
+        var api = await SharedServer.GetAsync();
+        using var door = await api.CreateCampaignAsync("durands");
+        for (var number = 1; number <= 22; number++)
+        {
+            await door.AddCertificateAsync($"Durand {number}", Cancellation);
+        }
+
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/durands/readers");
+        await desk.ClickAsync("Add scanner");
+        await desk.Field("Name").FillAsync("Porte nord");
+        await Expect(desk.Field("Search by name")).ToHaveValueAsync("online");
+        await desk.SubmitDialogAsync();
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("en-GB", cameras: 0);
+        var page = new ReaderPage(phone);
+        await page.OpenAsync(new Uri(await desk.Dialog.Locator("code").InnerTextAsync()));
+        await page.WaitUntilSynchronisedAsync();
+
+        await page.SearchAsync("durand");
+        await page.ExpectTextAsync("#search-status", "Showing the first 20.");
+        await Expect(page.SearchResults.First).ToContainTextAsync("Durand 1");
+
+        await phone.Page.Context.SetOfflineAsync(true);
+        await page.SearchAsync("duran");
+        await page.ExpectTextAsync("#search-status", "Offline, only the names");
+        await page.SaveScreenshotAsync("search-offline");
+    }
+
+    [Fact]
     public async Task Search_ListsANewlyScannedCertificate_WhichCanBeSelectedByKeyboard()
     {
         var api = await SharedServer.GetAsync();

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Api;
 
-/// <summary>Tests a reader's online search by email address and ticket number.</summary>
+/// <summary>Tests a reader's online search by name, email address and ticket number.</summary>
 public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
 {
     private TallyCampaign _campaign = null!;
@@ -43,7 +43,7 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
         using var other = await api.NewCampaignAsync();
         var stranger = await other.NewReaderAsync(new { offline_roster = true });
 
-        foreach (var text in (string[])["lovelace@", "@example.org", "%@example.org", "41", "0", "Ada"])
+        foreach (var text in (string[])["lovelace@", "@example.org", "%@example.org", "41", "0", "Ad", "lovelace"])
         {
             Assert.Empty(await FindAsync(_reader, text));
         }
@@ -56,6 +56,53 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
     [InlineData("a\0b")]
     public async Task Search_InvalidText_IsRefused(string text) =>
         await TallyCampaign.AssertErrorAsync(await SearchAsync(_reader, text), HttpStatusCode.BadRequest, "invalid");
+
+    [Fact]
+    public async Task Search_OnANewReader_FindsNamesUntilTheEventForbidsIt()
+    {
+        var secret = Guid.NewGuid().ToString();
+        await AddReaderAsync(new { name = "Door", secret });
+
+        Assert.Equal(_ticket, (string?)Assert.Single(await FindAsync(secret, "ADA"))!["certificate"]);
+        Assert.False((bool)(await _campaign.GetAsync($"/readers/{secret}"))["offlineRoster"]!);
+
+        await _campaign.PutAsync("", new { name = "The fair", offlineRoster = false });
+        var refused = await SearchAsync(secret, "Ada");
+        await TallyCampaign.AssertErrorAsync(refused, HttpStatusCode.Forbidden, "names_not_allowed");
+    }
+
+    [Theory]
+    [InlineData(null, null, null, "online")]
+    [InlineData(true, null, null, "offline")]
+    [InlineData(true, "online", null, "online")]
+    [InlineData(true, "none", null, "none")]
+    [InlineData(null, "offline", null, "offline")]
+    [InlineData(false, "offline", null, "none")]
+    [InlineData(null, null, false, "none")]
+    public async Task NameSearch_FollowsTheChoiceWithinTheEventsLimit(
+        bool? eventRoster,
+        string? nameSearch,
+        bool? offlineRoster,
+        string expected
+    )
+    {
+        var secret = Guid.NewGuid().ToString();
+        await AddReaderAsync(
+            new
+            {
+                name = "Door",
+                secret,
+                nameSearch,
+                offlineRoster,
+            }
+        );
+        await _campaign.PutAsync("", new { name = "The fair", offlineRoster = eventRoster });
+
+        var reader = await _campaign.GetAsync($"/readers/{secret}");
+
+        Assert.Equal(expected, (string?)reader["nameSearch"]);
+        Assert.Equal(expected == "offline", (bool)reader["offlineRoster"]!);
+    }
 
     [Fact]
     public async Task Search_WithoutTheRightToNames_IsRefused()
@@ -91,6 +138,13 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
         Assert.Equal(["200", "429"], records.Select(line => $"{line!["outcome"]}").Distinct().Order());
         Assert.DoesNotContain("lovelace", string.Concat(records), StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain(_reader, string.Concat(records), StringComparison.OrdinalIgnoreCase);
+    }
+
+    private async Task AddReaderAsync(object body)
+    {
+        var path = $"/api/campaigns/{_campaign.Slug}/readers";
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(path, body, Cancellation);
+        response.EnsureSuccessStatusCode();
     }
 
     private Task<HttpResponseMessage> SearchAsync(string reader, string search) =>

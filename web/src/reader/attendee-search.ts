@@ -35,16 +35,22 @@ interface SearchIndex {
   readonly ticketCount: number;
 }
 
+interface OnlineMatches {
+  readonly text: string;
+  readonly ids: readonly string[];
+  readonly more: boolean;
+}
+
 const maxResults = 20;
 /** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
 const timeSliceMs = 12;
 
-/** Searches the tickets on this device by name, and through the API by email address or ticket number. */
+/** Searches the tickets on this device by name, and adds those that the API finds. */
 export class AttendeeSearch {
   private index: Promise<SearchIndex> | null = null;
   private searchCount = 0;
   /** The certificates that the API last found, and the text for which it found them. */
-  private online: { readonly text: string; readonly ids: readonly string[] } | null = null;
+  private online: OnlineMatches | null = null;
 
   constructor(
     private readonly session: { readonly reader: StoredReader },
@@ -73,7 +79,7 @@ export class AttendeeSearch {
   }
 
   /**
-   * Asks the API for the tickets with a whole email address or ticket number. `find` then lists them for this text.
+   * Asks the API for the tickets that match a text. `find` then lists them for this text.
    * @returns Null if there is a match.
    */
   async findOnline(text: string): Promise<OnlineSearchProblem | null> {
@@ -81,18 +87,23 @@ export class AttendeeSearch {
     const reply = await searchCertificates(reader.uuid, text);
     if (reply.kind === 'offline') return 'offline';
     if (reply.kind !== 'ok') return reply.kind === 'unknown' && reply.isRateLimited ? 'limited' : 'failed';
-    if (reply.value.length === 0) return 'not-found';
+    const { certificates, more } = reply.value;
     const db = await this.getDatabase();
     const snapshot = await loadSnapshot(db, reader);
-    for (const found of reply.value) {
+    for (const found of certificates) {
       await rememberCertificate(db, snapshot, { ...found, campaign: reader.campaign.slug });
     }
     await this.prepare();
-    this.online = { text, ids: reply.value.map(({ certificate }) => certificate) };
-    return null;
+    this.online = { text, ids: certificates.map(({ certificate }) => certificate), more };
+    return certificates.length === 0 ? 'not-found' : null;
   }
 
-  hasFoundOnline(text: string): boolean {
+  /** Makes the next search ask the API again, because attendees may have been added. */
+  forgetOnlineMatches(): void {
+    this.online = null;
+  }
+
+  hasSearchedOnline(text: string): boolean {
     return this.online?.text === text;
   }
 
@@ -103,11 +114,8 @@ export class AttendeeSearch {
     const { reader } = this.session;
     if (!this.index) await this.prepare();
     const index = await this.index!;
-    const matches = new Matches(
-      index,
-      new NameQuery(text),
-      this.online?.text === text ? this.online.ids : [],
-    );
+    const online = this.hasSearchedOnline(text) ? this.online : null;
+    const matches = new Matches(index, new NameQuery(text), online?.ids ?? []);
 
     matches.addFoundOnline();
     matches.addChanged();
@@ -117,9 +125,8 @@ export class AttendeeSearch {
     const found = matches.list();
     await yieldToScans();
     const attendees = await previewEntries(await this.getDatabase(), reader, found.slice(0, maxResults));
-    return isSuperseded()
-      ? null
-      : { attendees, hasMore: found.length > maxResults, ticketCount: index.ticketCount };
+    const hasMore = found.length > maxResults || online?.more === true;
+    return isSuperseded() ? null : { attendees, hasMore, ticketCount: index.ticketCount };
   }
 
   private async loadIndex(): Promise<SearchIndex> {

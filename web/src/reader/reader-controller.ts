@@ -142,6 +142,7 @@ export class ReaderController {
       this.cameraView.setReadsBarcodes(Boolean(this.session.reader.barcodes));
       notices.hide('database');
       this.reviewList.scheduleRefresh();
+      this.searchPanel.isDownloadComplete = this.status.isComplete;
       if (this.status.isComplete === previous?.isComplete) this.searchPanel.scheduleRefresh();
       else this.searchPanel.refresh();
       if (cursor.refusal) showUploadRefusedNotice(cursor.refusal.code);

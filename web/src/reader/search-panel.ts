@@ -5,21 +5,33 @@ import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
 import type { ReaderSession, ShortCodeProblem } from './reader-session';
+import {
+  describeSearchLimit,
+  isEmailOrNumber,
+  needsOnlineSearch,
+  type SearchCoverage,
+} from './search-coverage';
 import { updateRows } from './ticket-rows';
 
 /** Other doors' scans arrive all the time, so they update the results at most this often. */
 const refreshIntervalMs = 2_000;
 const doubleTapMs = 500;
-const emailOrNumberPattern = /[@\d]/;
+/** The API limits searches, so it is asked only when the operator stops typing. */
+const typingPauseMs = 700;
 
-/** Finds attendees on this phone by name, and through the API by email address, ticket number or short code. */
+/** Finds attendees on this phone by name, and through the API also by email address, ticket number or short code. */
 export class SearchPanel {
+  /** Whether this phone has finished downloading the tickets. */
+  isDownloadComplete = true;
   private readonly root = byId('panel-search');
   private readonly field = byId<HTMLInputElement>('search');
   private readonly list = byId('search-results');
   private readonly codeButton = byId('check-code');
   private readonly onlineButton = byId('search-online');
   private refreshTimer: number | null = null;
+  private onlineTimer: number | undefined;
+  /** The text that was last sent to the API unprompted. After a failure, the operator decides on a retry. */
+  private askedText: string | null = null;
   private chosenAt = Number.NEGATIVE_INFINITY;
   private chosenCertificate = '';
   private isCheckingCode = false;
@@ -31,6 +43,7 @@ export class SearchPanel {
   ) {
     this.field.addEventListener('input', () => {
       session.requestNewTickets();
+      this.resetOnlineSearch();
       this.showProblem(null);
       void this.search();
     });
@@ -45,6 +58,7 @@ export class SearchPanel {
 
   clear(): void {
     this.field.value = '';
+    this.resetOnlineSearch();
     this.list.replaceChildren();
     delete this.list.dataset.query;
     this.codeButton.hidden = true;
@@ -102,36 +116,49 @@ export class SearchPanel {
     const isUnmatched = rows.length === 0 && text.trim() !== '';
     if (isUnmatched && !document.hidden) this.session.requestNewTickets();
     if (this.list.dataset.query !== text) this.list.dataset.query = text;
-    setText(byId('search-status'), this.describeResults(text, results));
-    this.onlineButton.hidden = !this.offersOnlineSearch(text, results);
+    const coverage = this.getCoverage(text);
+    const status = `${this.describeResults(coverage, results)}\n${describeSearchLimit(coverage)}`;
+    setText(byId('search-status'), status.trim());
+    if (needsOnlineSearch(coverage)) this.scheduleOnlineSearch(text);
+    this.onlineButton.hidden = !coverage.maySearchOnline || coverage.hasSearchedOnline || text.trim() === '';
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
     this.codeButton.hidden = rows.length > 0 || parseShortCode(text) === null;
     setText(this.codeButton, L('Check code {code}', { code: text.trim().toUpperCase() }));
   }
 
-  /** A ticket number can also match a field of another ticket, such as its seat. */
-  private offersOnlineSearch(text: string, { attendees }: SearchResult): boolean {
-    if (!this.session.reader.holdsNames || text.trim() === '') return false;
-    return (
-      attendees.length === 0 || (emailOrNumberPattern.test(text) && !this.session.search.hasFoundOnline(text))
-    );
+  private getCoverage(text: string): SearchCoverage {
+    const { reader, connectivity, search } = this.session;
+    return {
+      text,
+      maySearchOnline: reader.holdsNames || reader.searchesOnline === true,
+      hasAllNames: reader.holdsNames && this.isDownloadComplete,
+      isOnline: connectivity.status === 'online',
+      hasSearchedOnline: search.hasSearchedOnline(text),
+    };
   }
 
-  private describeResults(text: string, results: SearchResult): string {
+  private scheduleOnlineSearch(text: string): void {
+    if (this.askedText === text || this.isSearchingOnline) return;
+    this.askedText = text;
+    this.onlineTimer = self.setTimeout(() => void this.searchOnline(), typingPauseMs);
+  }
+
+  private resetOnlineSearch(): void {
+    clearTimeout(this.onlineTimer);
+    this.askedText = null;
+    this.session.search.forgetOnlineMatches();
+  }
+
+  private describeResults(coverage: SearchCoverage, results: SearchResult): string {
     const { attendees, hasMore, ticketCount } = results;
     const count = attendees.length;
     if (hasMore) return L('Showing the first {count}. Keep typing to find the others.', { count });
     if (count > 0) return N('{count} attendee found', '{count} attendees found', count);
+    if (coverage.hasSearchedOnline) return L('No attendee matches. Check the spelling.');
     // This phone holds no addresses or numbers, so it cannot say that there is no match.
-    if (emailOrNumberPattern.test(text) && this.offersOnlineSearch(text, results))
+    if (isEmailOrNumber(coverage.text) && coverage.maySearchOnline)
       return L('Email addresses and ticket numbers can only be searched online.');
-    const hasNoNames = !this.session.reader.holdsNames;
-    const lines = [describeEmptyResults(text, ticketCount, hasNoNames)];
-    if (hasNoNames)
-      lines.push(
-        L('This scanner has no attendee list. It finds only the names on tickets that it has scanned.'),
-      );
-    return lines.join(' ');
+    return describeEmptyResults(coverage, ticketCount);
   }
 
   private choose(certificate: StoredCertificate): void {
@@ -162,7 +189,6 @@ export class SearchPanel {
     }
   }
 
-  /** Asks the API for the typed email address or ticket number. It limits searches, so this is not automatic. */
   private async searchOnline(): Promise<void> {
     const text = this.field.value;
     if (this.isSearchingOnline) return;
@@ -174,13 +200,14 @@ export class SearchPanel {
       if (this.field.value !== text) return;
       this.showProblem(problem && describeSearchProblem(problem));
       // The button is about to be hidden.
-      if (!problem) this.field.focus();
-      await this.search();
+      const isAnswered = this.session.search.hasSearchedOnline(text);
+      if (isAnswered && document.activeElement === this.onlineButton) this.field.focus();
     } catch (error) {
       console.error(error);
       this.showProblem(describeSearchProblem('failed'));
     } finally {
       this.isSearchingOnline = false;
+      await this.search();
     }
   }
 
@@ -190,12 +217,13 @@ export class SearchPanel {
   }
 }
 
-function describeSearchProblem(problem: OnlineSearchProblem): string {
+function describeSearchProblem(problem: OnlineSearchProblem): string | null {
   switch (problem) {
     case 'not-found':
-      return L('No ticket has this email address or ticket number.');
+      // The status line says so.
+      return null;
     case 'offline':
-      return L('Offline, you cannot search by email address or ticket number. Search by name.');
+      return L('This search needs an internet connection.');
     case 'limited':
       return L('Too many attempts. Wait a moment and try again.');
     case 'failed':
@@ -203,10 +231,13 @@ function describeSearchProblem(problem: OnlineSearchProblem): string {
   }
 }
 
-function describeEmptyResults(text: string, ticketCount: number, hasNoNames: boolean): string {
-  if (text.trim() === '' && hasNoNames) return L('Type a name or the code under the QR code.');
+function describeEmptyResults(coverage: SearchCoverage, ticketCount: number): string {
+  const { text, maySearchOnline, hasAllNames } = coverage;
+  if (text.trim() === '' && !maySearchOnline) return L('Type a name or the code under the QR code.');
   if (text.trim() === '')
     return L('Type a name, a whole email address, a ticket number or the code under the QR code.');
+  // Tickets without a name on this phone were not searched.
+  if (!hasAllNames) return '';
   if (ticketCount === 0) return L('No tickets on this device yet.');
   return N(
     'No match in the {count} ticket on this device.',

@@ -160,6 +160,8 @@ export interface StoredReader {
   readonly rules: Rules;
   /** Whether the reader may download the attendees' names. */
   readonly holdsNames: boolean;
+  /** Whether the reader may search through the API although it holds no names. */
+  readonly searchesOnline?: boolean;
   /** Whether the reader may add walk-ins. */
   readonly walkIns: boolean;
   /** Whether the reader is paired with a print terminal, at which it can reprint badges. */

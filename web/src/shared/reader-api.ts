@@ -203,8 +203,14 @@ export const fetchCertificateByBarcode = (
 ): Promise<ApiReply<CertificateRecord>> =>
   request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost({ barcode }));
 
-/** Finds the certificates that have a whole email address or ticket number. */
-export const searchCertificates = (reader: string, search: string): Promise<ApiReply<CertificateRecord[]>> =>
+export interface FoundCertificates {
+  readonly certificates: readonly CertificateRecord[];
+  /** Whether more certificates match than are listed. */
+  readonly more: boolean;
+}
+
+/** Finds certificates by name, or by a whole email address or ticket number. */
+export const searchCertificates = (reader: string, search: string): Promise<ApiReply<FoundCertificates>> =>
   request(
     `/pointage/search?uuid=${reader}`,
     parseSearchResult,
@@ -404,6 +410,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     supervisor: reader.supervisor === true,
     rules: parseRules(body.rules),
     holdsNames: reader.holdsNames === true,
+    ...(reader.searchesOnline === true && { searchesOnline: true }),
     walkIns: reader.walkIns === true,
     printsBadges: reader.printsBadges === true,
     sendsTickets: body.sendsTickets === true,
@@ -565,9 +572,12 @@ function parseCertificate(value: unknown): CertificateRecord | null {
   return { certificate: asString(value.certificate), ...parseCertificateState(value) };
 }
 
-const parseSearchResult = (value: unknown): CertificateRecord[] | null =>
+const parseSearchResult = (value: unknown): FoundCertificates | null =>
   isJsonObject(value) && Array.isArray(value.certificates)
-    ? value.certificates.flatMap((item) => parseCertificate(item) ?? [])
+    ? {
+        certificates: value.certificates.flatMap((item) => parseCertificate(item) ?? []),
+        more: value.more === true,
+      }
     : null;
 
 function parseFeedEntry(value: JsonObject): CertificateRecord[] {

@@ -1,0 +1,48 @@
+import { L } from '../i18n';
+import { splitNameIntoWords } from '../shared/names';
+
+/** What a search has been able to look at. */
+export interface SearchCoverage {
+  readonly text: string;
+  readonly maySearchOnline: boolean;
+  /** Whether this phone has downloaded the names of all attendees. */
+  readonly hasAllNames: boolean;
+  readonly isOnline: boolean;
+  readonly hasSearchedOnline: boolean;
+}
+
+const minLetters = 3;
+
+export const isEmailOrNumber = (text: string): boolean => /[@\d]/.test(text);
+
+/** Returns whether the API looks for a text in the names. The rule follows `SearchTerms` in the C# code. */
+function isSpecific(text: string): boolean {
+  const words = new Set(splitNameIntoWords(text));
+  const lengths = [...words].map((word) => word.replace(/[\u2e80-\uffff]/g, '..').length);
+  return lengths.filter((length) => length > 1).reduce((sum, length) => sum + length, 0) >= minLetters;
+}
+
+/** Returns whether to ask the API unprompted. An address or a number matches only once it is typed in full. */
+export function needsOnlineSearch(coverage: SearchCoverage): boolean {
+  const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
+  const isName = isSpecific(text) && !isEmailOrNumber(text);
+  return isName && maySearchOnline && isOnline && !hasAllNames && !hasSearchedOnline;
+}
+
+/** Says which attendees may be missing from the results, or returns an empty string. */
+export function describeSearchLimit(coverage: SearchCoverage): string {
+  const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
+  if (!maySearchOnline) {
+    return [
+      L('This scanner has no attendee list. It finds only the names on tickets that it has scanned.'),
+      L('The organiser can allow it to search by name.'),
+    ].join(' ');
+  }
+  const isSearchable = isSpecific(text) || isEmailOrNumber(text);
+  if (hasSearchedOnline && isSearchable) return '';
+  if (hasAllNames) return isOnline ? '' : L('Offline, attendees added since the last sync are missing.');
+  if (!isOnline)
+    return L('Offline, only the names already on this phone are found. Other attendees may match.');
+  if (isSearchable) return L('Only this phone has been searched so far. Other attendees may match.');
+  return text.trim() === '' ? '' : L('Type at least three letters to search all attendees.');
+}
