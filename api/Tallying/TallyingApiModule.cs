@@ -65,6 +65,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<WalkInService>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
+        services.AddSingleton<EventTotalsReader>();
         services.AddSingleton<AttendanceExportService>();
         services.AddSingleton<AttendeeService>();
         services.AddSingleton<AttendeeSearchService>();

@@ -15,4 +15,12 @@ public sealed record QuarterCount(
     long Exits,
     long Refused,
     long? Inside = null
-);
+)
+{
+    /// <summary>How many of its latest intervals with scans a campaign keeps. They cover at least a week.</summary>
+    public const int MaxKept = 672;
+
+    /// <summary>Repeat scans are routine at a door, so they are not counted as refused.</summary>
+    public static bool CountsAsRefused(ScanAnswer? answer) =>
+        answer is { } given && given.IsRefusal() && given != ScanAnswer.Duplicate;
+}

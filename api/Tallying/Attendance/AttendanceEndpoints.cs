@@ -22,7 +22,7 @@ internal static class AttendanceEndpoints
             .WithSummary("Searches the campaign's attendees.")
             .WithDescription(
                 "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
-                    + "`left`, `blocked` (and never checked in), `revoked` or `no-show` (entitled to enter, but "
+                    + "`left`, `blocked` (and never checked in), `revoked` or `no-show` (could have entered, but "
                     + "never checked in). Sort by `name`, `surname`, `status`, `firstEntry` or `type`. "
                     + FiltersDescription
             );

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 internal sealed class EventOverviewService(
     IGrainFactory grains,
     CampaignOverviewStore store,
-    AttendanceIndex index,
+    EventTotalsReader figures,
     ReaderService readers,
     SampleEventService samples,
     PollCache cache,
@@ -19,10 +19,6 @@ internal sealed class EventOverviewService(
 
     /// <summary>A phone whose screen is locked for a moment does not need attention.</summary>
     private static readonly TimeSpan s_minOfflineTime = TimeSpan.FromMinutes(2);
-
-    /// <summary>Counting reads every attendee, and the totals of a past event rarely change.</summary>
-    private static readonly TimeSpan s_pastTotalsLifetime = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_largeTotalsLifetime = TimeSpan.FromSeconds(10);
 
     /// <summary>Returns at most ten running and upcoming events that the caller may read, running ones first.</summary>
     public async Task<IReadOnlyList<EventOverview>> ListCurrentAsync(Caller caller, CancellationToken cancellationToken)
@@ -81,8 +77,9 @@ internal sealed class EventOverviewService(
         var lines = new List<EventLine>();
         foreach (var schedule in page.Items)
         {
-            var totals = await GetTotalsAsync(caller, schedule, now, cancellationToken);
-            lines.Add(new EventLine(schedule, schedule.GetPhase(now), totals));
+            var totals = await figures.GetTotalsAsync(caller, schedule, now, cancellationToken);
+            var today = await figures.FindTodayAsync(caller, schedule, now, cancellationToken);
+            lines.Add(new EventLine(schedule, schedule.GetPhase(now), totals, today));
         }
 
         var counts = readable.CountBy(schedule => schedule.GetPhase(now)).ToDictionary();
@@ -172,7 +169,7 @@ internal sealed class EventOverviewService(
             return null;
         }
 
-        var totals = await GetTotalsAsync(caller, schedule, now, cancellationToken);
+        var totals = await figures.GetTotalsAsync(caller, schedule, now, cancellationToken);
         var query = new ListQuery(Limit: MaxScanners);
         var scanners = (await readers.ListReadersAsync(caller, schedule.Slug, query, cancellationToken)).Items;
         var isRunning = schedule.GetPhase(now) == CampaignPhase.Running;
@@ -183,45 +180,13 @@ internal sealed class EventOverviewService(
             isRunning,
             totals.Attendees,
             totals.CheckedIn,
+            await figures.FindTodayAsync(caller, schedule, now, cancellationToken),
             counters.Inside,
             scanners.Count(scanner => scanner.Status != "ended"),
             scanners.Count(scanner => scanner.Status == "online"),
             isRunning ? FindOfflineScanners(scanners, now) : [],
             totals.OpenConflicts,
             totals.FailedEmails
-        );
-    }
-
-    private Task<CampaignTotals> GetTotalsAsync(
-        Caller caller,
-        CampaignSchedule schedule,
-        DateTimeOffset now,
-        CancellationToken cancellationToken
-    )
-    {
-        var slug = schedule.Slug;
-        if (schedule.GetPhase(now) > CampaignPhase.Upcoming)
-        {
-            return cache.ReadAsync(
-                caller,
-                (slug, s_pastTotalsLifetime),
-                s_pastTotalsLifetime,
-                cancel => store.GetTotalsAsync(slug, cancel),
-                cancellationToken
-            );
-        }
-
-        return cache.ReadAsync<CampaignTotals>(
-            caller,
-            slug,
-            totals => PollLifetimes.GetLifetime(totals.Attendees, s_largeTotalsLifetime),
-            async cancel =>
-            {
-                // An overview is still useful while the attendee list is behind, so do not wait for it.
-                await index.TryCatchUpAsync(slug, cancel);
-                return await store.GetTotalsAsync(slug, cancel);
-            },
-            cancellationToken
         );
     }
 }

@@ -54,6 +54,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
     )
     {
         var period = ZoneDays.GetPeriod(filter.Rules, zone, day);
+        var elapsed = (filter with { Day = day }).GetElapsedPeriod(zone);
         var came = await tables.ListAsync<Group>(
             $"""
             SELECT {GroupColumns}, count(DISTINCT certificate) AS count FROM tally_entry
@@ -74,18 +75,24 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         var counts = new List<AttendanceCount>();
         foreach (var type in attendeesByType.Select(groups => groups.Key).Order(StringComparer.Ordinal))
         {
-            var windows = Entitlements.GetWindows(filter.Rules, zone, type, period).ToList();
-            var expected = CountEntitled(attendeesByType[type], windows);
-            var cameCount = cameByType[type].Sum(group => group.Count);
-            if (expected > 0 || cameCount > 0)
+            var arrived = cameByType[type].Sum(group => group.Count);
+            var expected = arrived + CountAbsent(type, period);
+            if (expected > 0)
             {
-                // The two queries do not share a snapshot, so an attendee who was just added can make this negative.
-                var noShows = Math.Max(0, expected - CountEntitled(cameByType[type], windows));
-                counts.Add(new AttendanceCount(zone.Id, day, type, expected, cameCount, noShows));
+                counts.Add(new AttendanceCount(zone.Id, day, type, expected, arrived, CountAbsent(type, elapsed)));
             }
         }
 
         return counts;
+
+        long CountAbsent(string? type, TimeWindow during)
+        {
+            var windows = Entitlements.GetWindows(filter.Rules, zone, type, during).ToList();
+
+            // The two queries do not share a snapshot, so an attendee who was just added can make this negative.
+            var absent = CountEntitled(attendeesByType[type], windows) - CountEntitled(cameByType[type], windows);
+            return Math.Max(0, absent);
+        }
     }
 
     private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>

@@ -211,7 +211,7 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // The LIMIT has the same purpose as in GetAttendanceAsync.
+        // The LIMIT keeps the subquery from being merged, which would evaluate its conditions several times.
         var sql = new AttendeeFilterSql(tables, campaign, filter with { Status = AttendeeStatuses.All });
         var rows = await tables.ListAsync<AttendeeStatusCounts>(
             $"""
@@ -264,17 +264,12 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // The LIMIT keeps the subquery from being merged into the outer query, which would then evaluate its conditions
-        // several times for each attendee.
         var sql = new AttendeeFilterSql(tables, campaign, filter);
         var rows = await tables.ListAsync<Totals>(
             $"""
-            SELECT count(*) AS people, count(*) FILTER (WHERE has_entered) AS came,
-              count(*) FILTER (WHERE is_entitled AND NOT has_entered) AS no_shows
-            FROM (
-              SELECT {AttendeeFilterSql.IsValid} AS is_valid, {sql.HasEntered} AS has_entered, {sql.IsEntitled} AS is_entitled
-              FROM tally_attendee a WHERE {sql.CampaignAndType} LIMIT {int.MaxValue}) AS attendees
-            WHERE has_entered OR {(sql.HasZoneOrDay ? "is_entitled" : "is_valid")}
+            SELECT count(*) AS people, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
+              count(*) FILTER (WHERE {sql.IsNoShow}) AS no_shows
+            FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected}
             """,
             sql.Parameters,
             cancellationToken

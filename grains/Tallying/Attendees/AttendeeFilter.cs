@@ -29,4 +29,22 @@ public sealed record AttendeeFilter(
     /// <summary>Returns the period that the filter covers in a zone.</summary>
     internal TimeWindow GetPeriod(Zone zone) =>
         Day is { } day ? ZoneDays.GetPeriod(Rules, zone, day) : Entitlements.Always;
+
+    /// <summary>
+    /// Returns the part of <see cref="GetPeriod"/> between the event's start and now, which can be empty. Only a ticket
+    /// that could enter in this part can be a no-show.
+    /// </summary>
+    internal TimeWindow GetElapsedPeriod(Zone zone)
+    {
+        var details = Rules.Event;
+        var start = Entitlements.Always.From;
+        if ((details.StartDate ?? details.EndDate) is { } first)
+        {
+            start = details.StartTime is { } startTime
+                ? DayEnds.ToInstant(first, startTime, TimeZones.Find(details.TimeZone))
+                : ZoneDays.GetPeriod(Rules, zone, first).From;
+        }
+
+        return Entitlements.GetOverlap(GetPeriod(zone), new TimeWindow(start, Now));
+    }
 }

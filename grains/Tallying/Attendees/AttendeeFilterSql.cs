@@ -4,16 +4,21 @@ namespace Actors.Tallying;
 /// The SQL expressions for an <see cref="AttendeeFilter"/>. The query must alias <c>tally_attendee</c> as <c>a</c>, and
 /// pass <see cref="Parameters"/>.
 /// </summary>
+/// <remarks>These conditions define the figures that docs/how-to/tallying.md explains.</remarks>
 internal sealed class AttendeeFilterSql
 {
     /// <summary>The condition that the ticket is neither revoked nor blocked. Only such a ticket is expected.</summary>
     public const string IsValid = "(NOT a.revoked AND NOT a.blocked)";
+
+    /// <summary><see cref="IsExpected"/> without a zone or day, which does not depend on the rules.</summary>
+    public const string IsExpectedAtEvent = $"({IsValid} OR a.first_entry IS NOT NULL)";
 
     /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
     private const string OtherTypes = "";
 
     private readonly AttendeeFilter _filter;
     private readonly string _isEntitled;
+    private readonly string _wasEntitled;
 
     /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
     private readonly string _entryCondition;
@@ -28,7 +33,8 @@ internal sealed class AttendeeFilterSql
             ["zone"] = filter.ZoneId ?? "",
             ["type"] = filter.Type ?? "",
         };
-        _isEntitled = CreateEntitlementCondition(tables);
+        _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
+        _wasEntitled = CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod);
         _entryCondition = CreateEntryCondition();
     }
 
@@ -52,6 +58,12 @@ internal sealed class AttendeeFilterSql
 
     /// <summary>The condition that the attendee may enter the zone on the day.</summary>
     public string IsEntitled => $"({IsValid} AND {_isEntitled})";
+
+    /// <summary>The condition that the attendee has arrived, or has a valid ticket for the zone and day.</summary>
+    public string IsExpected => HasZoneOrDay ? $"({IsEntitled} OR {HasEntered})" : IsExpectedAtEvent;
+
+    /// <summary>The condition that the attendee could already have entered, but has not.</summary>
+    public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
 
     /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
     public string HasEntered =>
@@ -108,7 +120,8 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.Revoked, false) => "a.revoked",
             (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
             (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
-            (AttendeeStatuses.Expected or AttendeeStatuses.NoShow, _) => $"{IsEntitled} AND NOT {HasEntered}",
+            (AttendeeStatuses.Expected, true) => $"{IsEntitled} AND NOT {HasEntered}",
+            (AttendeeStatuses.NoShow, _) => IsNoShow,
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
         };
 
@@ -136,7 +149,8 @@ internal sealed class AttendeeFilterSql
         return string.Join(" OR ", alternatives);
     }
 
-    private string CreateEntitlementCondition(Tables tables)
+    /// <param name="name">The prefix of the condition's parameters.</param>
+    private string CreateEntitlementCondition(Tables tables, string name, Func<Zone, TimeWindow> getPeriod)
     {
         var rules = _filter.Rules;
         var namedTypes = rules
@@ -147,13 +161,15 @@ internal sealed class AttendeeFilterSql
         var windowsByType = namedTypes
             .Append(OtherTypes)
             .ToDictionary(type => type, GetWindows, StringComparer.Ordinal);
-        if (windowsByType.Values.All(windows => windows is [var only] && only == Entitlements.Always))
+        if (windowsByType[OtherTypes] is [var shared] && windowsByType.Values.All(all => all.SequenceEqual([shared])))
         {
-            return "1 = 1";
+            Parameters[$"{name}Opens"] = ColumnTypes.ToTicks(shared.From);
+            Parameters[$"{name}Closes"] = ColumnTypes.ToTicks(shared.Until);
+            return $"(@{name}Opens < a.valid_until AND a.valid_from < @{name}Closes)";
         }
 
         Parameters["named"] = ColumnTypes.ToJson(namedTypes);
-        Parameters["windows"] = ColumnTypes.ToJson(
+        Parameters[$"{name}Windows"] = ColumnTypes.ToJson(
             windowsByType.SelectMany(
                 pair => pair.Value,
                 (pair, window) =>
@@ -170,7 +186,7 @@ internal sealed class AttendeeFilterSql
         return $"""
             EXISTS (
               WITH allowed AS MATERIALIZED (
-                SELECT * FROM {tables.JsonRowsSql("@windows", "ticket_type text, opens bigint, closes bigint")})
+                SELECT * FROM {tables.JsonRowsSql($"@{name}Windows", "ticket_type text, opens bigint, closes bigint")})
               SELECT 1 FROM allowed WHERE allowed.opens < a.valid_until AND a.valid_from < allowed.closes
                 AND allowed.ticket_type = CASE WHEN a.ticket_type IN {tables.JsonValuesSql("@named")}
                   THEN a.ticket_type ELSE '{OtherTypes}' END)
@@ -178,7 +194,7 @@ internal sealed class AttendeeFilterSql
 
         List<TimeWindow> GetWindows(string type) =>
             Entitlements.Merge(
-                _filter.Zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, _filter.GetPeriod(zone)))
+                _filter.Zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, getPeriod(zone)))
             );
     }
 }

@@ -19,7 +19,7 @@ public static class AttendeeStatuses
     /// <summary>A filter only. It matches the attendees who have checked in at least once.</summary>
     public const string Came = "came";
 
-    /// <summary>A filter only. It matches the attendees who are entitled to enter, but have not checked in.</summary>
+    /// <summary>A filter only. It matches the attendees who could already have entered, but have not.</summary>
     public const string NoShow = "no-show";
 
     /// <summary>A filter only. It matches every status.</summary>

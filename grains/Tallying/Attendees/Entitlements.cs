@@ -17,7 +17,7 @@ internal static class Entitlements
             return [];
         }
 
-        var openingTimes = Intersect([period], zone.Windows);
+        var openingTimes = Intersect(period.From < period.Until ? [period] : [], zone.Windows);
         return Intersect(openingTimes, rules.FindType(type)?.Windows);
     }
 
@@ -46,7 +46,7 @@ internal static class Entitlements
             ? windows
             : windows.SelectMany(_ => limits, GetOverlap).Where(overlap => overlap.From < overlap.Until);
 
-    private static TimeWindow GetOverlap(TimeWindow first, TimeWindow second) =>
+    public static TimeWindow GetOverlap(TimeWindow first, TimeWindow second) =>
         new(
             first.From > second.From ? first.From : second.From,
             first.Until < second.Until ? first.Until : second.Until

@@ -35,6 +35,15 @@ public static class ZoneDays
         return day;
     }
 
+    /// <summary>Returns the day that live figures cover: today during an event of several days, else null.</summary>
+    public static DateOnly? FindLiveDay(EntryRules rules, DateTimeOffset now)
+    {
+        var details = rules.Event;
+        var today = GetDay(rules, rules.Zones[0], now);
+        var hasSeveralDays = details.StartDate < details.EndDate;
+        return hasSeveralDays && details.StartDate <= today && today <= details.EndDate ? today : null;
+    }
+
     /// <summary>Returns the days from the event's first date to its last, or none if it has no dates.</summary>
     public static IEnumerable<DateOnly> GetDates(EventDetails details)
     {

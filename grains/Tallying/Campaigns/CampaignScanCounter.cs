@@ -8,7 +8,6 @@ internal sealed class CampaignScanCounter
     private const int PageSize = 1_000;
     private const int MaxReaders = 1_000;
     private const int MaxHours = 168;
-    private const int MaxQuarterHours = 672;
     private const int MaxGates = 256;
 
     private static readonly TimeSpan s_quarterHour = TimeSpan.FromMinutes(15);
@@ -167,7 +166,7 @@ internal sealed class CampaignScanCounter
             }
         }
 
-        DropOldest(_insideChanges, 2 * MaxQuarterHours);
+        DropOldest(_insideChanges, 2 * QuarterCount.MaxKept);
     }
 
     private void CountScan(TallyEvent tallyEvent)
@@ -182,7 +181,7 @@ internal sealed class CampaignScanCounter
             CountHour(tallyEvent, checkIns);
         }
 
-        var isRefused = tallyEvent.Answer is { } answer && answer.IsRefusal() && answer != ScanAnswer.Duplicate;
+        var isRefused = QuarterCount.CountsAsRefused(tallyEvent.Answer);
         var count = GetQuarter(tallyEvent.Time);
         SetQuarter(
             count with
@@ -254,7 +253,7 @@ internal sealed class CampaignScanCounter
     private void SetQuarter(QuarterCount count)
     {
         _quarters[count.Start] = count;
-        DropOldest(_quarters, MaxQuarterHours);
+        DropOldest(_quarters, QuarterCount.MaxKept);
     }
 
     private static DateTimeOffset RoundDown(DateTimeOffset time, long intervalTicks) =>

@@ -56,7 +56,7 @@ public sealed class CampaignOverviewStore(Tables tables)
     {
         var rows = await tables.ListAsync<CampaignTotals>(
             $"""
-            SELECT count(*) FILTER (WHERE first_entry IS NOT NULL OR {AttendeeFilterSql.IsValid}) AS attendees,
+            SELECT count(*) FILTER (WHERE {AttendeeFilterSql.IsExpectedAtEvent}) AS attendees,
               count(first_entry) AS checked_in,
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
               (SELECT count(*) FROM {CodeMailStore.MailWithCertificateSql}
@@ -77,16 +77,12 @@ public sealed class CampaignOverviewStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        // The inner LIMIT keeps the subquery from being merged, which would evaluate its conditions several times.
         var sql = new AttendeeFilterSql(tables, campaign, filter);
         return await tables.ListAsync<TicketTypeCount>(
             $"""
-            SELECT ticket_type AS type, count(*) AS expected, count(*) FILTER (WHERE has_entered) AS checked_in
-            FROM (
-              SELECT a.ticket_type, {sql.HasEntered} AS has_entered,
-                {(sql.HasZoneOrDay ? sql.IsEntitled : AttendeeFilterSql.IsValid)} AS is_expected
-              FROM tally_attendee a WHERE {sql.CampaignAndType} LIMIT {int.MaxValue}) AS attendees
-            WHERE has_entered OR is_expected GROUP BY ticket_type ORDER BY 2 DESC, 1 LIMIT {MaxTypeCounts}
+            SELECT ticket_type AS type, count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS checked_in
+            FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected}
+            GROUP BY ticket_type ORDER BY 2 DESC, 1 LIMIT {MaxTypeCounts}
             """,
             sql.Parameters,
             cancellationToken

@@ -321,7 +321,7 @@ public sealed partial class CampaignRouteTests
         Assert.Equal("main", (string?)(await GetAsync(campaign, "conflicts"))["items"]![0]!["zone"]);
         var breakdown = (await GetAsync(campaign, "attendance?zone=main"))["breakdown"]!.AsArray();
         Assert.Equal(
-            [" 0 1 0", "vip 1 0 1"],
+            [" 1 1 0", "vip 1 0 1"],
             breakdown.Select(count => $"{count!["type"]} {count["expected"]} {count["came"]} {count["noShows"]}")
         );
         var csv = await campaign.StaffClient.GetStringAsync(

@@ -388,7 +388,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
 
         Assert.Equal("2 1 1", $"{attendance["people"]} {attendance["came"]} {attendance["noShows"]}");
         var day = Assert.Single(attendance["breakdown"]!.AsArray())!;
-        Assert.Equal("1 1 1", $"{day["expected"]} {day["came"]} {day["noShows"]}");
+        Assert.Equal("2 1 1", $"{day["expected"]} {day["came"]} {day["noShows"]}");
         Assert.Equal(["Blocked blocked", "Used inside", "Valid expected"], await ListAsync("name", "status"));
         Assert.Equal(["Valid"], Describe(await _campaign.GetAsync("/certificates?status=expected"), "name"));
         Assert.Equal(["Valid"], Describe(await _campaign.GetAsync("/certificates?status=no-show"), "name"));

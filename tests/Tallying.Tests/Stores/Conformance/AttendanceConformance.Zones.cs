@@ -7,6 +7,8 @@ public abstract partial class AttendanceConformance<THarness>
 
     private static DateOnly Saturday => new(2026, 11, 21);
 
+    private AttendeeFilter Afterwards => Everybody with { Now = AtParis(Saturday.AddDays(1), 12) };
+
     private ConflictStore Conflicts => Storage.GetService<ConflictStore>();
 
     [Fact]
@@ -14,7 +16,7 @@ public abstract partial class AttendanceConformance<THarness>
     {
         await CreateConferenceAsync();
         var friday = Everybody with { Now = AtParis(Friday, 20), Day = Friday };
-        var saturday = Everybody with { Day = Saturday };
+        var saturday = Afterwards with { Day = Saturday };
         var lounge = Everybody with { Now = AtParis(Friday, 20), ZoneId = "lounge" };
 
         Assert.Equal("Ada inside, Dan expected, Vera inside", await ListAsync(friday));
@@ -29,7 +31,7 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal("Dan expected", await ListAsync(friday with { Status = "expected" }));
         Assert.Equal("", await ListAsync(friday with { Status = "revoked" }));
         Assert.Equal("Rex revoked", await ListAsync(Everybody with { Status = "revoked" }));
-        Assert.Equal("Dan expected, Sam expected", await ListAsync(Everybody with { Status = "no-show" }));
+        Assert.Equal("Dan expected, Sam expected", await ListAsync(Afterwards with { Status = "no-show" }));
         foreach (var sort in (string[])["name", "status", "firstEntry", "type"])
         {
             Assert.Equal(
@@ -59,8 +61,8 @@ public abstract partial class AttendanceConformance<THarness>
     {
         await CreateConferenceAsync();
 
-        var breakdown = await Store.GetBreakdownAsync("expo", Everybody, Cancellation);
-        var friday = await Store.GetAttendanceAsync("expo", Everybody with { Day = Friday }, Cancellation);
+        var breakdown = await Store.GetBreakdownAsync("expo", Afterwards, Cancellation);
+        var friday = await Store.GetAttendanceAsync("expo", Afterwards with { Day = Friday }, Cancellation);
         var vips = await Store.GetBreakdownAsync("expo", Everybody with { Day = Friday, Type = "vip" }, Cancellation);
 
         Assert.Equal<AttendanceCount>(

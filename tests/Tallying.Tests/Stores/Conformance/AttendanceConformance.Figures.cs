@@ -1,0 +1,80 @@
+namespace Actors.Tallying.Tests.Stores;
+
+// This part tests that all queries agree on a figure.
+public abstract partial class AttendanceConformance<THarness>
+{
+    [Theory]
+    [InlineData(null, 6, 4, 1)]
+    [InlineData(20, 5, 4, 1)]
+    [InlineData(21, 3, 0, 0)]
+    public async Task Figures_OnTheFirstNightWithWithdrawnTickets_AgreeInAllQueries(
+        int? day,
+        long expected,
+        long arrived,
+        long noShows
+    )
+    {
+        await CreateConferenceAsync();
+        await AddWithdrawnTicketsAsync();
+        DateOnly? date = day is { } number ? new DateOnly(2026, 11, number) : null;
+        var filter = Everybody with { Now = AtParis(Saturday, 2), Day = date };
+
+        var live = await Store.GetAttendanceAsync("expo", filter, Cancellation);
+        var types = await Overviews.CountByTypeAsync("expo", filter, Cancellation);
+        var statuses = await Store.CountByStatusAsync("expo", filter, Cancellation);
+
+        Assert.Equal((expected, arrived, noShows), (live.People, live.Came, live.NoShows));
+        Assert.Equal((expected, arrived), (types.Sum(type => type.Expected), types.Sum(type => type.CheckedIn)));
+        Assert.Equal((arrived, live.NotArrived), (statuses.Came, statuses.Expected));
+        Assert.Equal(arrived, await CountExportedAsync(filter with { Status = "came" }));
+        Assert.Equal(live.NotArrived, await CountExportedAsync(filter with { Status = "expected" }));
+        Assert.Equal(noShows, await CountExportedAsync(filter with { Status = "no-show" }));
+        if (date is null)
+        {
+            var totals = await Overviews.GetTotalsAsync("expo", Cancellation);
+            Assert.Equal((expected, arrived), (totals.Attendees, totals.CheckedIn));
+        }
+        else
+        {
+            var lines = await Store.GetBreakdownAsync("expo", filter with { ZoneId = Zone.MainId }, Cancellation);
+            Assert.Equal(expected, lines.Sum(line => line.Expected));
+            Assert.Equal((arrived, noShows), (lines.Sum(line => line.Came), lines.Sum(line => line.NoShows)));
+        }
+    }
+
+    [Theory]
+    [InlineData(18, 0)]
+    [InlineData(20, 2)]
+    public async Task NoShows_OfAnEveningTalk_CountFromItsStart(int hour, long noShows)
+    {
+        await SaveCertificatesAsync(2);
+        await UpdateIndexAsync(Index);
+        var rules = Scans.Rules with { Event = new EventDetails("Europe/Paris", Friday, StartTime: new(19, 30)) };
+
+        var attendance = await Store.GetAttendanceAsync("expo", new(rules, AtParis(Friday, hour)), Cancellation);
+
+        Assert.Equal((2, noShows), (attendance.NotArrived, attendance.NoShows));
+    }
+
+    /// <summary>Adds a revoked and a blocked ticket that were used on Friday, and an unused blocked one.</summary>
+    private async Task AddWithdrawnTicketsAsync()
+    {
+        foreach (var (isRevoked, isUsed) in new[] { (true, true), (false, true), (false, false) })
+        {
+            var ticket = new CertificateInfo(Guid.NewGuid(), "expo", [], [], null, null, 1, isRevoked, "AC1:");
+            await Storage.GetService<CertificateStore>().SaveAsync(ticket with { Blocked = !isRevoked }, "ABCD1234");
+            if (isUsed)
+            {
+                await Scans.EnterAsync(ticket.Id, AtParis(Friday, 10));
+            }
+        }
+
+        await UpdateIndexAsync(Index);
+    }
+
+    private async Task<long> CountExportedAsync(AttendeeFilter filter)
+    {
+        using var snapshot = await Store.TakeSnapshotAsync("expo", filter, Cancellation);
+        return snapshot.Read(Cancellation).Count();
+    }
+}
