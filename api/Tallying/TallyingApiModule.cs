@@ -66,6 +66,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<EventTotalsReader>();
+        services.AddSingleton<VisitService>();
         services.AddSingleton<AttendanceExportService>();
         services.AddSingleton<AttendeeService>();
         services.AddSingleton<AttendeeSearchService>();
@@ -120,6 +121,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapBulkScans();
         app.MapEntryRules();
         app.MapAttendance();
+        app.MapVisits();
         app.MapStaffActions();
         app.MapAttendeeErasure();
         app.MapDesk();

@@ -88,6 +88,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CampaignStore>()
             .AddSingleton<CampaignOverviewStore>()
             .AddSingleton<AttendanceStore>()
+            .AddSingleton<VisitStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()

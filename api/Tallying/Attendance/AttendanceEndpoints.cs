@@ -187,7 +187,7 @@ internal static class AttendanceEndpoints
         CancellationToken cancellationToken
     ) => (await people.ListMetadataNamesAsync(caller, slug, cancellationToken)).Page(query);
 
-    private static Language ParseLanguage(string? tag)
+    public static Language ParseLanguage(string? tag)
     {
         var language = tag is null ? Language.English : Languages.Find(tag);
         if (language is null)

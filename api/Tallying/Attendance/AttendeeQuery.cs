@@ -30,7 +30,7 @@ internal sealed record AttendeeQuery(
     /// <param name="defaultStatus">The status to use if the request has none.</param>
     /// <exception cref="ProblemException">A value is invalid.</exception>
     public AttendeeFilter ToFilter(EntryRules rules, DateTimeOffset now, string defaultStatus = AttendeeStatuses.All) =>
-        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(), ParseType());
+        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType());
 
     private string? ParseStatus()
     {
@@ -64,15 +64,15 @@ internal sealed record AttendeeQuery(
             );
     }
 
-    private DateOnly? ParseDay()
+    public static DateOnly? ParseDay(string? text, string field)
     {
-        if (string.IsNullOrEmpty(Day))
+        if (string.IsNullOrEmpty(text))
         {
             return null;
         }
 
         var isDate = DateOnly.TryParseExact(
-            Day,
+            text,
             DayFormat,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -80,7 +80,7 @@ internal sealed record AttendeeQuery(
         );
         return isDate && day.Year is >= MinYear and <= MaxYear
             ? day
-            : throw ProblemException.ForField("day", Translatable("'day' must be a date such as 2026-06-12."));
+            : throw ProblemException.ForField(field, Translatable("'{field}' must be a date such as 2026-06-12.", field));
     }
 
     private string? ParseType()

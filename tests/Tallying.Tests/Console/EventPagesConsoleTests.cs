@@ -4,6 +4,32 @@ namespace Actors.Tallying.Tests.StaffConsole;
 public sealed class EventPagesConsoleTests(ConsoleHost host)
 {
     [Fact]
+    public async Task Figures_OfALongEvent_AgreeOnThePagesInTheApiAndInTheFile()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "season");
+        await host.PutAsync("/api/campaigns/season", new { name = "Long season", startDate = "2026-01-01", endDate = "2035-12-31" });
+        await host.PostAsync("/qrcode/season/save-certificate/", new { data = new { name = "Later" }, validity_start = "2035-12-01T00:00:00Z" });
+        await campaign.ScanAsync();
+
+        var visits = await host.GetAsync("/api/campaigns/season/visits");
+        var day = (string?)Assert.Single(visits["periods"]!.AsArray())!["from"];
+        var file = "/api/campaigns/season/visits.csv?language=fr".ToUri();
+        var csv = await host.AdminClient.GetStringAsync(file, TestContext.Current.CancellationToken);
+        Assert.Equal($"Jour;Visiteurs uniques;Entrées\r\n{day};1;1\r\n", csv);
+
+        await using var page = await host.OpenPageAsync("/console/campaigns");
+        await page.FillAsync("Search", "Long season");
+        await page.RefreshUntilAsync(() => page.ShowsText("2 Today: 1"));
+        await page.ClickAsync("Long season");
+        await page.RefreshUntilAsync(() => page.ShowsText("1 of 1 expected"));
+        await page.ClickAsync("All days");
+        await page.RefreshUntilAsync(() => page.ShowsText("1 of 2 expected"));
+        await page.ClickAsync("Reports");
+        await page.RefreshUntilAsync(() => page.GetTexts("#visits .total td") is ["1", "1"]);
+        Assert.Empty(page.GetTexts("#attendance"));
+    }
+
+    [Fact]
     public async Task ScanFeed_RefusedOnly_HidesTheCheckIns()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "feed-refused");

@@ -35,6 +35,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /api/campaigns/{slug}/codes.pdf
             tally.read                GET    /api/campaigns/{slug}/conflicts
             tally.read                GET    /api/campaigns/{slug}/latest-scans
+            tally.read                GET    /api/campaigns/{slug}/visits
+            tally.read                GET    /api/campaigns/{slug}/visits.csv
             tally.write               POST   /api/campaigns/{slug}/conflicts/{conflictId}/resolve
             tally.desk                POST   /api/campaigns/{slug}/desk/search
             tally.desk                GET    /api/campaigns/{slug}/desk

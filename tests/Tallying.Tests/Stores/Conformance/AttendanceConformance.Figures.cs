@@ -56,6 +56,31 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal((2, noShows), (attendance.NotArrived, attendance.NoShows));
     }
 
+    [Fact]
+    public async Task Visits_OverSeveralMonths_CountEachVisitorOnceAndOmitUndoneEntries()
+    {
+        var visits = Storage.GetService<VisitStore>();
+        Assert.Null(await visits.FindRangeAsync("expo", Everybody, Cancellation));
+        await CreateConferenceAsync();
+        var member = await SaveCertificateAsync(Guid.NewGuid());
+        await Scans.EnterAsync(member, AtParis(Saturday, 10));
+        await Scans.EnterAsync(member, AtParis(Friday.AddMonths(2), 10));
+        await Scans.UndoAsync(await Scans.EnterAsync(member, AtParis(Friday.AddMonths(3), 10)));
+        await UpdateIndexAsync(Index);
+        var range = new DayRange(Friday, Friday.AddMonths(2));
+
+        Assert.Equal(range, await visits.FindRangeAsync("expo", Everybody, Cancellation));
+        Assert.Equal((3, 5), await CountAsync(Everybody, range));
+        Assert.Equal((2, 3), await CountAsync(Everybody, new DayRange(Friday, Friday)));
+        Assert.Equal((1, 1), await CountAsync(Everybody with { ZoneId = Zone.MainId, Type = "vip" }, range));
+
+        async Task<(long Visitors, long Entries)> CountAsync(AttendeeFilter filter, DayRange days)
+        {
+            var types = await visits.CountAsync("expo", filter, days, Cancellation);
+            return (types.Sum(type => type.Visitors), types.Sum(type => type.Entries));
+        }
+    }
+
     /// <summary>Adds a revoked and a blocked ticket that were used on Friday, and an unused blocked one.</summary>
     private async Task AddWithdrawnTicketsAsync()
     {
