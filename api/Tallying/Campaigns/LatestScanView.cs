@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying;
 /// <param name="IsErased">Whether the attendee's personal data has been erased.</param>
 /// <param name="Answer">What the door said, such as <c>admitted</c> or <c>wrong-type</c>.</param>
 /// <param name="ReaderName">The name of the reader, or an empty string for a staff action.</param>
+/// <param name="IsUndone">Whether the check-in or check-out has been undone or voided.</param>
 public sealed record LatestScanView(
     Guid Id,
     Guid CertificateId,
@@ -13,7 +14,8 @@ public sealed record LatestScanView(
     bool IsErased,
     string Answer,
     string ReaderName,
-    DateTimeOffset Time
+    DateTimeOffset Time,
+    bool IsUndone
 )
 {
     internal static LatestScanView From(LatestScan scan) =>
@@ -24,6 +26,7 @@ public sealed record LatestScanView(
             scan.IsErased,
             WireNames.Format(scan.Answer),
             scan.ReaderName,
-            scan.Time
+            scan.Time,
+            scan.IsUndone
         );
 }

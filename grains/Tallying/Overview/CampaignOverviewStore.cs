@@ -15,6 +15,14 @@ public sealed class CampaignOverviewStore(Tables tables)
     /// <summary>The condition of the index <c>tally_event_refusal</c>.</summary>
     private static readonly string s_isRefusalSql = $"answer >= {(int)ScanAnswer.Revoked}";
 
+    /// <summary>Replacing a ticket also undoes its passages, but they still count as long as their copies do.</summary>
+    private static readonly string s_isUndoneSql = $"""
+        (e.answer < {(int)ScanAnswer.Revoked} AND NOT {PassageSql.IsNotUndone("e")} AND NOT EXISTS (
+          SELECT 1 FROM tally_replacement r JOIN tally_event moved ON moved.certificate = r.replacement
+          WHERE r.certificate = e.certificate AND moved.passage = e.type AND moved.time = e.time
+            AND {PassageSql.IsNotUndone("moved")}))
+        """;
+
     private static readonly JsonStateSerializer s_serializer = new();
 
     /// <summary>Returns all campaigns, including archived ones, newest first.</summary>
@@ -101,17 +109,17 @@ public sealed class CampaignOverviewStore(Tables tables)
         await tables.ListAsync(
             $"""
             SELECT e.event_id, e.certificate, e.answer, e.reader_name, e.time, c.data,
-              coalesce(c.erased, FALSE) AS erased
+              coalesce(c.erased, FALSE) AS erased, {s_isUndoneSql} AS is_undone
             FROM (
               SELECT * FROM (
-                SELECT id, event_id, certificate, type, related_event, answer, reader_name, time
+                SELECT id, event_id, certificate, type, related_event, answer, reader, reader_name, time
                 FROM tally_event WHERE campaign = @campaign {(refusedOnly ? "AND " + s_isRefusalSql : "")}
                 ORDER BY id DESC LIMIT {FeedWindow}) AS recent
               WHERE {s_isScanSql} AND related_event IS NULL ORDER BY id DESC LIMIT @limit) AS e
             LEFT JOIN tally_certificate c ON c.certificate = e.certificate AND c.campaign = @campaign
             ORDER BY e.id DESC
             """,
-            new { campaign, limit },
+            new { campaign, limit, staff = Guid.Empty },
             (ScanRow row) => row.ToScan(),
             cancellationToken
         );
@@ -171,6 +179,7 @@ public sealed class CampaignOverviewStore(Tables tables)
         string ReaderName,
         DateTimeOffset Time,
         string? Data,
+        bool IsUndone,
         bool Erased
     )
     {
@@ -181,7 +190,7 @@ public sealed class CampaignOverviewStore(Tables tables)
                 Data is null || Answer == ScanAnswer.Forged
                     ? null
                     : Attendee.GetDisplayName(Certificate, ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data));
-            return new LatestScan(EventId, Certificate, name, Erased, Answer, ReaderName, Time);
+            return new LatestScan(EventId, Certificate, name, Erased, Answer, ReaderName, Time, IsUndone);
         }
     }
 }

@@ -10,5 +10,6 @@ public sealed record LatestScan(
     bool IsErased,
     ScanAnswer Answer,
     string ReaderName,
-    DateTimeOffset Time
+    DateTimeOffset Time,
+    bool IsUndone
 );

@@ -14,8 +14,23 @@ public abstract partial class AttendanceConformance<THarness>
         var scans = await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 8, Cancellation);
 
         Assert.Equal(["Ada Left", "Ada Admitted"], scans.Select(scan => $"{scan.Name} {scan.Answer}"));
+        Assert.Equal([true, false], scans.Select(scan => scan.IsUndone));
         Assert.Single(await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 1, Cancellation));
         Assert.Empty(await Overviews.ListLatestScansAsync("expo", refusedOnly: true, limit: 8, Cancellation));
+    }
+
+    [Fact]
+    public async Task LatestScans_EntryMovedToAReplacement_IsNotUndone()
+    {
+        var lost = await SaveCertificateAsync(Guid.NewGuid());
+        var replacement = Guid.NewGuid();
+        await Scans.EnterAsync(lost);
+        await Store.SaveReplacementAsync(lost, replacement, Cancellation);
+        await Scans.MoveAsync(lost, replacement);
+
+        var scans = await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 8, Cancellation);
+
+        Assert.False(Assert.Single(scans).IsUndone);
     }
 
     [Fact]
