@@ -8,6 +8,7 @@ namespace Actors.Api.StaffConsole.Tallying;
 internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHomeSummary
 {
     private const int MaxRunningEvents = 3;
+    private const int MaxScannerNames = 5;
 
     public bool HasActivity => Events.Count > 0;
 
@@ -17,7 +18,12 @@ internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHom
         [.. Events.Where((overview, index) => !overview.IsRunning || index >= MaxRunningEvents).Take(Today.MaxRows)];
 
     public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
-        Events.SelectMany(overview => CheckEvent(overview, state, formatTime));
+        Events.SelectMany(
+            overview => CheckEvent(overview, state, formatTime),
+            (overview, item) => item with { Group = new AttentionGroup(overview.Name, GetPath(overview)) }
+        );
+
+    private static string GetPath(EventOverview overview) => $"/console/campaigns/{overview.Slug}";
 
     private static IEnumerable<AttentionItem> CheckEvent(
         EventOverview overview,
@@ -26,14 +32,19 @@ internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHom
     )
     {
         var language = state.PageLanguage;
-        var path = $"/console/campaigns/{overview.Slug}";
-        foreach (var scanner in overview.OfflineScanners)
+        var path = GetPath(overview);
+        if (overview.OfflineScanners is [var latest, ..] offline)
         {
+            var names = string.Join(", ", offline.Take(MaxScannerNames).Select(scanner => scanner.Name));
             yield return new AttentionItem(
                 Icons.Named("wifi-off"),
                 IsUrgent: false,
-                language.L("The scanner “{name}” is offline", scanner.Name),
-                language.L("Last synced {time}. It can still check attendees in.", formatTime(scanner.LastSync)),
+                language.N("{count} scanner is offline", "{count} scanners are offline", offline.Count),
+                language.L(
+                    "{names} · Last sync: {time}. Check-in still works offline.",
+                    offline.Count > MaxScannerNames ? $"{names}…" : names,
+                    formatTime(latest.LastSync)
+                ),
                 language.L("View scanners"),
                 $"{path}/readers"
             );
@@ -49,7 +60,7 @@ internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHom
                     "{count} check-in conflicts to review",
                     overview.OpenConflicts
                 ),
-                overview.Name,
+                Detail: "",
                 language.L("View conflicts"),
                 path
             );
@@ -65,7 +76,7 @@ internal sealed record TallyingToday(IReadOnlyList<EventOverview> Events) : IHom
                     "{count} ticket emails were not delivered",
                     overview.FailedEmails
                 ),
-                overview.Name,
+                Detail: "",
                 language.L("Fix addresses"),
                 $"{path}/tickets"
             );

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Today">Today's figures during an event of several days, or else null.</param>
 /// <param name="Inside">The number of attendees in the main zone.</param>
 /// <param name="Scanners">The number of scanners that have not been closed.</param>
-/// <param name="OfflineScanners">At most five scanners that went quiet recently, while the event is running.</param>
+/// <param name="OfflineScanners">The scanners that went quiet recently, while the event is running.</param>
 public sealed record EventOverview(
     string Slug,
     string Name,

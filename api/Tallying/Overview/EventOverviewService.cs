@@ -14,7 +14,6 @@ internal sealed class EventOverviewService(
 )
 {
     private const int MaxCurrentEvents = 10;
-    private const int MaxOfflineScanners = 5;
     private const int MaxScanners = 1_000;
 
     /// <summary>A phone whose screen is locked for a moment does not need attention.</summary>
@@ -94,7 +93,6 @@ internal sealed class EventOverviewService(
                 .Where(scanner => now - scanner.LastSeen >= s_minOfflineTime)
                 .Where(scanner => now - scanner.LastSeen < CampaignSchedule.ActivityWindow)
                 .OrderByDescending(scanner => scanner.LastSeen)
-                .Take(MaxOfflineScanners)
                 .Select(scanner => new OfflineScanner(scanner.Name, scanner.LastSeen.GetValueOrDefault())),
         ];
 

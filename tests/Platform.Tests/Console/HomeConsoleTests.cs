@@ -43,6 +43,7 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         await home.RefreshUntilAsync(() => home.ShowsText("1 check-in conflict to review"));
 
         Assert.Equal(["gala"], home.GetTexts(".hero h2"));
+        Assert.Equal(["gala"], home.GetTexts(".attention h3"));
         Assert.Equal("1 of 1", home.GetDefinitionValue("Arrived"));
         Assert.Equal(home.GetTexts(".attention li").Length, home.GetTexts(".attention li a").Length);
         var clerk = await _host.SignInWithScopesAsync(PermitScopes.Read);
