@@ -109,6 +109,11 @@ internal sealed class CampaignService(
         return await GetCampaignOrThrowAsync(slug);
     }
 
+    /// <summary>Returns whether a campaign exists and is not being deleted. No authorisation is required.</summary>
+    public async Task<bool> ExistsAsync(string slug) =>
+        TextRules.IsSlug(slug)
+        && await GetCampaignGrain(slug).GetAsync() is not (null or { Lifecycle.Stage: >= CampaignStage.Deleting });
+
     /// <summary>Returns a campaign's public keys. No authorisation is required.</summary>
     public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) =>
         (await GetCampaignOrThrowAsync(slug)).Keys;

@@ -3,12 +3,39 @@ namespace Actors.Tallying.Tests.StaffConsole;
 [Collection(nameof(ConsoleHost))]
 public sealed class EventPagesConsoleTests(ConsoleHost host)
 {
+    [Theory]
+    [InlineData("nowhere")]
+    [InlineData("nowhere/people")]
+    [InlineData("nowhere/import")]
+    [InlineData("nowhere/readers")]
+    [InlineData("No%20where/reports")]
+    public async Task Page_OfAnUnknownEvent_HasNoTabsOrActions(string path)
+    {
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{path}");
+
+        await page.WaitUntilAsync(() => page.ShowsText("Page not found"));
+
+        page.ShouldShow("This event does not exist.");
+        Assert.Empty(page.GetTexts(".tabs, .heading .actions *"));
+    }
+
     [Fact]
     public async Task Figures_OfALongEvent_AgreeOnThePagesInTheApiAndInTheFile()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "season");
-        await host.PutAsync("/api/campaigns/season", new { name = "Long season", startDate = "2026-01-01", endDate = "2035-12-31" });
-        await host.PostAsync("/qrcode/season/save-certificate/", new { data = new { name = "Later" }, validity_start = "2035-12-01T00:00:00Z" });
+        await host.PutAsync(
+            "/api/campaigns/season",
+            new
+            {
+                name = "Long season",
+                startDate = "2026-01-01",
+                endDate = "2035-12-31",
+            }
+        );
+        await host.PostAsync(
+            "/qrcode/season/save-certificate/",
+            new { data = new { name = "Later" }, validity_start = "2035-12-01T00:00:00Z" }
+        );
         await campaign.ScanAsync();
 
         var visits = await host.GetAsync("/api/campaigns/season/visits");
