@@ -220,6 +220,19 @@ public sealed class ConferenceTests
         ];
         await Expect(desk.MainContent.Locator("#attendance tr:not(.total) td")).ToHaveTextAsync(attendance.SelectMany(row => row));
         await CheckAppearanceAsync(desk, "conference-reports");
+
+        await desk.ClickAsync("Live");
+        await Expect(desk.DetailValue("Arrived today")).ToContainTextAsync("4 of 605");
+        await desk.Page.GotoAsync("/console");
+        await Expect(desk.DetailValue("Arrived today")).ToHaveTextAsync("4 of 605");
+        await CheckAppearanceAsync(desk, "conference-home");
+
+        // This is what a phone's browser leaves of its screen.
+        await desk.Page.SetViewportSizeAsync(390, 664);
+        await desk.ClickAsync("Attendees");
+        await Expect(desk.Row().First.Locator(".row-link")).ToBeInViewportAsync();
+        await desk.Page.SetViewportSizeAsync(1280, 800);
+        await CheckAppearanceAsync(desk, "conference-attendees");
     }
 
     /// <summary>Opens an attendee's page, and expects that each of the doors recorded the refusal once.</summary>
