@@ -92,6 +92,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<CertificateService>();
         services.AddSingleton<EventOverviewService>();
         services.AddSingleton<CampaignLifecycleService>();
+        services.AddSingleton<EventMoveService>();
         services.AddSingleton<SampleEventService>();
         services.AddSingleton<SampleEventContent>();
         services.AddSingleton<SampleDoors>();
@@ -117,6 +118,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapPasserelleReaders();
         app.MapCampaigns();
         app.MapCampaignLifecycle();
+        app.MapEventMoves();
         app.MapScanLog();
         app.MapBulkScans();
         app.MapEntryRules();

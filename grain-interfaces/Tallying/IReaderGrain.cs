@@ -64,6 +64,10 @@ public interface IReaderGrain : IWatchedGrain
     [Alias("update"), Idempotent]
     Task<ReaderInfo?> UpdateAsync(ReaderChange change);
 
+    /// <summary>Moves the validity to the event's current dates. An expired reader stays expired.</summary>
+    [Alias("move"), Idempotent]
+    Task<ReaderInfo?> MoveAsync(EntryRulesHistory history);
+
     /// <summary>Makes the reader expire now. Does nothing if it has already expired.</summary>
     [Alias("end"), Idempotent]
     Task<ReaderInfo?> EndAsync();

@@ -30,6 +30,7 @@ namespace Actors.Tallying;
 /// Whether the reader may add walk-ins. Null means false for a new reader, and no change when it is saved again. The
 /// grain removes the right from a reader that does not record scans.
 /// </param>
+/// <param name="ValidityChangedAt">When the validity last changed, or null if it has not. Set by the grain.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -49,7 +50,8 @@ public sealed record ReaderInfo(
     bool? Supervisor = null,
     PastZone[]? PastZones = null,
     bool? WalkIns = null,
-    NameSearch NameSearch = NameSearch.OnlyWithRoster
+    NameSearch NameSearch = NameSearch.OnlyWithRoster,
+    DateTimeOffset? ValidityChangedAt = null
 )
 {
     [JsonIgnore]

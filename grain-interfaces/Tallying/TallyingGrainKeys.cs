@@ -10,6 +10,9 @@ public static class TallyingGrainKeys
     public static ICampaignCopyGrain GetCampaignCopyGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<ICampaignCopyGrain>(GrainId.Create("campaigncopy", "campaign:" + slug));
 
+    public static IEventMoveGrain GetEventMoveGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IEventMoveGrain>(GrainId.Create("eventmove", "campaign:" + slug));
+
     public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
 

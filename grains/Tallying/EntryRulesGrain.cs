@@ -93,6 +93,12 @@ internal sealed partial class EntryRulesGrain(
         return new(status, next.GetCurrent());
     }
 
+    public Task<ChangeEntryRulesOutcome> MoveAsync(MoveEvent command)
+    {
+        var moved = MovedRules.Create(_saved, command);
+        return ChangeAsync(new EntryRulesChange([.. moved.Zones], [.. moved.Types], Event: moved.Event));
+    }
+
     public Task CloseAsync()
     {
         _saved = _saved with { Revision = EntryRulesHistory.ClosedRevision };

@@ -75,6 +75,7 @@ internal sealed partial class ReaderGrain(
             Supervisor = reader.Supervisor ?? _reader?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,
             PastZones = ReaderZones.GetPastZonesAfterSave(_reader, reader.Zone, now),
+            ValidityChangedAt = ReaderRules.GetValidityChangedAt(_reader, reader, now),
         };
         await this.StoreAsync(state, reader);
         ApplyState(reader);
@@ -211,6 +212,9 @@ internal sealed partial class ReaderGrain(
 
     public Task<ReaderInfo?> UpdateAsync(ReaderChange change) =>
         ChangeAsync(reader => ReaderRules.Apply(reader, change));
+
+    public Task<ReaderInfo?> MoveAsync(EntryRulesHistory history) =>
+        ChangeAsync(reader => ReaderRules.Move(reader, new EventTimeline(history), time.GetUtcNow()));
 
     public Task<ReaderInfo?> EndAsync() => ChangeAsync(WithValidityEnded);
 

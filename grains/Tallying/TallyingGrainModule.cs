@@ -93,6 +93,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<TicketTimesStore>()
+            .AddSingleton<MovePlanner>()
             .AddSingleton<ImportBaselineStore>()
             .AddSingleton<ImportProgressStore>()
             .AddSingleton<DataGenerationStore>()

@@ -140,7 +140,10 @@ internal static class CampaignEndpoints
             rules.Event.StartDate,
             rules.Event.EndDate,
             rules.Event.Place,
-            campaign.Doors?.OfflineGuessableBarcodes is true
+            campaign.Doors?.OfflineGuessableBarcodes is true,
+            EntryRulesParser.FormatTimeOfDay(rules.Event.StartTime),
+            rules.Event.EndTime == TimeOnly.MinValue ? EntryRulesParser.EndOfDay : EntryRulesParser.FormatTimeOfDay(rules.Event.EndTime),
+            rules.Event.Description
         );
     }
 }
@@ -150,6 +153,8 @@ internal static class CampaignEndpoints
 /// <param name="Capacity">The capacity of the zone <c>main</c>, or null if none is set.</param>
 /// <param name="TimeZone">The IANA time zone.</param>
 /// <param name="OfflineGuessableBarcodes">Whether readers may check short barcodes offline.</param>
+/// <param name="StartTime">The start as <c>HH:mm</c>, or null if the event lasts all day.</param>
+/// <param name="EndTime">The end as <c>HH:mm</c>, or null. Midnight is <c>24:00</c>.</param>
 public sealed record CampaignResponse(
     string Slug,
     string Name,
@@ -162,5 +167,8 @@ public sealed record CampaignResponse(
     DateOnly? StartDate,
     DateOnly? EndDate,
     string? Place,
-    bool OfflineGuessableBarcodes
+    bool OfflineGuessableBarcodes,
+    string? StartTime,
+    string? EndTime,
+    string? Description
 );

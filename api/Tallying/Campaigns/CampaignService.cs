@@ -206,10 +206,14 @@ internal sealed class CampaignService(
         return saved;
     }
 
-    /// <summary>Returns the new time zone, dates and place, or null if the request changes none of them.</summary>
+    /// <summary>Returns the new details of the event, or null if the request changes none of them.</summary>
     private async Task<EventDetails?> ParseEventDetailsAsync(string slug, SaveCampaign campaign)
     {
-        if (campaign is { TimeZone: null, StartDate: null, EndDate: null, Place: null })
+        if (
+            campaign
+            is { TimeZone: null, StartDate: null, EndDate: null, Place: null }
+                and { StartTime: null, EndTime: null, Description: null }
+        )
         {
             return null;
         }

@@ -21,6 +21,11 @@ namespace Actors.Api.Tallying;
 /// Whether readers may check short barcodes offline. Anyone with a reader's link can then work out these barcodes. By
 /// default, they are checked online only.
 /// </param>
+/// <param name="StartTime">
+/// When the event starts, as <c>HH:mm</c> in its time zone, or an empty string if it lasts all day.
+/// </param>
+/// <param name="EndTime">When it ends, up to <c>24:00</c> or after midnight, or an empty string to remove it.</param>
+/// <param name="Description">Plain text for attendees, of up to 2,000 characters. An empty string removes it.</param>
 public sealed record SaveCampaign(
     [property:
         Required,
@@ -36,8 +41,12 @@ public sealed record SaveCampaign(
     string? StartDate = null,
     string? EndDate = null,
     string? Place = null,
-    bool? OfflineGuessableBarcodes = null
+    bool? OfflineGuessableBarcodes = null,
+    string? StartTime = null,
+    string? EndTime = null,
+    string? Description = null
 )
 {
     internal const int MaxGatesOrMetadataKeys = 64;
+    internal const int MaxDescriptionLength = 2_000;
 }

@@ -17,6 +17,8 @@ internal static class TallyingAuditPhrases
         ),
         new(Translatable("Added sample data"), "AddSampleEvent", "POST /api/sample-campaign"),
         new(Translatable("Removed sample data"), "RemoveSampleEvent"),
+        new(Translatable("Moved an event"), "MoveEvent", "POST /api/campaigns/*/move"),
+        new(Translatable("Previewed new dates"), "POST /api/campaigns/*/move/preview"),
         new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
         new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),
         new(Translatable("Postponed anonymisation"), "PostponeAnonymisation", "PUT /api/campaigns/*/postponement"),

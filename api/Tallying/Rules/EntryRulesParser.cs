@@ -11,6 +11,7 @@ internal static class EntryRulesParser
     public const int MaxCapacity = 10_000_000;
     public const string TimeOfDayFormat = "HH:mm";
     public const string DateFormat = "yyyy-MM-dd";
+    public const string EndOfDay = "24:00";
 
     private const int MinYear = 1970;
     private const int MaxYear = 2999;
@@ -78,8 +79,12 @@ internal static class EntryRulesParser
         }
 
         var place = body.Place is null ? current.Place : ParseText("place", body.Place);
-        return new EventDetails(timeZone, start, end, place);
+        var description = body.Description is null ? current.Description : ParseDescription(body.Description);
+        var (startTime, endTime) = ParseHours(body, current);
+        return new EventDetails(timeZone, start, end, place, startTime, endTime, description);
     }
+
+    public static string? FormatTimeOfDay(TimeOnly? time) => time?.ToString(TimeOfDayFormat, CultureInfo.InvariantCulture);
 
     /// <summary>Validates the number of entries of a multi-entry pass.</summary>
     public static int ParseEntries(string field, int? entries) =>
@@ -201,9 +206,52 @@ internal static class EntryRulesParser
             DateTimeOffset.FromUnixTimeSeconds(ParseTime("windows", text, details).ToUnixTimeSeconds());
     }
 
+    private static (TimeOnly? Start, TimeOnly? End) ParseHours(SaveCampaign body, EventDetails current)
+    {
+        var start = body.StartTime is null ? current.StartTime : ParseTimeOfDay("startTime", body.StartTime);
+        var end = body.EndTime switch
+        {
+            null => start is null ? null : current.EndTime,
+            EndOfDay => TimeOnly.MinValue,
+            _ => ParseTimeOfDay("endTime", body.EndTime),
+        };
+        if (start is null && end is not null)
+        {
+            throw ProblemException.ForField("startTime", Translatable("Enter the start time, or remove the end time."));
+        }
+
+        return (start, end);
+    }
+
+    private static TimeOnly? ParseTimeOfDay(string field, string text)
+    {
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
+        return TimeOnly.TryParseExact(text, "H:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
+            ? time
+            : throw ProblemException.ForField(field, Translatable("Enter a time such as 19:30."));
+    }
+
+    private static string? ParseDescription(string text)
+    {
+        var plain = text.ReplaceLineEndings("\n").Replace('\t', ' ').Trim();
+        if (plain.Length > SaveCampaign.MaxDescriptionLength || plain.Any(sign => sign != '\n' && char.IsControl(sign)))
+        {
+            throw ProblemException.ForField(
+                "description",
+                Translatable("Enter plain text of at most {max} characters.", SaveCampaign.MaxDescriptionLength)
+            );
+        }
+
+        return plain.Length == 0 ? null : plain;
+    }
+
     private static TimeOnly ParseDayEnds(string? text)
     {
-        if (text is null)
+        if (text is null or EndOfDay)
         {
             return TimeOnly.MinValue;
         }

@@ -41,9 +41,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
         {
             var zone = GetZoneOrThrow(await ReadAsync(slug), id);
             var history = await grains.GetEntryRulesGrain(slug).GetAsync();
-            var windows = history
-                .Versions.Select(version => version.GetZone(id).Windows)
-                .LastOrDefault(former => former is not []);
+            var windows = zone.Windows is [] ? MovedRules.GetTimesForReopening(history, id) : zone.Windows;
             return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = windows }]));
         });
 

@@ -16,4 +16,8 @@ public sealed record EventDetails(
     TimeOnly? StartTime = null,
     TimeOnly? EndTime = null,
     string? Description = null
-);
+)
+{
+    /// <summary>Returns only the dates, the times and the time zone.</summary>
+    public EventDetails GetSchedule() => this with { Place = null, Description = null };
+}

@@ -15,6 +15,10 @@ public interface IEntryRulesGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<ChangeEntryRulesOutcome> ChangeAsync(EntryRulesChange change);
 
+    /// <summary>Stores a version with new dates and, as far as the command says, moved zones and types.</summary>
+    [Alias("move"), Idempotent]
+    Task<ChangeEntryRulesOutcome> MoveAsync(MoveEvent command);
+
     /// <summary>Subscribes a silo to changes for the next 30 seconds.</summary>
     /// <param name="knownRevision">The revision that the silo has cached, or null.</param>
     /// <returns>The rules, or null if the silo already has this revision.</returns>

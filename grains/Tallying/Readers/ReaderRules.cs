@@ -74,6 +74,24 @@ public static class ReaderRules
         };
     }
 
+    /// <summary>Returns the reader with its validity on the event's latest dates.</summary>
+    /// <remarks>
+    /// A move never reopens a reader, which may have been closed because it was stolen. Nor does it close one, because
+    /// moving back could not undo that.
+    /// </remarks>
+    internal static ReaderInfo Move(ReaderInfo reader, EventTimeline timeline, DateTimeOffset now)
+    {
+        var setAt = reader.ValidityChangedAt ?? reader.CreatedAt ?? DateTimeOffset.UnixEpoch;
+        var own = new OwnValidity(reader.ValidityStart, reader.ValidityEnd);
+        var (start, end) = OwnValidity.From(timeline.Move(MovedItem.Reader, [new(setAt, [own.ToWindow()])])[0]);
+        return own.End <= now || end <= now ? reader : reader with { ValidityStart = start, ValidityEnd = end };
+    }
+
+    internal static DateTimeOffset? GetValidityChangedAt(ReaderInfo? stored, ReaderInfo next, DateTimeOffset now) =>
+        stored is null || (stored.ValidityStart, stored.ValidityEnd) == (next.ValidityStart, next.ValidityEnd)
+            ? stored?.ValidityChangedAt
+            : now;
+
     /// <summary>Returns whether the reader exists and is within its validity period.</summary>
     public static ReaderStatus GetValidityStatus(ReaderInfo? reader, DateTimeOffset now) =>
         reader switch

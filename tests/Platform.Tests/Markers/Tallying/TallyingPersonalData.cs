@@ -40,6 +40,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("attendee-intent", NotPlanted, "A ticket that is being replaced, and the new holder during a transfer"),
             new("bulk-scan-intent", Pseudonymous, "A running check-out or void"),
             new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
+            new("event-move-intent", NotPersonal, "The new dates of an event that is being moved"),
             new("campaign-copy-intent", NotPersonal, "An event that is being copied"),
         ];
 }

@@ -51,6 +51,9 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               DELETE /api/campaigns/{slug}/
             tally.read                GET    /api/campaigns/{slug}/lifecycle
             tally.admin               PUT    /api/campaigns/{slug}/postponement
+            tally.admin               GET    /api/campaigns/{slug}/move
+            tally.admin               POST   /api/campaigns/{slug}/move
+            tally.admin               POST   /api/campaigns/{slug}/move/preview
             anyone                    GET    /api/campaigns/{slug}/keys
             tally.admin               POST   /api/campaigns/{slug}/keys
             tally.write               DELETE /api/campaigns/{slug}/mailing
@@ -102,6 +105,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}/reports
             tally.read                GET    /console/campaigns/{slug}/rules
             tally.admin               GET    /console/campaigns/{slug}/settings
+            tally.admin               GET    /console/campaigns/{slug}/move
             tally.desk@any            GET    /console/desk
             tally.desk                GET    /console/desk/{slug}
             reader                    POST   /pointage/

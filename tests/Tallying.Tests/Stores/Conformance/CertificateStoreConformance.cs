@@ -34,6 +34,22 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
     }
 
     [Fact]
+    public async Task TicketTimes_ListOnlyChangeableCertificatesWithDates()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var times = Storage.GetService<TicketTimesStore>();
+        var dated = CreateCertificate(_certificateId, 10);
+        await Store.SaveAsync(dated, "ABCD1234");
+        await Store.SaveAsync(dated with { Id = Guid.NewGuid(), ValidityStart = null }, "ABCD1235");
+        await Store.SaveAsync(dated with { Id = Guid.NewGuid(), Revoked = true }, "ABCD1236");
+
+        var listed = Assert.Single(await times.ListAsync("expo", cancellation));
+
+        Assert.Equal((_certificateId, new OwnValidity(s_validityStart, End: null)), (listed.Certificate, listed.Validity));
+        Assert.Equal(dated.Revision, await times.GetRevisionAsync("expo", _certificateId, cancellation));
+    }
+
+    [Fact]
     public async Task Save_NewRevisionWithTheSameQrCode_IsStoredOnceAndListed()
     {
         var original = CreateCertificate(_certificateId, 10);

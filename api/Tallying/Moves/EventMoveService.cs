@@ -1,0 +1,93 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Changes an event's dates together with what depends on them, for the console and the HTTP API.</summary>
+internal sealed class EventMoveService(
+    IGrainFactory grains,
+    MovePlanner planner,
+    CodeMailCounter mails,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
+
+    /// <summary>Returns what <see cref="MoveEventAsync"/> would change.</summary>
+    public async Task<MovePreview> PreviewAsync(
+        Caller caller,
+        string slug,
+        MoveEventRequest request,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Admin, slug);
+        var (history, command) = await ParseAsync(slug, request);
+        var moved = MovedRules.Create(history, command);
+        var texts = new MoveTexts(history.GetCurrent(), moved, language);
+        var counts = await planner.CountAsync(slug, history, command.Schedule, cancellationToken);
+        return new MovePreview(
+            texts.DescribeEvent(history.GetCurrent()),
+            texts.DescribeEvent(moved),
+            [.. texts.ListTypes()],
+            [.. texts.ListZones()],
+            command.Certificates ? counts.Certificates : 0,
+            command.Readers ? counts.Readers : 0,
+            command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
+            (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
+            [.. texts.ListWarnings(counts.Stranded)]
+        );
+    }
+
+    /// <summary>Starts a move, and waits a few seconds for it to finish. It sends no email.</summary>
+    public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
+    {
+        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            var (_, command) = await ParseAsync(slug, request);
+            var started = grains.GetEventMoveGrain(slug);
+            var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
+            return problem is null ? started : throw new ProblemException(problem);
+        });
+
+        var startedAt = time.GetTimestamp();
+        while (await grain.IsRunningAsync() && time.GetElapsedTime(startedAt) < s_maxWait)
+        {
+            await Task.Delay(s_pollInterval, time);
+        }
+
+        cache.Invalidate(caller);
+        return await GetProgressAsync(caller, slug, CancellationToken.None);
+    }
+
+    public async Task<MoveProgress> GetProgressAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(TallyScopes.Admin, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        if (await grains.GetEventMoveGrain(slug).IsRunningAsync())
+        {
+            return new MoveProgress(IsRunning: true, OutdatedTickets: null);
+        }
+
+        var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        return new MoveProgress(IsRunning: false, (await mails.CountAsync(slug, rules, cancellationToken)).Outdated);
+    }
+
+    private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(string slug, MoveEventRequest request)
+    {
+        var campaign = await grains.GetCampaignOrThrowAsync(slug);
+        CampaignChecks.EnsureEditable(campaign.Lifecycle);
+        var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+        var current = history.GetCurrent().Event;
+        var schedule = request.ParseSchedule(current);
+        var command = new MoveEvent(schedule, request.TicketTypes, request.Zones, request.Certificates, request.Readers);
+        if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
+        {
+            var moved = MovedRules.MoveWithLastDay(until, current, schedule);
+            command = command with { PostponedUntil = moved == until ? null : moved };
+        }
+
+        return (history, command);
+    }
+}

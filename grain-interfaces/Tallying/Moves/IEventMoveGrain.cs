@@ -1,0 +1,17 @@
+namespace Actors.Tallying;
+
+/// <summary>Moves an event together with what depends on its dates. The key is the campaign's slug.</summary>
+[Alias("actors.tallying.event-move")]
+public interface IEventMoveGrain : IGrainWithStringKey
+{
+    /// <summary>
+    /// Changes the entry rules. Readers and certificates follow in the background, also after a crash. The command
+    /// replaces one that is still running.
+    /// </summary>
+    [Alias("start"), Idempotent]
+    Task<ChangeEntryRulesStatus> StartAsync(MoveEvent command);
+
+    /// <summary>Returns whether a move is unfinished.</summary>
+    [Alias("is-running"), Idempotent, AlwaysInterleave]
+    Task<bool> IsRunningAsync();
+}

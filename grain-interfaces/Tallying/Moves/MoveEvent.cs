@@ -1,0 +1,14 @@
+namespace Actors.Tallying;
+
+/// <summary>The command to give an event new dates and times. Each flag moves something with them.</summary>
+/// <param name="Schedule">The new dates, times and time zone. They may be the current ones.</param>
+/// <param name="PostponedUntil">The new end of a postponed anonymisation, or null to keep it.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.move-event")]
+public sealed record MoveEvent(
+    EventDetails Schedule,
+    bool Types = true,
+    bool Zones = true,
+    bool Certificates = true,
+    bool Readers = true,
+    DateTimeOffset? PostponedUntil = null
+);

@@ -1,0 +1,59 @@
+namespace Actors.Tallying;
+
+/// <summary>Works out the entry rules of a moved event. All methods are pure functions.</summary>
+public static class MovedRules
+{
+    public static EntryRules Create(EntryRulesHistory history, MoveEvent command)
+    {
+        var current = history.GetCurrent();
+        var timeline = new EventTimeline(history, command.Schedule);
+        var moved = current with
+        {
+            Event = command.Schedule with { Place = current.Event.Place, Description = current.Event.Description },
+            Zones = command.Zones ? [.. current.Zones.Select(MoveZone)] : current.Zones,
+            Types = command.Types ? [.. current.Types.Select(MoveType)] : current.Types,
+        };
+        return command.Types ? moved with { Types = DayTypeNames.Update(current, moved) } : moved;
+
+        Zone MoveZone(Zone zone) =>
+            zone.Windows is [] ? zone : zone with { Windows = MoveOpeningTimes(history, timeline, zone.Id) };
+
+        TicketType MoveType(TicketType type) =>
+            type with
+            {
+                Windows = Move(timeline, MovedItem.Type, history.Versions, rules => rules.FindType(type.Id)?.Windows),
+            };
+    }
+
+    /// <summary>Returns the opening times that a zone had before it was closed, on the event's current dates.</summary>
+    public static TimeWindow[]? GetTimesForReopening(EntryRulesHistory history, string zoneId) =>
+        MoveOpeningTimes(history, new EventTimeline(history), zoneId);
+
+    /// <summary>Returns whether there are windows, but none of them on a day of the event.</summary>
+    public static bool IsOutsideEvent(TimeWindow[]? windows, EntryRules rules) =>
+        windows is { Length: > 0 } && rules.Event.StartDate is not null && !DayNumberRange.IsOnEvent(windows, rules);
+
+    /// <summary>Moves a time by as many days as the event's last day moves.</summary>
+    public static DateTimeOffset MoveWithLastDay(DateTimeOffset time, EventDetails before, EventDetails after)
+    {
+        var days = (DayNumberRange.Of(after)?.Last - DayNumberRange.Of(before)?.Last) ?? 0;
+        var local = TimeZones.Find(before.TimeZone).ToLocalTime(time);
+        return TimeZones.Find(after.TimeZone).ToInstant(local.AddDays(days));
+    }
+
+    private static TimeWindow[]? MoveOpeningTimes(EntryRulesHistory history, EventTimeline timeline, string zoneId)
+    {
+        var whileOpen = history.Versions.Where(rules => rules.GetZone(zoneId).Windows is not []);
+        return Move(timeline, MovedItem.Zone, [.. whileOpen], rules => rules.GetZone(zoneId).Windows);
+    }
+
+    private static TimeWindow[]? Move(
+        EventTimeline timeline,
+        MovedItem item,
+        ImmutableArray<EntryRules> versions,
+        Func<EntryRules, TimeWindow[]?> getWindows
+    ) =>
+        versions is [.., var last] && getWindows(last) is not null
+            ? timeline.Move(item, [.. versions.Select(rules => new DatedWindows(rules.From, getWindows(rules) ?? []))])
+            : null;
+}

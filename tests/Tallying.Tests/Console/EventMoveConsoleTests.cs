@@ -1,0 +1,43 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class EventMoveConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Settings_NewDates_ShowWhatMovesBeforeTheyAreSaved()
+    {
+        await CreateAsync("moved-talk");
+        await using var page = await host.OpenPageAsync("/console/campaigns/moved-talk/settings");
+        await page.FillAsync("First day", "2037-01-06");
+        await page.FillAsync("Start time", "19:30");
+        await page.FillAsync("End time", "00:00");
+
+        await page.SubmitAsync("Save");
+        page.ShouldShow("Monday → Tuesday");
+        Assert.Equal("2037-01-05", (string?)(await host.GetAsync("/api/campaigns/moved-talk"))["startDate"]);
+        await page.SubmitAsync("Apply the new dates");
+
+        page.ShouldShow("The new dates are applied.");
+        page.ShouldShow("6 January 2037, 19:30–24:00");
+    }
+
+    [Fact]
+    public async Task MovePage_AfterAPlainPut_MovesWhatWasLeftBehind()
+    {
+        await CreateAsync("left-behind");
+        await host.PutAsync("/api/campaigns/left-behind", new { name = "Talk", startDate = "2037-01-07" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/left-behind/move");
+
+        await page.SubmitAsync("Apply the new dates");
+
+        page.ShouldShow("The new dates are applied.");
+        Assert.Equal("Wednesday", (string?)(await host.GetAsync("/api/campaigns/left-behind/ticket-types/day"))["name"]);
+    }
+
+    private async Task CreateAsync(string slug)
+    {
+        string[][] windows = [["2037-01-05T00:00", "2037-01-06T00:00"]];
+        await host.PutAsync($"/api/campaigns/{slug}", new { name = "Talk", startDate = "2037-01-05" });
+        await host.PutAsync($"/api/campaigns/{slug}/ticket-types/day", new { name = "Monday", windows });
+    }
+}
