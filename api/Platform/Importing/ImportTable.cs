@@ -231,7 +231,7 @@ public sealed partial record ImportTable(
         var filled = names.Select(
             (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
         );
-        var columns = WithoutMixedName(MapFieldsToColumns(filled, fields), names);
+        var columns = MapFieldsToColumns(filled, fields);
         if (headerLine == 0)
         {
             var found = HeaderFinder.FindColumns(rows, names.Length);
@@ -249,17 +249,6 @@ public sealed partial record ImportTable(
             PossibleHeader = possibleHeader,
             TitleRowCount = sheet.Rows.Count(row => row.Line < headerLine),
         };
-    }
-
-    /// <summary>Unmaps the buyer's half of a name whose other half is the attendee's.</summary>
-    private static ImmutableDictionary<ImportField, int> WithoutMixedName(
-        ImmutableDictionary<ImportField, int> columns,
-        ImmutableArray<string> headers
-    )
-    {
-        var parts = columns.Where(pair => pair.Key.IsPartOfName && pair.Value > 0).ToList();
-        var ofBuyer = parts.FindAll(pair => BuyerRegex().IsMatch(headers[pair.Value - 1]));
-        return parts.Count == 2 && ofBuyer.Count == 1 ? columns.SetItem(ofBuyer[0].Key, 0) : columns;
     }
 
     private static int CountKnownHeaders(SheetRow row, IReadOnlyList<ImportField> fields) =>
@@ -298,9 +287,6 @@ public sealed partial record ImportTable(
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex EmailSynonymsRegex();
-
-    [GeneratedRegex("acheteur|payeur|invoice", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase)]
-    private static partial Regex BuyerRegex();
 
     [GeneratedRegex(
         @"#|\bn[°º]|\b(number|num[ée]ro)\b",

@@ -25,12 +25,14 @@ public sealed class AttendeeDraft
     private readonly ImmutableArray<TextPair> _data;
     private readonly ImmutableArray<TextPair> _metadata;
     private readonly PersonName _storedName;
+    private readonly Booking? _booking;
 
     /// <param name="stored">The ticket to edit, or null for a new attendee.</param>
     public AttendeeDraft(CertificateInfo? stored)
     {
         _data = stored?.Data ?? [];
         _metadata = stored?.Metadata ?? [];
+        _booking = stored?.Booking;
         _storedName = PersonName.From(_data, _metadata);
         FullName = _storedName.Full;
         GivenName = _storedName.Given;
@@ -86,8 +88,9 @@ public sealed class AttendeeDraft
         {
             var (data, metadata) = ApplyEdits();
             var name = Attendee.FindName(data) ?? "";
-            var change = HolderChangeRules.Classify(_storedName.Full, GetEmail(_metadata), name, GetEmail(metadata));
-            return change >= HolderChange.LikelyTransfer;
+            var current = new TicketOwner(_storedName.Full, GetEmail(_metadata), _booking);
+            return BookingRules.Classify(current, new(name, GetEmail(metadata), _booking))
+                >= HolderChange.LikelyTransfer;
         }
     }
 

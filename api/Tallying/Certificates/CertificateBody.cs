@@ -28,6 +28,9 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
     public string[]? Barcodes { get; set; }
 
+    /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
+    internal Booking? Booking { get; init; }
+
     /// <summary>Converts a valid body to a command, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
     public async ValueTask<SaveCertificate> ToCommandAsync(
@@ -43,7 +46,7 @@ internal sealed class CertificateBody : ValidityBody
             hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
         }
 
-        var change = new TicketChange(Type, Blocked, Note?.Trim(), hashes);
+        var change = new TicketChange(Type, Blocked, Note?.Trim(), hashes, Booking: Booking);
         var ticket = change == new TicketChange() ? null : change;
         return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }

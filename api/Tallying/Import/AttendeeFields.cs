@@ -16,8 +16,7 @@ internal static class AttendeeFields
             + "family name given name, name vorname, nachname vorname, apellidos nombre, apellidos y nombre, "
             + "cognome nome, cognome e nome, achternaam voornaam, nazwisko imię, фамилия имя, "
             + "nome completo, nome e cognome, imię i nazwisko, фио, 氏名, 姓名, "
-            + "nom, name, nombre, nome, naam, navn, namn, nimi, név, data.name, "
-            + "nom acheteur, nom payeur, invoice address name"
+            + "nom, name, nombre, nome, naam, navn, namn, nimi, név, data.name"
     )
     {
         ExportHeader = AttendanceLabels.NameHeader,
@@ -29,7 +28,7 @@ internal static class AttendeeFields
         Translatable("Given name"),
         "attendee first name, attendee name: given name, prénom participant, prénom adhérent, first name, given name, "
             + "forename, first, prénom, vorname, voornaam, primeiro nome, nombre de pila, imię, jméno, fornavn, "
-            + "förnamn, etunimi, keresztnév, prenume, имя, 名, metadata.given_name, prénom acheteur, prénom payeur"
+            + "förnamn, etunimi, keresztnév, prenume, имя, 名, metadata.given_name"
     )
     {
         Content = FieldContent.GivenName,
@@ -72,9 +71,50 @@ internal static class AttendeeFields
 
     public static readonly ImportField BuyerEmail = new(
         "buyerEmail",
-        Translatable("Buyer’s email (fallback)"),
-        "buyer email, order email, email acheteur, email payeur, email"
+        Translatable("Buyer’s email"),
+        "buyer email, order email, email acheteur, email payeur, purchaser email, booker email, booking email, "
+            + "customer email, billing email, email commande, commande email, acheteur email, e-mail käufer, "
+            + "e-mail des käufers, e-mail käufer*in, käufer e-mail, e-mail-adresse des käufers, e-mail besteller, "
+            + "e-mail des bestellers, besteller e-mail, email comprador, email del comprador, correo del comprador, "
+            + "email acquirente, e-mail koper, email, e-mail-adresse"
     );
+
+    /// <summary>The full name or, beside <see cref="BuyerGivenName"/>, the surname.</summary>
+    public static readonly ImportField BuyerName = new(
+        "buyerName",
+        Translatable("Buyer’s name"),
+        "buyer name, buyer full name, order name, purchaser name, booker name, customer name, billing name, "
+            + "invoice address name, buyer last name, buyer surname, order last name, purchaser last name, "
+            + "customer last name, billing last name, nom acheteur, nom de famille acheteur, acheteur nom, nom payeur, "
+            + "nom commande, commande nom, nom adresse facturation, name des käufers, name käufer, name käufer*in, "
+            + "käufername, nachname des käufers, nachname käufer, käufer nachname, name des bestellers, "
+            + "name besteller, bestellername, nachname besteller, besteller nachname, rechnungsadresse name, "
+            + "name rechnungsadresse, nombre del comprador, nome acquirente, naam koper, buyer, purchaser, booked by, "
+            + "ordered by, acheteur, payeur, käufer, käufer*in, besteller, besteller*in, comprador, acquirente"
+    );
+
+    public static readonly ImportField BuyerGivenName = new(
+        "buyerFirstName",
+        Translatable("Buyer’s given name"),
+        "buyer first name, order first name, purchaser first name, customer first name, billing first name, "
+            + "prénom acheteur, acheteur prénom, prénom payeur, prénom commande, commande prénom, vorname des käufers, "
+            + "vorname käufer, käufer vorname, vorname besteller, besteller vorname"
+    );
+
+    // "Order" and "Booking" alone are left out, because they also head a sort order, a meal, or yes and no.
+    public static readonly ImportField BookingReference = new(
+        "bookingReference",
+        Translatable("Booking reference"),
+        "booking reference, booking ref, booking #, booking code, booking id, order code, order reference, order ref, "
+            + "order #, order public id, order id, reservation #, reservation code, référence commande, réf commande, "
+            + "n° commande, commande n°, code commande, id commande, identifiant commande, n° réservation, "
+            + "code réservation, bestellnummer, bestellnr, bestellcode, bestell-id, buchungsnummer, buchungsnr, "
+            + "buchungscode, auftragsnummer, reservierungsnummer, número de pedido, código de pedido, numero ordine, "
+            + "bestelnummer, ordernummer, commande, bestellung"
+    )
+    {
+        SharesColumn = true,
+    };
 
     public static readonly ImportField TicketNumber = new(
         "reference",
@@ -139,7 +179,7 @@ internal static class AttendeeFields
         IsDate: true
     );
 
-    /// <summary>All fields, in the order in which they take columns. A name or a barcode is required.</summary>
+    /// <summary>All fields, in the order in which they take columns. A row needs a name, barcode or booking.</summary>
     public static IReadOnlyList<ImportField> All { get; } =
     [
         Name,
@@ -148,6 +188,9 @@ internal static class AttendeeFields
         LatinName,
         Company,
         Email,
+        BookingReference,
+        BuyerName,
+        BuyerGivenName,
         BuyerEmail,
         TicketNumber,
         Barcode,

@@ -63,13 +63,14 @@ internal sealed class AttendeeMatcher
         matcher.MatchByBarcode(allRows);
         matcher.MatchByLastImport(baselines);
         matcher.MatchByInterruptedImport(baselines);
-        matcher.MatchByNumberAndName();
+        matcher.MatchByNumberAndName(baselines);
         matcher.SeparateNamesakes(baselines, questions);
         matcher.MatchByNameInLastImport(baselines);
+        matcher.MatchErasedBeforeBooking();
         matcher.DeriveRemainingIds();
     }
 
-    private static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
+    public static bool IsUnmatched(PersonRow row) => row is { ExistingCertificate: null, Result.Problem: null };
 
     private static bool HasBarcode(Holder? holder) => holder?.Barcodes is { Length: > 0 };
 
@@ -229,7 +230,7 @@ internal sealed class AttendeeMatcher
     {
         foreach (var row in _rows.Where(row => !row.HasUniqueKey && IsUnmatched(row)))
         {
-            var id = DeriveId(row, attempt: 0);
+            var id = DeriveId(row.Identity, attempt: 0);
             if (
                 _holdersById.GetValueOrDefault(id) is { Revoked: false, Erased: false } holder
                 && baselines.FindIdentity(id) is null
@@ -269,7 +270,7 @@ internal sealed class AttendeeMatcher
         }
     }
 
-    private void MatchByNumberAndName()
+    private void MatchByNumberAndName(ImportBaselines baselines)
     {
         // A replaced certificate and its replacement have the same ticket number, email address and name. Keep only the
         // one that is not revoked. Certificates with different barcodes are different tickets.
@@ -277,7 +278,6 @@ internal sealed class AttendeeMatcher
             .OrderBy(candidate => (candidate.Holder.Revoked, !_rowsByCertificate.ContainsKey(candidate.Holder.Id)))
             .DistinctBy(candidate => (candidate.Key, candidate.Holder.Barcodes?.FirstOrDefault()))
             .ToList();
-        var withoutNumber = candidates.FindAll(candidate => candidate.Key.TicketNumber.Length == 0);
 
         // First, match by ticket number.
         MatchBy(
@@ -287,9 +287,49 @@ internal sealed class AttendeeMatcher
             mayReplaceBarcode: true
         );
 
-        // Then match by email address and name. Skip pairs in which both the row and the certificate have a ticket
-        // number. The first step would have matched them if the numbers were equal.
-        var namedRows = _rows.FindAll(row => row.Key.Name.Length > 0);
+        var remaining = _known
+            .Select(candidate => candidate.Holder)
+            .Where(holder => !holder.Erased && !_rowsByCertificate.ContainsKey(holder.Id) && FindReplacement(holder) is null)
+            .ToList();
+        if (remaining.Count > 0)
+        {
+            new BookingMatcher(_rows, remaining, baselines, Assign).Match();
+        }
+
+        // The same name under another booking reference is a second purchase.
+        var named = _rows.Where(row => row.Key.Name.Length > 0).ToLookup(row => BookingMatcher.HasReference(row.Booking));
+        MatchByName([.. named[true]], candidates.FindAll(candidate => !BookingMatcher.HasReference(candidate.Holder.Booking)));
+        MatchByName([.. named[false]], candidates);
+    }
+
+    /// <summary>Keeps a file from restoring an erased attendee because it has gained booking references.</summary>
+    private void MatchErasedBeforeBooking()
+    {
+        if (!_known.Exists(candidate => candidate.Holder.Erased))
+        {
+            return;
+        }
+
+        var booked = _rows.Where(row => !row.HasUniqueKey && BookingMatcher.HasReference(row.Booking));
+        foreach (var (row, identity) in BookingMatcher.Number(booked, row => row.Key.Identity))
+        {
+            if (
+                IsUnmatched(row)
+                && _holdersById.GetValueOrDefault(DeriveId(identity, attempt: 0)) is { Erased: true } holder
+                && !HasLapsed(FindCurrent(holder))
+                && !_rowsByCertificate.ContainsKey(holder.Id)
+            )
+            {
+                Assign(row, holder);
+            }
+        }
+    }
+
+    private void MatchByName(List<PersonRow> namedRows, List<Candidate> candidates)
+    {
+        // Match by email address and name. Skip pairs in which both the row and the certificate have a ticket number.
+        // An earlier step would have matched them if the numbers were equal.
+        var withoutNumber = candidates.FindAll(candidate => candidate.Key.TicketNumber.Length == 0);
         foreach (var group in namedRows.GroupBy(row => row.Key.TicketNumber.Length > 0))
         {
             var hasNumber = group.Key;
@@ -460,7 +500,7 @@ internal sealed class AttendeeMatcher
             // Skip a lapsed one too, so that a member who renews gets a new ticket.
             row.CertificateId = Enumerable
                 .Range(0, int.MaxValue)
-                .Select(attempt => DeriveId(row, attempt))
+                .Select(attempt => DeriveId(row.Identity, attempt))
                 .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
                 .Where(id => !_holdersById.TryGetValue(id, out var holder) || !HasLapsed(FindCurrent(holder)))
                 .First(id => _rowsByCertificate.TryAdd(id, row));
@@ -468,7 +508,7 @@ internal sealed class AttendeeMatcher
         }
     }
 
-    private Guid DeriveId(PersonRow row, int attempt) => _secret.GetAttendeeId($"{attempt}:{row.Identity}");
+    private Guid DeriveId(string identity, int attempt) => _secret.GetAttendeeId($"{attempt}:{identity}");
 
     private void Assign(PersonRow row, Holder holder)
     {

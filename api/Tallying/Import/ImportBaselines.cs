@@ -31,12 +31,14 @@ internal sealed class ImportBaselines
         }
     }
 
+    public string HashIdentity(string identity) => Hash(IdentityKey, identity);
+
     public string HashIdentity(PersonRow row) => Hash(IdentityKey, row.Identity);
 
     /// <summary>Returns the hash that a row would have had in a file without ticket numbers and barcodes.</summary>
     public string HashNameAndEmail(PersonRow row) => Hash(IdentityKey, (row.Key with { TicketNumber = "" }).Identity);
 
-    /// <summary>Returns the <see cref="HashIdentity"/> of a ticket's row in the last import, or null.</summary>
+    /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
     public string? FindIdentity(Guid certificate) => Read(certificate).GetValueOrDefault(IdentityKey);
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>

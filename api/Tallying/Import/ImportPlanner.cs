@@ -53,6 +53,7 @@ internal sealed class ImportPlanner(
         var questions = new QuestionList(table);
         var context = CreateContext(table, questions, rules, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
+        BookingColumns.ShareBuyers(rows);
         var people = RepeatedRows.WithoutDuplicates(RepeatedRows.WithoutRepetitions(rows, questions, known, baselines));
         var walkIns = FindWalkIns(known, baselines, secret);
         AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);

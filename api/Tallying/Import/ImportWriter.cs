@@ -150,7 +150,7 @@ internal sealed class ImportWriter(
             body.ValidityStart,
             body.ValidityEnd,
             row.ExistingCertificate!.Content,
-            new TicketChange(body.Type, Barcodes: row.ListedBarcodes)
+            new TicketChange(body.Type, Barcodes: row.ListedBarcodes, Booking: body.Booking)
         );
         try
         {

@@ -94,7 +94,7 @@ internal sealed class NameColumns
     }
 
     /// <remarks>Names in scripts without spaces have no word boundaries to look for.</remarks>
-    private static bool HasPart(string full, string part) =>
+    public static bool HasPart(string full, string part) =>
         part.Length == 0
         || (full.Length > part.Length && full[0] >= '\u3040' && full.Contains(part, StringComparison.Ordinal))
         || (

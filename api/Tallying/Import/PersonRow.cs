@@ -20,7 +20,9 @@ internal sealed partial class PersonRow
 
     private readonly ImportTable _table;
     private readonly BarcodeDetector _detector;
+    private readonly CertificateSecret _secret;
     private readonly PersonName _name;
+    private readonly string _ownEmail;
     private readonly string _barcodeText;
     private readonly string _category;
     private readonly bool _hasInvalidEmail;
@@ -36,6 +38,7 @@ internal sealed partial class PersonRow
         var zone = context.Zone;
         _table = table;
         _detector = context.Detector;
+        _secret = context.Secret;
         _barcodeText = table.GetCell(row, AttendeeFields.Barcode);
         BarcodeCell = row[table.Columns[AttendeeFields.Barcode]];
         Barcode = Barcodes.IsValid(_barcodeText) ? context.Secret.HashBarcode(_barcodeText) : null;
@@ -45,6 +48,8 @@ internal sealed partial class PersonRow
         var emailCell = attendeeEmail.Length > 0 ? attendeeEmail : ReadText(row, AttendeeFields.BuyerEmail);
         _hasInvalidEmail = emailCell.Length > 0 && !MailAddresses.IsValid(emailCell);
         var email = _hasInvalidEmail ? "" : emailCell;
+        _ownEmail = attendeeEmail.Length > 0 ? email : "";
+        Booking = BookingColumns.Read(field => ReadText(row, field), _secret);
         var hasDates =
             table.TryReadTime(table.GetCell(row, AttendeeFields.ValidityStart), zone, isEnd: false, out _validityStart)
             && table.TryReadTime(table.GetCell(row, AttendeeFields.ValidityEnd), zone, isEnd: true, out _validityEnd);
@@ -53,7 +58,7 @@ internal sealed partial class PersonRow
         var company = ReadText(row, AttendeeFields.Company);
         TextPair[] standardFields =
         [
-            new(Attendee.EmailField, email),
+            new(Attendee.EmailField, _ownEmail),
             new(Attendee.ReferenceField, reference),
             new(Attendee.CompanyField, company),
             new(Attendee.LatinNameField, ReadText(row, AttendeeFields.LatinName)),
@@ -65,6 +70,8 @@ internal sealed partial class PersonRow
             emailCell,
             company,
             reference,
+            Booking?.Reference,
+            _name.Full.Length == 0 ? Booking?.BuyerName : null,
             ImportTable.Mask(BarcodeCell),
             _category,
             typeLabel == _category ? null : typeLabel,
@@ -98,6 +105,23 @@ internal sealed partial class PersonRow
 
     public PersonKey Key { get; }
 
+    /// <summary>The booking as the file has it, or null.</summary>
+    public Booking? Booking { get; set; }
+
+    public TicketOwner Owner => new(_name.Full, _ownEmail, Booking);
+
+    /// <summary>
+    /// What tells rows apart if they have no ticket numbers or barcodes. The same person in another order has another
+    /// ticket, and nameless tickets differ only in their type.
+    /// </summary>
+    public string IdentityWithoutNumber =>
+        Booking switch
+        {
+            { } booking when Key.Name.Length == 0 => $"{booking.Id}\n{Key.Email}\n\n{Type?.Id}",
+            { Reference: not "" } booking => $"{booking.Id}\n{Key.Email}\n{Key.Name}",
+            _ => (Key with { TicketNumber = "" }).Identity,
+        };
+
     /// <summary>The hash of the row's barcode, or null if it has no valid one.</summary>
     public BarcodeHash? Barcode { get; }
 
@@ -107,7 +131,7 @@ internal sealed partial class PersonRow
     /// <summary>Whether the row has a barcode or a ticket number, which no other ticket can have.</summary>
     public bool HasUniqueKey => Barcode is not null || Key.TicketNumber.Length > 0;
 
-    /// <summary>The number of preceding rows without a unique key that have this name and address.</summary>
+    /// <summary>The number of preceding rows that have this <see cref="IdentityWithoutNumber"/> and no unique key.</summary>
     public int Occurrence { get; set; }
 
     /// <summary>The text that identifies the ticket. Rows with different barcodes are different tickets.</summary>
@@ -120,7 +144,7 @@ internal sealed partial class PersonRow
                 return $"barcode\n\n{Barcode.Value}";
             }
 
-            return Occurrence == 0 ? Key.Identity : $"{Key.Identity}\n{Occurrence}";
+            return HasUniqueKey ? Key.Identity : AddOccurrence(IdentityWithoutNumber, Occurrence);
         }
     }
 
@@ -194,6 +218,9 @@ internal sealed partial class PersonRow
     /// <summary>The name on the existing certificate, or an empty string.</summary>
     public string CurrentName => Attendee.FindName(WithoutBarcodes(ExistingCertificate?.Data ?? [])) ?? "";
 
+    public static string AddOccurrence(string identity, int occurrence) =>
+        occurrence == 0 ? identity : $"{identity}\n{occurrence}";
+
     /// <summary>Returns the warnings about cells that are left out or may be damaged.</summary>
     public IEnumerable<ImportProblem> ListCellWarnings()
     {
@@ -202,7 +229,8 @@ internal sealed partial class PersonRow
             yield return s_emailInvalid;
         }
 
-        if (Array.Exists(_metadata, entry => ImportTable.IsRounded(entry.Value)))
+        var bookingCell = _table.GetCell(Result.Source, AttendeeFields.BookingReference);
+        if (ImportTable.IsRounded(bookingCell) || Array.Exists(_metadata, entry => ImportTable.IsRounded(entry.Value)))
         {
             yield return s_extraNumberRounded;
         }
@@ -233,10 +261,15 @@ internal sealed partial class PersonRow
         }
 
         var metadata = WithoutBarcodes(known?.Metadata ?? []);
-        foreach (var entry in _metadata)
+        foreach (var entry in ListMetadata())
         {
             var key = ImportedValue.GetMetadataKey(entry.Key);
             yield return new(key, GetLabel(entry.Key), entry.Value, GetField(metadata, entry.Key));
+        }
+
+        foreach (var value in ListBookingValues().Where(value => value.InFile.Length > 0))
+        {
+            yield return value;
         }
 
         if (Type is not null)
@@ -278,7 +311,7 @@ internal sealed partial class PersonRow
         }
 
         var data = WithoutBarcodes(known?.Data ?? []);
-        var keepsName = known is not null && (!TakesName || known.Name == _name.Full);
+        var keepsName = known is not null && (!TakesName || known.NameOrEmpty == _name.Full);
         if (!keepsName)
         {
             data = Holder.SetField(data, Attendee.NameField, _name.Full);
@@ -289,7 +322,7 @@ internal sealed partial class PersonRow
             data = Holder.SetField(data, Holder.CategoryField, _category);
         }
 
-        var metadata = _metadata
+        var metadata = ListMetadata()
             .Where(entry => !KeptValues.Contains(ImportedValue.GetMetadataKey(entry.Key)))
             .Aggregate(WithoutBarcodes(known?.Metadata ?? []), (all, entry) =>
                 Holder.SetField(all, entry.Key, entry.Value)
@@ -308,6 +341,7 @@ internal sealed partial class PersonRow
             Data = data,
             Metadata = metadata,
             Type = KeptValues.Contains(ImportedValue.TypeKey) ? null : Type?.Id,
+            Booking = MergeBooking(),
             Barcodes = SetsBarcode ? [_barcodeText] : null,
             ValidityStart = Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey)
                 ? _validityStart
@@ -328,6 +362,57 @@ internal sealed partial class PersonRow
             Attendee.LatinNameField => AttendeeFields.LatinName.Label,
             _ => Verbatim(metadataKey),
         };
+
+    /// <summary>A ticket that has its buyer's address as its own follows a change of that address.</summary>
+    private TextPair[] ListMetadata()
+    {
+        var followsBuyer =
+            _ownEmail.Length == 0
+            && !IsTransfer
+            && ExistingCertificate is { Email: not "" } known
+            && known.Email == (known.Booking?.BuyerEmail ?? known.Email);
+        return followsBuyer && Booking is { BuyerEmail: not "" } booking
+            ? [new(Attendee.EmailField, booking.BuyerEmail), .. _metadata]
+            : _metadata;
+    }
+
+    private ImportedValue[] ListBookingValues()
+    {
+        if (Booking is not { } given)
+        {
+            return [];
+        }
+
+        var current = ExistingCertificate?.Booking ?? Booking.None;
+        var reference = given.Id == current.Id ? current.Reference : given.Reference;
+        return
+        [
+            new(ImportedValue.BookingKey, AttendeeFields.BookingReference.Label, reference, current.Reference),
+            new(ImportedValue.BuyerNameKey, AttendeeFields.BuyerName.Label, given.BuyerName, current.BuyerName),
+            new(ImportedValue.BuyerEmailKey, AttendeeFields.BuyerEmail.Label, given.BuyerEmail, current.BuyerEmail),
+        ];
+    }
+
+    /// <summary>Returns the ticket's booking after the import, or null to leave it as it is.</summary>
+    private Booking? MergeBooking()
+    {
+        if (Booking is not { } given || KeptValues.Contains(ImportedValue.BookingKey))
+        {
+            return null;
+        }
+
+        if (ExistingCertificate is not { Booking: var current })
+        {
+            return given;
+        }
+
+        var taken = given with
+        {
+            BuyerName = KeptValues.Contains(ImportedValue.BuyerNameKey) ? "" : given.BuyerName,
+            BuyerEmail = KeptValues.Contains(ImportedValue.BuyerEmailKey) ? "" : given.BuyerEmail,
+        };
+        return taken == current ? null : BookingRules.Merge(_secret, current, taken);
+    }
 
     private bool Takes(ImportField field, string key) => _table.Columns[field] > 0 && !KeptValues.Contains(key);
 
@@ -409,7 +494,7 @@ internal sealed partial class PersonRow
 
     private ImportProblem? Validate(string name, bool hasDates)
     {
-        if (name.Length == 0 && Barcode is null)
+        if (name.Length == 0 && Barcode is null && Booking is null)
         {
             var text =
                 _table.Columns[AttendeeFields.Barcode] > 0

@@ -84,6 +84,7 @@ internal static class PersonRowOutcomes
             && known.ValidityStart == body.ValidityStart
             && known.ValidityEnd == body.ValidityEnd
             && (body.Type is null || body.Type == known.Type)
+            && (body.Booking is null || body.Booking == known.Booking)
             && !row.SetsBarcode;
         return result with { Outcome = isUnchanged ? ImportOutcome.Unchanged : ImportOutcome.Updated };
     }

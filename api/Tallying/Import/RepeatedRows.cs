@@ -7,7 +7,7 @@ internal static class RepeatedRows
 {
     /// <summary>
     /// Returns the rows that stand for tickets. Rows with the same name and address and no ticket number may be
-    /// namesakes, one buyer's tickets or a mistake, so the user decides.
+    /// namesakes, one buyer's tickets or a mistake, so the user decides. Each nameless row of a booking is a ticket.
     /// </summary>
     public static List<PersonRow> WithoutRepetitions(
         List<PersonRow> rows,
@@ -19,7 +19,7 @@ internal static class RepeatedRows
         const string Separate = "separate";
         const string Skip = "skip";
         var candidates = rows.FindAll(row => row.TakesPart && row.Result.Problem is null);
-        foreach (var same in candidates.Where(row => !row.HasUniqueKey).GroupBy(row => row.Key.Identity))
+        foreach (var same in candidates.Where(row => !row.HasUniqueKey).GroupBy(row => row.IdentityWithoutNumber))
         {
             foreach (var (index, row) in same.OrderBy(item => !item.IsValidInShop).Index())
             {
@@ -27,7 +27,7 @@ internal static class RepeatedRows
             }
         }
 
-        var repeated = candidates.FindAll(row => row is { Occurrence: > 0, IsValidInShop: true });
+        var repeated = candidates.FindAll(row => row is { Occurrence: > 0, IsValidInShop: true, Key.Name: not "" });
         if (repeated.Count == 0)
         {
             return candidates;

@@ -149,14 +149,20 @@ internal sealed class Transfers(
     private static HolderChange Classify(PersonRow row)
     {
         var known = row.ExistingCertificate!;
-        return HolderChangeRules.Classify(row.CurrentName, known.Email, row.Result.Name, row.Key.Email);
+        return BookingRules.Classify(new(row.CurrentName, known.Email, known.Booking), row.Owner);
     }
 
     /// <summary>Returns the key of the value that identifies the person: the name, if both sides have one.</summary>
-    private static string GetDecisiveKey(PersonRow row) =>
-        row.Key.Name.Length > 0 && row.CurrentName.Length > 0
-            ? ImportedValue.NameKey
-            : ImportedValue.GetMetadataKey(Attendee.EmailField);
+    private static string GetDecisiveKey(PersonRow row)
+    {
+        if (row.Key.Name.Length > 0 && row.CurrentName.Length > 0)
+        {
+            return ImportedValue.NameKey;
+        }
+
+        var emailKey = ImportedValue.GetMetadataKey(Attendee.EmailField);
+        return row.ListValues().Any(value => value.Key == emailKey) ? emailKey : ImportedValue.BuyerEmailKey;
+    }
 
     private static List<string> ListPersonalKeys(PersonRow row) =>
         [.. row.ListValues().Where(value => value.DescribesPerson).Select(value => value.Key)];
@@ -170,7 +176,7 @@ internal sealed class Transfers(
         var id = row.CertificateId;
         while (_replaced.TryGetValue(id, out var earlier))
         {
-            var change = HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Email, row.Result.Name, row.Key.Email);
+            var change = HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Recipient, row.Result.Name, row.Key.Email);
             if (earlier.Erased || change < HolderChange.LikelyTransfer)
             {
                 return true;
@@ -185,7 +191,8 @@ internal sealed class Transfers(
     private ChangeOrigin FindOrigin(PersonRow row)
     {
         var key = GetDecisiveKey(row);
-        return baselines.Compare(row).First(values => values.Any(value => value.Key == key)).Key;
+        var changed = baselines.Compare(row).FirstOrDefault(values => values.Any(value => value.Key == key));
+        return changed?.Key ?? ChangeOrigin.Unknown;
     }
 
     /// <param name="isCertain">Whether the suggestion applies without confirmation.</param>
@@ -231,7 +238,7 @@ internal sealed class Transfers(
     private LocalizableText DescribeChange(PersonRow row) =>
         Translatable(
             "“{current}” here, “{imported}” in the file",
-            mayShowTickets ? Describe(row.CurrentName, row.ExistingCertificate!.Email) : "…",
+            mayShowTickets ? Describe(row.CurrentName, row.ExistingCertificate!.Recipient) : "…",
             Describe(row.Result.Name, row.Key.Email)
         );
 }

@@ -48,6 +48,9 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     public Guid GetAttendeeId(string person) =>
         HashedUuid.Create(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
 
+    /// <summary>Derives an ID from a booking's reference or buyer. Readers cannot test guesses against it.</summary>
+    public Guid GetBookingId(string key) => GetAttendeeId($"booking:{key}");
+
     /// <summary>Hashes a value from an import file. Readers cannot test guesses against the result.</summary>
     public string HashImportedValue(string value)
     {

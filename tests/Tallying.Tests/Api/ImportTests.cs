@@ -259,7 +259,8 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         string.Join(
             '|',
             person
-                .Data.Concat(person.Metadata)
+                .Data.Concat(Holder.SetField([], Attendee.EmailField, person.Email is "" ? person.Recipient : ""))
+                .Concat(person.Metadata)
                 .Where(entry => entry.Key is not (Attendee.GivenNameField or Attendee.SurnameField))
                 .Select(entry => entry.Value)
         );

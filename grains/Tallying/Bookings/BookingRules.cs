@@ -1,0 +1,74 @@
+namespace Actors.Tallying;
+
+/// <summary>The rules on identity and replacement that all sources of bookings share.</summary>
+public static class BookingRules
+{
+    /// <summary>Only an import creates a larger booking. That one cannot be edited or checked in as a whole.</summary>
+    public const int MaxTickets = 100;
+
+    /// <summary>
+    /// Returns the booking with these details, or null if there are none. Its reference identifies it. Without one, all
+    /// tickets of a buyer form one booking.
+    /// </summary>
+    public static Booking? Create(CertificateSecret secret, string reference, string buyerName, string buyerEmail)
+    {
+        var key = reference.Length > 0 ? GetReferenceKey(reference) : GetBuyerKey(buyerName, buyerEmail);
+        return key is null ? null : new(secret.GetBookingId(key), reference, buyerName, buyerEmail);
+    }
+
+    /// <summary>Returns the text that identifies a buyer, or null if there is none.</summary>
+    public static string? GetBuyerKey(string name, string email)
+    {
+        if (email.Length > 0)
+        {
+            return $"email:{email.ToUpperInvariant()}";
+        }
+
+        return name.Length > 0 ? $"name:{NameKey.From(name)}" : null;
+    }
+
+    /// <summary>Applies a source's details to a ticket's booking. An empty detail keeps its value.</summary>
+    /// <remarks>Another booking inherits nothing, and another buyer's address does not inherit the name.</remarks>
+    public static Booking? Merge(CertificateSecret secret, Booking? current, Booking given)
+    {
+        if (given is { Reference: "", BuyerName: "", BuyerEmail: "" })
+        {
+            return current;
+        }
+
+        var isOtherBooking = current is { Reference: not "" } && given.Reference.Length > 0 && given.Id != current.Id;
+        var kept = current is null || isOtherBooking ? Booking.None : current;
+        var keptName = Differ(kept.BuyerEmail, given.BuyerEmail) ? "" : kept.BuyerName;
+        return Create(
+            secret,
+            kept.Reference.Length > 0 ? kept.Reference : given.Reference,
+            given.BuyerName.Length > 0 ? given.BuyerName : keptName,
+            given.BuyerEmail.Length > 0 ? given.BuyerEmail : kept.BuyerEmail
+        );
+    }
+
+    /// <summary>
+    /// Extends <see cref="HolderChangeRules"/> to bookings. A buyer who says whom a nameless ticket is for keeps that
+    /// ticket, because its code may already have been passed on.
+    /// </summary>
+    public static HolderChange Classify(TicketOwner current, TicketOwner next)
+    {
+        var hasBooking = (current.Booking ?? next.Booking) is not null;
+        var isOtherBuyer = Differ(current.Booking?.BuyerEmail ?? "", next.Booking?.BuyerEmail ?? "");
+        if (current.Booking is not null && next is { Name: "", Email: "" })
+        {
+            return isOtherBuyer ? HolderChange.LikelyTransfer : HolderChange.None;
+        }
+
+        var namesTicket = current.Name.Length == 0 && (next.Name.Length > 0 || current.Email.Length == 0);
+        return hasBooking && namesTicket && !isOtherBuyer
+            ? HolderChange.None
+            : HolderChangeRules.Classify(current.Name, current.Recipient, next.Name, next.Recipient);
+    }
+
+    private static string GetReferenceKey(string reference) =>
+        $"reference:{PersonKey.NormalizeNumber(reference).ToUpperInvariant()}";
+
+    private static bool Differ(string email, string other) =>
+        email.Length > 0 && other.Length > 0 && !email.Equals(other, StringComparison.OrdinalIgnoreCase);
+}

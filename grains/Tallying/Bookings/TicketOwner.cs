@@ -1,0 +1,24 @@
+namespace Actors.Tallying;
+
+/// <summary>Whom a ticket is for. The name and the address are the attendee's own, or empty strings.</summary>
+public sealed record TicketOwner(string Name, string Email, Booking? Booking)
+{
+    /// <inheritdoc cref="Attendee.GetRecipient"/>
+    public string Recipient => Attendee.GetRecipient(Email, Booking);
+
+    /// <summary>Whether the attendee is the buyer. A child can have the buyer's address, but not the name.</summary>
+    public bool IsBuyer
+    {
+        get
+        {
+            if (Booking is not { BuyerName: not "" } booking)
+            {
+                return Email.Length > 0 && Email.Equals(Booking?.BuyerEmail, StringComparison.OrdinalIgnoreCase);
+            }
+
+            return NameKey.AreSame(Name, booking.BuyerName);
+        }
+    }
+
+    public static TicketOwner From(Holder holder) => new(holder.NameOrEmpty, holder.Email, holder.Booking);
+}

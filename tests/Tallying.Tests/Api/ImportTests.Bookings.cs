@@ -1,0 +1,98 @@
+namespace Actors.Tallying.Tests.Api;
+
+public sealed partial class ImportTests
+{
+    private const string OrderHeader = "Order code,Name,Email,Buyer name,Buyer email\n";
+    private const string NamelessRow = "A1,,,Jo Falk,jo@example.org\n";
+
+    [Theory]
+    [InlineData("Order code,Invoice address name,Order email,Attendee name", "A1,Jo Falk,jo@example.org,")]
+    [InlineData("Order #,Buyer first name,Buyer last name,Buyer email", "A1,Jo,Falk,jo@example.org")]
+    [InlineData("Référence commande;Nom payeur;Prénom payeur;Email payeur", "A1;Falk;Jo;jo@example.org")]
+    [InlineData("N° de commande;Nom de l’acheteur;E-mail acheteur", "A1;Jo Falk;jo@example.org")]
+    [InlineData("Bestell-Nr.;Käufer;E-Mail des Käufers", "A1;Jo Falk;jo@example.org")]
+    public async Task Import_NamelessTicketsOfAnyShop_FormOneBookingOnce(string header, string row)
+    {
+        var file = $"{header}\n{row}\n{row}";
+
+        Assert.Equal("2 new", await ImportAsync(file));
+        Assert.Equal("2 unchanged", await ImportAsync(file));
+
+        var tickets = await ListAttendeesAsync();
+        var booking = Assert.Single(tickets.Select(ticket => ticket.Booking!).Distinct());
+        Assert.Equal(new Booking(booking.Id, "A1", "Jo Falk", "jo@example.org"), booking);
+        Assert.All(tickets, ticket => Assert.Empty(ticket.Data.Concat(ticket.Metadata)));
+    }
+
+    [Theory]
+    [InlineData("A1,Ali Dane,ali@example.org,Jo Falk,jo@example.org\n", "Ali Dane")]
+    [InlineData("A1,Jo Falk,,,\n", "Jo Falk")]
+    public async Task Reimport_ThatNamesANamelessTicket_KeepsAllTickets(string row, string name)
+    {
+        const string First = OrderHeader + NamelessRow + NamelessRow;
+        await ImportAsync(First);
+        var ids = await ListTicketIdsAsync();
+
+        Assert.Equal("1 updated, 1 unchanged", await ImportAsync(OrderHeader + row + NamelessRow));
+        Assert.Equal("2 unchanged", await ImportAsync(First));
+
+        Assert.Equal(ids, await ListTicketIdsAsync());
+        Assert.Single(await ListAttendeesAsync(), ticket => ticket.NameOrEmpty == name);
+    }
+
+    [Theory]
+    [InlineData("Jo Falk", "email:5,buyerName:0")]
+    [InlineData("Jo Falk", "buyerName:0")]
+    [InlineData("", "name:4,email:5,buyerName:0")]
+    public async Task Reimport_OfAFileThatWasReadWithoutBookings_KeepsTheCodes(string name, string columns)
+    {
+        var row = $",{name},,Jo Falk,jo@example.org\n";
+        var file = $"{OrderHeader}A1{row}A1{row}B2{row}";
+        await ImportAsync(file, $"columns=bookingReference:0,buyerEmail:0,{columns}");
+        var codes = (await ListAttendeesAsync()).Select(ticket => ticket.QrText).ToHashSet();
+
+        Assert.StartsWith("3 updated", await ImportAsync(file), StringComparison.Ordinal);
+        Assert.StartsWith("3 unchanged", await ImportAsync(file), StringComparison.Ordinal);
+
+        var tickets = await ListAttendeesAsync();
+        Assert.True(codes.SetEquals(tickets.Select(ticket => ticket.QrText)));
+        Assert.Equal(2, tickets.DistinctBy(ticket => ticket.Booking).Count());
+    }
+
+    [Theory]
+    [InlineData("Buyer name,Buyer email\nJo Falk,jo@example.org\nJo Falk,jo@example.org")]
+    [InlineData("Order code,Ticket number\na1,T-1\na1,T-2")]
+    public async Task Reimport_OfNamelessTicketsWithOtherColumns_AddsNone(string file)
+    {
+        await ImportAsync(OrderHeader + NamelessRow + NamelessRow);
+        var ids = await ListTicketIdsAsync();
+
+        await ImportAsync(file);
+
+        Assert.Equal(ids, await ListTicketIdsAsync());
+        Assert.All(await ListAttendeesAsync(), ticket => Assert.Equal("A1", ticket.Booking?.Reference));
+    }
+
+    [Fact]
+    public async Task Import_OnlyTheSecondOrderOfAnAttendee_AddsATicket()
+    {
+        await ImportAsync(OrderHeader + "A1,Jo Falk,jo@example.org,,");
+        await ImportAsync(OrderHeader + "B2,Jo Falk,jo@example.org,,\n-,Ali Dane,,,\nN/A,Sam Wirt,,,");
+
+        var references = (await ListAttendeesAsync()).Select(ticket => ticket.Booking?.Reference ?? "none");
+        Assert.Equal(["A1", "B2", "none", "none"], references.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task Reimport_NamelessTicketOfAnotherBuyer_IsTransferred()
+    {
+        await ImportAsync("Ticket number,Buyer email\nT-1,jo@example.org");
+
+        var summary = await ImportAsync("Ticket number,Buyer email\nT-1,bo@example.org");
+
+        Assert.StartsWith("1 transferred", summary, StringComparison.Ordinal);
+        Assert.Equal("bo@example.org", Assert.Single(await ListAttendeesAsync()).Recipient);
+    }
+
+    private async Task<Guid[]> ListTicketIdsAsync() => [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
+}
