@@ -57,6 +57,13 @@ public static partial class Times
         );
     }
 
+    /// <summary>Returns the local day whose exclusive end is this instant, or null if no day ends then.</summary>
+    public static DateOnly? FindDayEndingAt(this TimeZoneInfo zone, DateTimeOffset end)
+    {
+        var lastDate = zone.ToLocalTime(end.AddTicks(-1)).Date;
+        return lastDate < zone.ToLocalTime(end).Date ? DateOnly.FromDateTime(lastDate) : null;
+    }
+
     /// <summary>Returns whether the text is an ISO 8601 date without a time.</summary>
     public static bool IsDateOnly(string? text) =>
         DateOnly.TryParseExact(text?.Trim(), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);

@@ -100,6 +100,18 @@ public sealed partial class Language
     /// <summary>Formats a time of day without seconds.</summary>
     public string FormatTime(TimeOnly time) => time.ToString("t", Culture);
 
+    /// <summary>Formats the time of day at which something ends. Midnight is "24:00".</summary>
+    public string FormatEndTime(TimeOnly time) => time == TimeOnly.MinValue ? "24:00" : FormatTime(time);
+
+    /// <summary>Formats an exclusive end. For midnight, it is only the date of the day that ends.</summary>
+    public string FormatEnd(DateTimeOffset end, TimeZoneInfo zone)
+    {
+        var local = zone.ToLocalTime(end);
+        return zone.FindDayEndingAt(end) is { } day
+            ? FormatDate(day)
+            : $"{FormatDate(DateOnly.FromDateTime(local))} {FormatTime(TimeOnly.FromDateTime(local))}";
+    }
+
     public override string ToString() => Code;
 
     private string SelectTemplate(LocalizableText text)

@@ -100,6 +100,10 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
         return IsUsEnglish ? local.ToString("h:mm tt", Language.Culture) : Language.FormatTime(local);
     }
 
+    /// <summary>Formats an exclusive end. For midnight, it is only the date of the day that ends.</summary>
+    protected string FormatEnd(DateTimeOffset? end) =>
+        end is { } time && PageTimeZone.FindDayEndingAt(time) is { } day ? FormatDate(day) : FormatDateTime(end);
+
     /// <summary>Formats a date and time in the page's time zone, or returns a dash for null.</summary>
     protected string FormatDateTime(DateTimeOffset? time)
     {

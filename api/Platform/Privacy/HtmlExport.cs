@@ -92,6 +92,7 @@ internal sealed class HtmlExport(Language language, TimeZoneInfo zone, Organisat
             null => "–",
             true => language.L("Yes"),
             false => language.L("No"),
+            DateTimeOffset end when field.IsEnd => language.FormatEnd(end, zone),
             DateTimeOffset time => FormatTime(time),
             DateOnly date => language.FormatDate(date),
             var other => Convert.ToString(other, language.Culture) ?? "",

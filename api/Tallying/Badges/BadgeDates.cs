@@ -6,16 +6,18 @@ internal static class BadgeDates
     /// <summary>The band has room for this many periods. More are shown as one, from the first day to the last.</summary>
     private const int MaxPeriods = 3;
 
-    /// <summary>Returns the days of a ticket type, else those of the event, else an empty string.</summary>
-    public static string Format(EntryRules rules, TicketType? type, Language language)
+    /// <summary>Returns the days of a ticket, with the times of a single day, or an empty string.</summary>
+    public static string Format(TicketValidity validity, Language language)
     {
-        if (type?.Windows is not { Length: > 0 } windows)
+        var times = new TicketTimes(validity);
+        if (times.Periods is [{ Start: not null } only] && only.FirstDay == only.LastDay)
         {
-            return rules.Event.StartDate is { } start ? Format(start, rules.Event.EndDate ?? start, language) : "";
+            var hours = EventDateTexts.FormatHours(language, only, validity.Rules.Event);
+            return $"{EventDateTexts.FormatDayAndMonth(language, only.FirstDay)}, {hours}";
         }
 
         var periods = new List<(DateOnly First, DateOnly Last)>();
-        foreach (var (first, last) in windows.Select(window => GetDays(window, rules)).Order())
+        foreach (var (first, last) in times.Periods.Select(period => (period.FirstDay, period.LastDay)))
         {
             if (periods is [.., var previous] && first.DayNumber <= previous.Last.DayNumber + 1)
             {
@@ -30,22 +32,6 @@ internal static class BadgeDates
         return periods.Count > MaxPeriods
             ? Format(periods[0].First, periods[^1].Last, language)
             : string.Join(", ", periods.Select(period => Format(period.First, period.Last, language)));
-    }
-
-    private static (DateOnly First, DateOnly Last) GetDays(TimeWindow window, EntryRules rules)
-    {
-        if (EventDays.FindDay(window, rules) is { } day)
-        {
-            return (day, day);
-        }
-
-        var timeZone = TimeZones.Find(rules.Event.TimeZone);
-        var first = DateOnly.FromDateTime(timeZone.ToLocalTime(window.From));
-        var last = DateOnly.FromDateTime(timeZone.ToLocalTime(window.Until.AddTicks(-1)));
-
-        // The hours after midnight belong to the previous day until the main zone's day ends.
-        var endsWithPreviousDay = last > first && window.Until <= ZoneDays.GetPeriod(rules, rules.Zones[0], last).From;
-        return (first, endsWithPreviousDay ? last.AddDays(-1) : last);
     }
 
     private static string Format(DateOnly first, DateOnly last, Language language)

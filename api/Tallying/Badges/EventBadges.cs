@@ -9,7 +9,6 @@ public sealed class EventBadges(
 )
 {
     private readonly string _untypedColour = organisation.Current.Palette.Light.Accent;
-    private readonly Dictionary<string, string> _datesByType = [];
 
     public BadgeHeader Header { get; } =
         new(eventName, organisation.Current.IsNamed ? organisation.Current.Name : "", organisation.Logo);
@@ -38,7 +37,7 @@ public sealed class EventBadges(
             holder.LatinName == full ? "" : holder.LatinName,
             holder.Company,
             GetCategory(holder, type),
-            GetDates(type),
+            BadgeDates.Format(new TicketValidity(rules, type, holder.ValidityStart, holder.ValidityEnd), language),
             TicketTypeColours.Get(rules, holder.Type) ?? _untypedColour,
             holder.Code,
             holder.QrText
@@ -58,17 +57,5 @@ public sealed class EventBadges(
 
         var hasOwnCategory = holder.Category.Length > 0 && RuleIds.FindType(rules, holder.Category) is null;
         return hasOwnCategory ? holder.Category : type.Name ?? type.Id;
-    }
-
-    private string GetDates(TicketType? type)
-    {
-        var key = type?.Id ?? "";
-        if (!_datesByType.TryGetValue(key, out var dates))
-        {
-            dates = BadgeDates.Format(rules, type, language);
-            _datesByType[key] = dates;
-        }
-
-        return dates;
     }
 }

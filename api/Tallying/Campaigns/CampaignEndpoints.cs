@@ -142,7 +142,9 @@ internal static class CampaignEndpoints
             rules.Event.Place,
             campaign.Doors?.OfflineGuessableBarcodes is true,
             EntryRulesParser.FormatTimeOfDay(rules.Event.StartTime),
-            rules.Event.EndTime == TimeOnly.MinValue ? EntryRulesParser.EndOfDay : EntryRulesParser.FormatTimeOfDay(rules.Event.EndTime),
+            rules.Event.EndTime == TimeOnly.MinValue
+                ? EntryRulesParser.EndOfDay
+                : EntryRulesParser.FormatTimeOfDay(rules.Event.EndTime),
             rules.Event.Description
         );
     }

@@ -1,6 +1,7 @@
 namespace Actors.Api.StaffConsole.Tallying;
 
 /// <summary>A period of time that is being edited, in the event's local time.</summary>
+/// <remarks>Browsers have no 24:00, so an end at midnight is edited as 23:59 of the day that it ends.</remarks>
 public sealed class PeriodRow
 {
     private TimeWindow? _original;
@@ -14,12 +15,17 @@ public sealed class PeriodRow
         {
             _original = window,
             From = timeZone.ToLocalTime(window.From),
-            Until = timeZone.ToLocalTime(window.Until),
+            Until = ToEditedEnd(timeZone.ToLocalTime(window.Until)),
         };
 
     /// <summary>Returns the start and the end as ISO 8601 times. An empty field is null.</summary>
     internal string?[] ToPair(TimeZoneInfo timeZone) =>
-        [Format(From, _original?.From, timeZone), Format(Until, _original?.Until, timeZone)];
+        [Format(From, _original?.From, timeZone), Format(GetExclusiveEnd(), _original?.Until, timeZone)];
+
+    private static DateTime ToEditedEnd(DateTime end) => end == end.Date ? end.AddMinutes(-1) : end;
+
+    private DateTime? GetExclusiveEnd() =>
+        Until is { Hour: 23, Minute: 59, Year: < 9999 } end ? end.Date.AddDays(1) : Until;
 
     /// <summary>An unchanged time keeps its instant, because a local time is ambiguous when the clocks go back.</summary>
     private static string? Format(DateTime? local, DateTimeOffset? original, TimeZoneInfo timeZone) =>

@@ -4,7 +4,12 @@ namespace Actors.Api.Tallying;
 
 /// <summary>Keeps what staff have changed since the last import, unless the user prefers the file.</summary>
 /// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
-internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questions, bool mayShowTickets)
+internal sealed class DeskChanges(
+    ImportBaselines baselines,
+    QuestionList questions,
+    TimeZoneInfo zone,
+    bool mayShowTickets
+)
 {
     private const string Keep = "keep";
     private const string UseFile = "file";
@@ -86,8 +91,8 @@ internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questi
             : Translatable(
                 "{field}: “{current}” here, “{imported}” in the file.",
                 value.Label,
-                mayShowTickets ? ColumnText.Truncate(value.Current) : "…",
-                ColumnText.Truncate(value.InFile)
+                mayShowTickets ? ImportedValue.Format(value.Key, value.Current, zone) : "…",
+                ImportedValue.Format(value.Key, value.InFile, zone)
             );
 
     private sealed record Difference(PersonRow Row, ChangeOrigin Origin, ImportedValue[] Values);

@@ -22,4 +22,16 @@ internal sealed record ImportedValue(string Key, LocalizableText Label, string I
         || (Key.StartsWith(MetadataPrefix, StringComparison.Ordinal) && Key != GetMetadataKey(Attendee.ReferenceField));
 
     public static string GetMetadataKey(string field) => $"{MetadataPrefix}{field}";
+
+    /// <summary>Formats a limit of validity in local time. An end at midnight is the day that it ends.</summary>
+    public static string FormatLimit(DateTimeOffset time, TimeZoneInfo zone, bool isEnd) =>
+        isEnd && zone.FindDayEndingAt(time) is { } day
+            ? $"{day:yyyy-MM-dd}"
+            : $"{zone.ToLocalTime(time):yyyy-MM-dd HH:mm}";
+
+    /// <summary>Formats a value for the preview.</summary>
+    public static string Format(string key, string value, TimeZoneInfo zone) =>
+        key is StartKey or EndKey && value.Length > 0
+            ? FormatLimit(DateTimeOffset.Parse(value, CultureInfo.InvariantCulture), zone, isEnd: key == EndKey)
+            : ColumnText.Truncate(value);
 }

@@ -75,7 +75,9 @@ internal sealed partial class PersonRow
             ImportTable.Mask(BarcodeCell),
             _category,
             typeLabel == _category ? null : typeLabel,
-            (_validityStart ?? _validityEnd) is null ? null : $"{Local(_validityStart)} → {Local(_validityEnd)}"
+            (_validityStart ?? _validityEnd) is null
+                ? null
+                : $"{Local(_validityStart)} → {Local(_validityEnd, isEnd: true)}"
         );
         Key = PersonKey.Create(reference, email, _name.Full);
         var status = context.Screening.GetStatus(row);
@@ -97,7 +99,8 @@ internal sealed partial class PersonRow
 
         Result = Result.RejectIfProblem(problem);
 
-        string Local(DateTimeOffset? time) => time is { } known ? $"{zone.ToLocalTime(known):yyyy-MM-dd HH:mm}" : "…";
+        string Local(DateTimeOffset? time, bool isEnd = false) =>
+            time is { } known ? ImportedValue.FormatLimit(known, zone, isEnd) : "…";
     }
 
     /// <summary>The row's ticket type, or null to keep the attendee's current type.</summary>

@@ -7,7 +7,9 @@ internal static class EventMoveEndpoints
 {
     public static void MapEventMoves(this IEndpointRouteBuilder app)
     {
-        var campaign = app.MapGroup("/api/campaigns/{slug}").RequireCampaignScope(TallyScopes.Admin).WithTags("Campaigns");
+        var campaign = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithTags("Campaigns");
         campaign
             .MapPost("move/preview", PreviewAsync)
             .ProducesProblem(StatusCodes.Status409Conflict)
@@ -18,7 +20,9 @@ internal static class EventMoveEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("moveCampaign")
             .WithSummary("Changes the dates, times or time zone, and moves what depends on them.")
-            .WithDescription("The response is 202 if the work continues in the background. The request can be repeated.");
+            .WithDescription(
+                "The response is 202 if the work continues in the background. The request can be repeated."
+            );
         campaign
             .MapGet("move", (Caller caller, EventMoveService moves, string slug, CancellationToken cancellationToken) =>
                 moves.GetProgressAsync(caller, slug, cancellationToken)

@@ -81,7 +81,13 @@ internal sealed class EventMoveService(
         var history = await grains.GetEntryRulesGrain(slug).GetAsync();
         var current = history.GetCurrent().Event;
         var schedule = request.ParseSchedule(current);
-        var command = new MoveEvent(schedule, request.TicketTypes, request.Zones, request.Certificates, request.Readers);
+        var command = new MoveEvent(
+            schedule,
+            request.TicketTypes,
+            request.Zones,
+            request.Certificates,
+            request.Readers
+        );
         if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
         {
             var moved = MovedRules.MoveWithLastDay(until, current, schedule);

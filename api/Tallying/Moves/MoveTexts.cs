@@ -10,7 +10,9 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
     {
         var times = TicketTimes.For(rules, type: null, start: null, end: null);
         var needsZone = before.Event.TimeZone != after.Event.TimeZone && !times.HasTimes;
-        return needsZone ? $"{times.Describe(language)} ({rules.Event.TimeZone})".TrimStart() : times.Describe(language);
+        return needsZone
+            ? $"{times.Describe(language)} ({rules.Event.TimeZone})".TrimStart()
+            : times.Describe(language);
     }
 
     public IEnumerable<MovedRule> ListTypes()
@@ -37,7 +39,13 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
             if (Differ(former.Windows, moved.Windows))
             {
                 var name = AdmissionTexts.GetZoneName(language, before, former.Id);
-                yield return new(former.Id, name, name, _before.DescribeOpeningTimes(former), _after.DescribeOpeningTimes(moved));
+                yield return new(
+                    former.Id,
+                    name,
+                    name,
+                    _before.DescribeOpeningTimes(former),
+                    _after.DescribeOpeningTimes(moved)
+                );
             }
         }
     }
@@ -46,7 +54,10 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
     {
         foreach (var type in after.Types.Where(type => MovedRules.IsOutsideEvent(type.Windows, after)))
         {
-            yield return language.L("“{type}” tickets will not be valid on any day of the event.", type.Name ?? type.Id);
+            yield return language.L(
+                "“{type}” tickets will not be valid on any day of the event.",
+                type.Name ?? type.Id
+            );
         }
 
         foreach (var zone in after.Zones.Where(zone => MovedRules.IsOutsideEvent(zone.Windows, after)))

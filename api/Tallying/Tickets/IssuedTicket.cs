@@ -31,7 +31,7 @@ internal sealed record IssuedTicket(
 
     public TicketTimes Times => new(Validity);
 
-    public DateOnly? FirstDay => Event.StartDate ?? Event.EndDate;
+    public string Description => Event.Description ?? "";
 
     /// <summary>The ID by which calendars and wallets recognise the ticket. It does not reveal the UUID.</summary>
     public string PublicId
@@ -47,7 +47,14 @@ internal sealed record IssuedTicket(
 
     public string GetFileName(string extension) => $"ticket-{Links.Campaign}.{extension}";
 
-    public string FormatDates(Language language) => EventDateTexts.FormatRange(language, Event) ?? "";
+    public string FormatDates(Language language) => Times.Describe(language);
+
+    /// <summary>Describes the limits of the ticket, and names the time zone unless its dates already do.</summary>
+    public string DescribeValidity(Language language)
+    {
+        var limits = Validity.Describe(language);
+        return limits.Length == 0 || Times.HasTimes ? limits : $"{limits} {language.L("Time zone: {zone}.", Event.TimeZone)}";
+    }
 
     /// <summary>Lists the attendee, ticket type, dates and place, without those that are missing.</summary>
     public IReadOnlyList<(string Label, string Value)> ListFacts(Language language)

@@ -5,44 +5,58 @@ using Calendar = Ical.Net.Calendar;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Writes a ticket's event as an iCalendar file (RFC 5545).</summary>
-/// <remarks>
-/// An event has dates but no hours, so the entry lasts whole days. It omits the ticket's link and code, because
-/// calendars are often shared.
-/// </remarks>
+/// <summary>Writes a ticket's times as an iCalendar file (RFC 5545), with one entry for each period.</summary>
+/// <remarks>It omits the ticket's link and code, because calendars are often shared.</remarks>
 internal static class TicketCalendar
 {
-    /// <summary>Returns the file's content, or null if the event has no dates.</summary>
-    public static string? Write(IssuedTicket ticket, string organisation, DateTimeOffset now)
+    /// <summary>Returns the file's content, or null if the ticket has no dates.</summary>
+    /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
+    public static string? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
     {
-        if (ticket.FirstDay is not { } first)
+        var times = ticket.Times;
+        if (times.Periods.IsEmpty)
         {
             return null;
         }
 
-        // The end of an all-day entry is exclusive.
-        var end = (ticket.Event.EndDate ?? first).AddDays(1);
-        var entry = new CalendarEvent
+        var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
+        var calendar = new Calendar { Method = "PUBLISH", ProductId = "-//Actors//Tickets//EN" };
+        calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
+        foreach (var (index, period) in times.Periods.Index())
         {
-            Uid = $"{ticket.PublicId}@actors",
-            DtStamp = new CalDateTime(now.UtcDateTime, CalDateTime.UtcTzId),
-            Start = new CalDateTime(first.Year, first.Month, first.Day),
-            End = new CalDateTime(end.Year, end.Month, end.Day),
-            Summary = ticket.EventName,
-            Description = organisation,
-        };
-        if (ticket.Place.Length > 0)
-        {
-            entry.Location = ticket.Place;
+            var entry = CreateEntry(period, new EventHours(ticket.Validity.Rules).GetWindow(period));
+            entry.Uid = index == 0 ? $"{ticket.PublicId}@actors" : $"{ticket.PublicId}-{index + 1}@actors";
+            entry.DtStamp = ToUtc(now);
+            entry.Sequence = sequence;
+            entry.Summary = ticket.EventName;
+            entry.Description = description;
+            if (ticket.Place.Length > 0)
+            {
+                entry.Location = ticket.Place;
+            }
+
+            calendar.Events.Add(entry);
         }
 
-        var calendar = new Calendar
-        {
-            Method = "PUBLISH",
-            ProductId = "-//Actors//Tickets//EN",
-            Events = { entry },
-        };
-        calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
         return new CalendarSerializer().SerializeToString(calendar);
     }
+
+    private static CalendarEvent CreateEntry(TicketPeriod period, TimeWindow window)
+    {
+        if (period.Start is null)
+        {
+            // The end of an all-day entry is exclusive.
+            return new() { Start = ToDate(period.FirstDay), End = ToDate(period.LastDay.AddDays(1)) };
+        }
+
+        var hasEnd = period.End > period.Start || period.LastDay > period.FirstDay;
+        return hasEnd
+            ? new() { Start = ToUtc(window.From), End = ToUtc(window.Until) }
+            : new() { Start = ToUtc(window.From) };
+    }
+
+    /// <summary>Unlike local time, UTC is unambiguous on the night when the clocks go back.</summary>
+    private static CalDateTime ToUtc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
+
+    private static CalDateTime ToDate(DateOnly date) => new(date.Year, date.Month, date.Day);
 }

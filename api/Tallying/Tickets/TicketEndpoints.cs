@@ -69,7 +69,8 @@ internal static class TicketEndpoints
 
     private static async Task<IResult> GetCalendarAsync(
         HttpContext http,
-        OrganisationProvider organisations,
+        IGrainFactory grains,
+        TicketTimesStore store,
         TimeProvider time,
         string campaign,
         string uuid
@@ -81,7 +82,12 @@ internal static class TicketEndpoints
             return CreatePage(http, ticket, language);
         }
 
-        return TicketCalendar.Write(ticket, organisations.Current.Name, time.GetUtcNow()) is { } content
+        // The entry depends on the rules, the event's name and the ticket. The sum of their revisions only rises, and
+        // is above the 0 that version 1.0.0 sent.
+        var rules = await grains.GetEntryRulesGrain(campaign).GetAsync();
+        var revision = await store.GetRevisionAsync(campaign, ticket.Links.Certificate, http.RequestAborted);
+        var sequence = int.CreateSaturating(rules.Revision + revision);
+        return TicketCalendar.Write(ticket, sequence, language, time.GetUtcNow()) is { } content
             ? Results.File(Encoding.UTF8.GetBytes(content), "text/calendar; charset=utf-8", ticket.GetFileName("ics"))
             : RedirectToPage(ticket);
     }

@@ -26,6 +26,11 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
         var tickets = bundle.Tickets;
         var mail = eventMail.Fill(id, tickets.Count > 1 ? DefaultCodeMail.ToPlural(template, language) : template, bundle);
         List<Section> sections = [new(mail.Text.TrimEnd(), MailLayout.ConvertToHtml(mail.Text))];
+        if (tickets[0].Description is { Length: > 0 } description)
+        {
+            sections.Add(new(description, MailLayout.ConvertToHtml(description)));
+        }
+
         var closing = WriteClosing(tickets.Count, canReply: mail.ReplyTo is not null, language);
         if (tickets.Count <= MaxShownTickets)
         {
@@ -82,7 +87,7 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
             ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : "",
             ticket.EventName,
             .. ticket.ListFacts(language).Select(fact => fact.Value),
-            ticket.Validity.Describe(language),
+            ticket.DescribeValidity(language),
             language.L("Ticket code: {code}", ticket.Code),
         ];
         string[] paragraphs =
@@ -128,7 +133,7 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
                     {Encode(fact.Label)}</span><br><b>{Encode(fact.Value)}</b></p>
                     """
             );
-        var validity = ticket.Validity.Describe(language);
+        var validity = ticket.DescribeValidity(language);
         var validityLine = validity.Length == 0 ? "" : $"<p style=\"margin:10px 12px\">{Encode(validity)}</p>";
         return $"""
             <div style="margin:20px 0;padding:8px;border:1px solid {colours.Line};border-radius:12px">
@@ -168,7 +173,7 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
         }
 
         List<(string Label, string Url)> links = [(language.L("View ticket"), ticket.Links.Page)];
-        if (ticket.FirstDay is not null)
+        if (!ticket.Times.Periods.IsEmpty)
         {
             links.Add((language.L("Add to calendar"), ticket.Links.Calendar));
         }

@@ -33,10 +33,11 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             <main>
             <article class="ticket">
             {RenderCover(ticket, organisation, language)}
-            {(isValid ? RenderValidity(ticket.Validity, language) : "")}
+            {(isValid ? RenderValidity(ticket, language) : "")}
             {body}
             </article>
             {(isValid ? RenderActions(ticket, language) : "")}
+            {(isValid ? RenderDescription(ticket.Description) : "")}
             </main>
             {RenderFooter(ticket, organisation, language)}
             </body>
@@ -94,6 +95,9 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             """;
     }
 
+    private static string RenderDescription(string text) =>
+        text.Length == 0 ? "" : $"<p class=\"description\" dir=\"auto\">{Encode(text)}</p>";
+
     private static string RenderFact(string label, string mark, string value) =>
         value.Length == 0 ? "" : $"<div><dt>{Encode(label)}</dt><dd>{mark}<bdi>{Encode(value)}</bdi></dd></div>";
 
@@ -142,16 +146,16 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
     /// Renders the validity dates and their warnings. The QR code stays on the page in any case, because a check-out
     /// and a supervisor's override need it.
     /// </summary>
-    private string RenderValidity(TicketValidity validity, Language language)
+    private string RenderValidity(IssuedTicket ticket, Language language)
     {
-        var description = validity.Describe(language);
+        var description = ticket.DescribeValidity(language);
         if (description.Length == 0)
         {
             return "";
         }
 
         var always = new TimeWindow(DateTimeOffset.MinValue, DateTimeOffset.MaxValue);
-        var warnings = validity.GetSpan() is { } span
+        var warnings = ticket.Validity.GetSpan() is { } span
             ? RenderWarning("early", language.L("This ticket is not valid yet"), always with { Until = span.From })
                 + RenderWarning("invalid", language.L("This ticket has expired"), always with { From = span.Until })
             : RenderWarning("invalid", language.L("This ticket is not valid"), always);
@@ -179,7 +183,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             AddButton("button primary", links.Wallet, "wallet", language.L("Add to wallet"));
         }
 
-        if (ticket.FirstDay is not null)
+        if (!ticket.Times.Periods.IsEmpty)
         {
             AddButton("button", links.Calendar, "calendar-plus", language.L("Add to calendar"));
         }

@@ -113,11 +113,12 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
 
             var labelStyle = new TextStyle(9.5, Bold: false, colours.InkSoft);
             var valueStyle = new TextStyle(14, Bold: true, colours.Ink);
+            var whenLabel = language.P("on a ticket", "When");
             var y = top + Padding;
             foreach (var (label, value) in ticket.ListFacts(language))
             {
                 y = DrawLines(label, labelStyle, FactsLeft, y, FactsWidth, maxLines: 1);
-                y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines: 3) + 14;
+                y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines: label == whenLabel ? 6 : 3) + 14;
             }
 
             var bottom = Math.Max(y, top + QrSize + 46);
@@ -133,13 +134,13 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             var advice = language.L("Show this QR code at the entrance, on your phone or on paper.");
             var warning = language.L("Keep it to yourself: a copy would admit someone else in your place.");
             var y = top;
-            if (ticket.Validity.Describe(language) is { Length: > 0 } validity)
+            if (ticket.DescribeValidity(language) is { Length: > 0 } validity)
             {
                 y = DrawLines(validity, style with { Bold = true }, Margin, y, ContentWidth, maxLines: 4) + 6;
             }
 
             y = DrawLines(advice, style, Margin, y, ContentWidth, maxLines: 2);
-            DrawLines(warning, style, Margin, y, ContentWidth, maxLines: 2);
+            y = DrawLines(warning, style, Margin, y, ContentWidth, maxLines: 2) + 12;
 
             string[] lines =
             [
@@ -149,7 +150,17 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
                     .Select(link => $"{link.Label} · {link.Url.Replace("mailto:", "", StringComparison.Ordinal)}"),
             ];
             var small = new TextStyle(8.5, Bold: false, _palette.Light.InkSoft);
-            y = PageHeight - Margin - (lines.Length * small.Size * LineSpacing);
+            var footerTop = PageHeight - Margin - (lines.Length * small.Size * LineSpacing);
+            foreach (var paragraph in ticket.Description.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            {
+                var room = (int)((footerTop - y) / (style.Size * LineSpacing)) - 1;
+                if (room > 0)
+                {
+                    y = DrawLines(paragraph, style, Margin, y, ContentWidth, room);
+                }
+            }
+
+            y = footerTop;
             foreach (var line in lines)
             {
                 y = DrawLines(line, small, Margin, y, ContentWidth, maxLines: 1);

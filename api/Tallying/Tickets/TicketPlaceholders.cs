@@ -41,7 +41,7 @@ internal static partial class TicketPlaceholders
         (Company, Translatable("Company")),
         (Type, Translatable("Ticket type")),
         (Event, Translatable("Name of the event")),
-        (Date, Translatable("Dates of the event")),
+        (Date, Translatable("Dates and times of the ticket")),
         (Place, Translatable("Place of the event")),
         (Organisation, Translatable("Name of your organisation")),
     ];

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text.Json.Serialization;
 using Actors.Api.Branding;
 
 namespace Actors.Api.Tallying;
@@ -17,6 +18,11 @@ internal sealed class WalletPass(
     private const int IconSize = 29;
     private const int LogoWidth = 160;
     private const int LogoHeight = 50;
+
+    private static readonly JsonSerializerOptions s_json = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 
     private readonly WalletSigner? _signer = WalletSigner.Load(options);
 
@@ -38,7 +44,7 @@ internal sealed class WalletPass(
 
         var files = new Dictionary<string, byte[]>
         {
-            ["pass.json"] = JsonSerializer.SerializeToUtf8Bytes(Describe(ticket, _signer, language)),
+            ["pass.json"] = JsonSerializer.SerializeToUtf8Bytes(Describe(ticket, _signer, language), s_json),
         };
         for (var scale = 1; scale <= 3; scale++)
         {
@@ -118,6 +124,7 @@ internal sealed class WalletPass(
             backgroundColor = FormatColour(organisation.Palette.Deep),
             foregroundColor = FormatColour("#ffffff"),
             labelColor = FormatColour("#ffffff"),
+            relevantDate = Times.Format(ticket.Times.Periods.FirstOrDefault()?.Start),
             barcodes = new[] { barcode },
             eventTicket = new
             {
@@ -131,7 +138,9 @@ internal sealed class WalletPass(
                     ("place", language.P("on a ticket", "Where"), ticket.Place)
                 ),
                 backFields = CreateFields([
-                    ("validity", language.L("Your ticket"), ticket.Validity.Describe(language)),
+                    ("validity", language.L("Your ticket"), ticket.DescribeValidity(language)),
+                    ("times", language.P("on a ticket", "When"), ticket.FormatDates(language)),
+                    ("description", ticket.EventName, ticket.Description),
                     .. links,
                 ]),
             },

@@ -5,9 +5,11 @@ namespace Actors.Privacy;
 /// <param name="Label">The label in the readable export, or null to show the name, as for free-form data.</param>
 /// <param name="Value">Null, a string, a number, a Boolean, a <see cref="DateTimeOffset"/> or a <see cref="DateOnly"/>.</param>
 /// <param name="ValueLabel">What the readable export shows instead of the value, if that is a code.</param>
+/// <param name="IsEnd">Whether the value is an exclusive end, whose midnight belongs to the day before.</param>
 public sealed record PersonalDataField(
     string Name,
     LocalizableText? Label,
     object? Value,
-    LocalizableText? ValueLabel = null
+    LocalizableText? ValueLabel = null,
+    bool IsEnd = false
 );

@@ -71,7 +71,7 @@ internal static class AttendeeExport
             new("campaign", Translatable("Event"), campaignName),
             new("type", Translatable("Ticket type"), certificate.Type),
             new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
-            new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd),
+            new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
             new("note", Translatable("Note for the door"), certificate.Note),
             new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
             new("revoked", Translatable("Ticket revoked"), certificate.Revoked),

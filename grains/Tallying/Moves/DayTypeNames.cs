@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// <summary>Keeps names such as "Friday pass", "16 March" and "Day 2" true when ticket types move.</summary>
 internal static class DayTypeNames
 {
-    /// <summary>Returns the moved types with their new names. Both rules list the same types in the same order.</summary>
+    /// <summary>Returns the moved types with their new names. Both rules list the types in the same order.</summary>
     public static ImmutableArray<TicketType> Update(EntryRules before, EntryRules after)
     {
         ImmutableArray<TicketType> renamed =
@@ -29,9 +29,10 @@ internal static class DayTypeNames
 
         var formerDays = ListDays(formerWindows, before);
         var days = ListDays(windows, after);
-        var pairs = formerDays.Length == days.Length
-            ? formerDays.Zip(days)
-            : [(formerDays[0], days[0]), (formerDays[^1], days[^1])];
+        var pairs =
+            formerDays.Length == days.Length
+                ? formerDays.Zip(days)
+                : [(formerDays[0], days[0]), (formerDays[^1], days[^1])];
         var replacements = pairs
             .SelectMany(pair => ListNames(pair.Item1, before.Event).Zip(ListNames(pair.Item2, after.Event)))
             .Where(names => names.First.Length > 0 && names.Second.Length > 0)

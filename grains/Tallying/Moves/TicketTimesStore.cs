@@ -17,7 +17,10 @@ public sealed class TicketTimesStore(Tables tables)
         );
 
     /// <summary>Returns the certificates that have a validity of their own and can still be changed.</summary>
-    internal async Task<IReadOnlyCollection<DatedTicket>> ListAsync(string campaign, CancellationToken cancellationToken)
+    internal async Task<IReadOnlyCollection<DatedTicket>> ListAsync(
+        string campaign,
+        CancellationToken cancellationToken
+    )
     {
         // A certificate that changes between two pages is read twice.
         var all = new Dictionary<Guid, DatedTicket>();

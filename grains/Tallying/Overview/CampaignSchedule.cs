@@ -43,6 +43,7 @@ public sealed record CampaignSchedule(
             return CampaignPhase.Upcoming;
         }
 
-        return today <= (Details.EndDate ?? first) ? CampaignPhase.Running : CampaignPhase.Finished;
+        var end = new EventHours(Details, dayEnds: TimeOnly.MinValue).GetPeriod()?.End;
+        return today <= (Details.EndDate ?? first) || now < end ? CampaignPhase.Running : CampaignPhase.Finished;
     }
 }

@@ -52,7 +52,7 @@ public sealed class AdmissionExplainer(
             [
                 language.L(
                     "The ticket is valid only until {time}.",
-                    Sentences.FormatDateTime(ticket.ValidityEnd!.Value)
+                    Sentences.FormatEnd(ticket.ValidityEnd!.Value)
                 ),
             ],
             ScanAnswer.Early =>

@@ -18,31 +18,30 @@ public static class EventDateTexts
             return days;
         }
 
-        var timeZone = TimeZones.Find(details.TimeZone);
-        var from = timeZone.ToLocalTime(start);
-        var startTime = language.FormatTime(TimeOnly.FromDateTime(from));
-        if (period.End is not { } end)
+        var hours = FormatHours(language, period, details);
+        if (period.HasDailyHours || period.End is not { } end)
         {
-            return $"{days}, {startTime}";
-        }
-
-        var until = timeZone.ToLocalTime(end);
-        var endTime = FormatEndTime(language, TimeOnly.FromDateTime(until));
-        if (period.HasDailyHours)
-        {
-            return $"{days}, {startTime}–{endTime}";
+            return $"{days}, {hours}";
         }
 
         var first = FormatDays(language, period.FirstDay, period.FirstDay);
-        var lastDate = DateOnly.FromDateTime(until.AddTicks(-1));
-        return until - from < TimeSpan.FromDays(1)
-            ? $"{first}, {startTime}–{endTime}"
-            : $"{first}, {startTime} – {FormatDays(language, lastDate, lastDate)}, {endTime}";
+        if (end - start < TimeSpan.FromDays(1))
+        {
+            return $"{first}, {hours}";
+        }
+
+        var lastDate = EventDays.GetDate(end.AddTicks(-1), details);
+        var startTime = language.FormatTime(GetTimeOfDay(start, details));
+        var endTime = language.FormatEndTime(GetTimeOfDay(end, details));
+        return $"{first}, {startTime} – {FormatDays(language, lastDate, lastDate)}, {endTime}";
     }
 
-    /// <summary>Formats the time at which something ends. Midnight belongs to the day that it ends.</summary>
-    public static string FormatEndTime(Language language, TimeOnly time) =>
-        time == TimeOnly.MinValue ? "24:00" : language.FormatTime(time);
+    /// <summary>Returns the times of day of a period, such as "19:30–24:00", or an empty string.</summary>
+    public static string FormatHours(Language language, TicketPeriod period, EventDetails details)
+    {
+        var from = period.Start is { } start ? language.FormatTime(GetTimeOfDay(start, details)) : "";
+        return period.End is { } end ? $"{from}–{language.FormatEndTime(GetTimeOfDay(end, details))}" : from;
+    }
 
     /// <summary>Returns a range of days, such as "16–17 March 2027".</summary>
     public static string FormatDays(Language language, DateOnly first, DateOnly last)
@@ -77,4 +76,7 @@ public static class EventDateTexts
 
     public static string FormatDayAndMonth(Language language, DateOnly date) =>
         $"{FormatDay(language, date)} {date.ToString("MMMM", language.Culture)}";
+
+    private static TimeOnly GetTimeOfDay(DateTimeOffset time, EventDetails details) =>
+        TimeOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(time));
 }

@@ -84,6 +84,13 @@ public sealed class RuleSentences(EntryRules rules, Language language)
         return $"{language.FormatDate(DateOnly.FromDateTime(local))} {language.FormatTime(TimeOnly.FromDateTime(local))}";
     }
 
+    /// <summary>Formats an exclusive end, so that midnight is not shown as the next day.</summary>
+    public string FormatEnd(DateTimeOffset end) => language.FormatEnd(end, _timeZone);
+
+    /// <summary>Formats a start, without its time if that is midnight.</summary>
+    public string FormatStart(DateTimeOffset start) =>
+        _timeZone.FindDayEndingAt(start) is { } eve ? language.FormatDate(eve.AddDays(1)) : FormatDateTime(start);
+
     private string DescribeCapacity(int capacity, bool isEnforced) =>
         isEnforced
             ? language.N(
@@ -118,16 +125,16 @@ public sealed class RuleSentences(EntryRules rules, Language language)
 
         var from = _timeZone.ToLocalTime(window.From);
         var until = _timeZone.ToLocalTime(window.Until);
-        if (from.Date != until.Date)
+        if (from.Date != until.AddTicks(-1).Date)
         {
-            return language.L("from {start} until {end}", FormatDateTime(window.From), FormatDateTime(window.Until));
+            return language.L("from {start} until {end}", FormatStart(window.From), FormatEnd(window.Until));
         }
 
         return language.L(
             "on {day} from {start} to {end}",
             language.FormatDate(DateOnly.FromDateTime(from)),
             language.FormatTime(TimeOnly.FromDateTime(from)),
-            language.FormatTime(TimeOnly.FromDateTime(until))
+            language.FormatEndTime(TimeOnly.FromDateTime(until))
         );
     }
 

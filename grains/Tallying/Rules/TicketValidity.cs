@@ -39,13 +39,17 @@ public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTime
         var sentences = new RuleSentences(Rules, language);
         var ownDates = (Start, End) switch
         {
+            ({ } start, { } end) when sentences.FormatStart(start) == sentences.FormatEnd(end) => language.L(
+                "Valid only {periods}.",
+                language.L("on {day}", sentences.FormatEnd(end))
+            ),
             ({ } start, { } end) => language.L(
                 "Valid from {start} until {end}.",
-                sentences.FormatDateTime(start),
-                sentences.FormatDateTime(end)
+                sentences.FormatStart(start),
+                sentences.FormatEnd(end)
             ),
-            ({ } start, null) => language.L("Valid from {start}.", sentences.FormatDateTime(start)),
-            (null, { } end) => language.L("Valid until {end}.", sentences.FormatDateTime(end)),
+            ({ } start, null) => language.L("Valid from {start}.", sentences.FormatStart(start)),
+            (null, { } end) => language.L("Valid until {end}.", sentences.FormatEnd(end)),
             _ => "",
         };
         return Type?.Windows is null ? ownDates : $"{ownDates} {sentences.DescribeType(Type)}".TrimStart();

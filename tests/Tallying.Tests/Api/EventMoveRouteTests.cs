@@ -58,11 +58,27 @@ public sealed class EventMoveRouteTests(SharedApiFactory api)
     }
 
     private static Task SetDatesAsync(TallyCampaign campaign, string startDate, string endDate) =>
-        campaign.PutAsync("", new { name = "Fair", startDate, endDate });
+        campaign.PutAsync(
+            "",
+            new
+            {
+                name = "Fair",
+                startDate,
+                endDate,
+            }
+        );
 
     /// <returns>The certificate's path below the campaign.</returns>
     private static async Task<string> IssueAsync(TallyCampaign campaign, string validityStart, string validityEnd) =>
-        "/certificates/" + await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, validityStart, validityEnd });
+        "/certificates/"
+        + await campaign.NewCertificateAsync(
+            new
+            {
+                data = new { name = "Ada" },
+                validityStart,
+                validityEnd,
+            }
+        );
 
     private static async Task<string?> GetEndAsync(TallyCampaign campaign, string path) =>
         Times.Format((DateTimeOffset)(await campaign.GetAsync(path))["validityEnd"]!);
@@ -70,7 +86,11 @@ public sealed class EventMoveRouteTests(SharedApiFactory api)
     private static async Task<JsonNode> PostAsync(TallyCampaign campaign, string path, object body)
     {
         var url = $"/api/campaigns/{campaign.Slug}/{path}".ToUri();
-        using var response = await campaign.StaffClient.PostAsJsonAsync(url, body, TestContext.Current.CancellationToken);
+        using var response = await campaign.StaffClient.PostAsJsonAsync(
+            url,
+            body,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         return await response.ReadJsonAsync();
     }

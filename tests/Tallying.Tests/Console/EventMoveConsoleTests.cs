@@ -31,12 +31,18 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
         await page.SubmitAsync("Apply the new dates");
 
         page.ShouldShow("The new dates are applied.");
-        Assert.Equal("Wednesday", (string?)(await host.GetAsync("/api/campaigns/left-behind/ticket-types/day"))["name"]);
+        Assert.Equal(
+            "Wednesday",
+            (string?)(await host.GetAsync("/api/campaigns/left-behind/ticket-types/day"))["name"]
+        );
     }
 
     private async Task CreateAsync(string slug)
     {
-        string[][] windows = [["2037-01-05T00:00", "2037-01-06T00:00"]];
+        string[][] windows =
+        [
+            ["2037-01-05T00:00", "2037-01-06T00:00"],
+        ];
         await host.PutAsync($"/api/campaigns/{slug}", new { name = "Talk", startDate = "2037-01-05" });
         await host.PutAsync($"/api/campaigns/{slug}/ticket-types/day", new { name = "Monday", windows });
     }

@@ -91,7 +91,11 @@ public sealed class MovedRulesTests
     [Fact]
     public void Move_ToLaterHoursInLondon_KeepsTheMarginsAndWholeDays()
     {
-        Start(Days(17, 17, "19:00", "21:00"), new("doors", Windows: [new(At(17, 18), At(17, 22))]), new("day", Windows: [Day(17)]));
+        Start(
+            Days(17, 17, "19:00", "21:00"),
+            new("doors", Windows: [new(At(17, 18), At(17, 22))]),
+            new("day", Windows: [Day(17)])
+        );
 
         Move(Days(17, 17, "20:00", "01:00") with { TimeZone = "Europe/London" });
 
@@ -127,5 +131,6 @@ public sealed class MovedRulesTests
 
     private void Move(EventDetails schedule) => Store(MovedRules.Create(_history, new MoveEvent(schedule)));
 
-    private void Store(EntryRules rules) => _history = EntryRulesEditor.AddVersion(_history, rules, Current.From.AddHours(1));
+    private void Store(EntryRules rules) =>
+        _history = EntryRulesEditor.AddVersion(_history, rules, Current.From.AddHours(1));
 }

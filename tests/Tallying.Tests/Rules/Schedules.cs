@@ -14,5 +14,6 @@ internal static class Schedules
 
     public static TimeWindow Day(int day) => new(At(day, 4), At(day + 1, 4));
 
-    private static TimeOnly? Parse(string? time) => time is null ? null : TimeOnly.Parse(time, CultureInfo.InvariantCulture);
+    private static TimeOnly? Parse(string? time) =>
+        time is null ? null : TimeOnly.Parse(time, CultureInfo.InvariantCulture);
 }

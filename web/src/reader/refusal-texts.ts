@@ -9,7 +9,7 @@ import {
   type TimeWindow,
 } from '../shared/admission/rules';
 import type { RejectionReason } from './scan-result';
-import { formatTime } from './time-format';
+import { formatEnd, formatTime } from './time-format';
 
 /** What the explanation of a refusal depends on. */
 export interface RefusalContext {
@@ -132,7 +132,7 @@ function explainExpired(context: RefusalContext): string {
   const end = context.ticket?.validityEnd ?? null;
   return end === null
     ? L('Ticket expired.')
-    : L('Ticket expired: {time}', { time: formatEventTime(end, context) });
+    : L('Ticket expired: {time}', { time: formatEventEnd(end, context) });
 }
 
 function explainEarly(context: RefusalContext): string {
@@ -170,7 +170,7 @@ function explainWrongTime(context: RefusalContext): string {
     return L('Valid on {date} only', { date: formatDay(firstStart, context) });
   }
   if (nextStart === undefined)
-    return L('Ticket expired: {time}', { time: formatEventTime(lastEnd, context) });
+    return L('Ticket expired: {time}', { time: formatEventEnd(lastEnd, context) });
   return L('Not valid until {date}', { date: formatDay(nextStart, context) });
 }
 
@@ -208,6 +208,10 @@ function countDaysFromToday(time: number, { rules, now }: RefusalContext): numbe
 /** Formats a Unix time in the event's time zone, with the date unless it is today. */
 export const formatEventTime = (time: number, { rules, now }: RefusalContext): string =>
   formatTime(time, new Date(now * 1000), getDisplayTimeZone(rules));
+
+/** Formats an exclusive end in the event's time zone. */
+export const formatEventEnd = (time: number, { rules, now }: RefusalContext): string =>
+  formatEnd(time, new Date(now * 1000), getDisplayTimeZone(rules));
 
 /** Formats a Unix time for a row in a list: without seconds, and with a short date unless it is today. */
 export function formatShortTime(time: number, context: RefusalContext): string {

@@ -7,6 +7,7 @@ import {
   describeUsage,
   explainDuplicate,
   explainRefusal,
+  formatEventEnd,
   formatEventTime,
   isReplacedByTicketType,
   type RefusalContext,
@@ -320,7 +321,7 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
   if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
   const end = result.certificate?.validityEnd ?? null;
   if (end !== null && result.tone !== 'refused' && result.tone !== 'left') {
-    lines.push(L('Expires: {time}', { time: formatEventTime(end, context) }));
+    lines.push(L('Expires: {time}', { time: formatEventEnd(end, context) }));
   }
   return lines;
 }

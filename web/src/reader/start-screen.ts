@@ -1,7 +1,7 @@
 import { L, N } from '../i18n';
 import { byId, setText } from '../ui/dom';
 import { describeApiError } from './error-messages';
-import { formatTime } from './time-format';
+import { formatEnd, formatTime } from './time-format';
 
 type StartScreenState =
   | { readonly kind: 'loading' | 'insecure' | 'unknown' | 'offline' | 'storage' }
@@ -73,7 +73,7 @@ function describeState(state: StartScreenState): { readonly title?: string; read
     case 'expired':
       return {
         title: L('Scanner link expired'),
-        text: L('Expired: {time}. Ask the organiser for a new link.', { time: formatTime(state.time) }),
+        text: L('Expired: {time}. Ask the organiser for a new link.', { time: formatEnd(state.time) }),
       };
     case 'early':
       return {

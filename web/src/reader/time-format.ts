@@ -23,6 +23,13 @@ export function formatTime(seconds: number, now = new Date(), timeZone?: string)
   return getDateFormat(getLocale(), { ...options, timeZone }).format(date);
 }
 
+/** Formats an exclusive end. For midnight, it is only the date of the day that ends. */
+export function formatEnd(seconds: number, now = new Date(), timeZone?: string): string {
+  const dateFormat = getDateFormat(getLocale(), { day: 'numeric', month: 'long', year: 'numeric', timeZone });
+  const lastDay = dateFormat.format(seconds * 1000 - 1);
+  return lastDay === dateFormat.format(seconds * 1000) ? formatTime(seconds, now, timeZone) : lastDay;
+}
+
 function toLargestUnit(seconds: number): [number, Intl.RelativeTimeFormatUnit] {
   if (seconds < 60) return [Math.floor(seconds), 'second'];
   if (seconds < 3600) return [Math.floor(seconds / 60), 'minute'];

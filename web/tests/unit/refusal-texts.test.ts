@@ -26,6 +26,12 @@ const withoutComma = (text: string) => text.replace('day,', 'day');
 afterEach(() => useLanguage('en'));
 
 describe('explainRefusal', () => {
+  it('names the last valid day of a ticket that ended at midnight', () => {
+    const context = createContext();
+    const ticket = { ...context.ticket, validityEnd: at(11) };
+    expect(explainRefusal('expired', { ...context, ticket })).toBe('Ticket expired: 10 June 2026');
+  });
+
   it.each([
     ['Valid tomorrow only', [[at(12), at(13)]]],
     ['Valid tomorrow only', [[at(12, '18:00'), at(13, '04:00')]]],

@@ -169,6 +169,60 @@ public sealed class TicketPageTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Calendar_AfterEachChange_HasTheTicketsTimesAndAHigherSequence()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var uuid = await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, type = "second" });
+        var ticket = await TestTicket.LoadAsync(campaign, uuid);
+        string[][] windows =
+        [
+            ["2036-03-17T00:00", "2036-03-18T00:00"],
+        ];
+        var sequence = 0;
+        await SetDatesAsync(campaign);
+
+        await ChangeAsync(
+            "",
+            new
+            {
+                name = "Fair",
+                startTime = "19:30",
+                endTime = "24:00",
+            },
+            "DTEND:20360317T230000Z"
+        );
+        await ChangeAsync("/ticket-types/second", new { windows }, "DTSTART:20360317T183000Z");
+        await ChangeAsync("", new { name = "Show" }, "SUMMARY:Show");
+        await ChangeAsync(
+            "",
+            new
+            {
+                name = "Show",
+                description = "Bring <ID>",
+                endTime = "",
+            },
+            "DESCRIPTION:Bring <ID>"
+        );
+
+        var page = await campaign.AnonymousClient.GetStringAsync(new Uri($"{ticket.Page}&language=en"), Cancellation);
+        Assert.Contains(">17 March 2036, 19:30 (Europe/Paris)", page, StringComparison.Ordinal);
+        Assert.Contains("Bring &lt;ID&gt;", page, StringComparison.Ordinal);
+        Assert.NotEmpty(
+            await campaign.AnonymousClient.GetByteArrayAsync(ticket.GetFileUrl("ticket.pdf"), Cancellation)
+        );
+
+        async Task ChangeAsync(string path, object body, string expected)
+        {
+            await campaign.PutAsync(path, body);
+            var file = await campaign.AnonymousClient.GetStringAsync(ticket.GetFileUrl("event.ics"), Cancellation);
+            var next = int.Parse(file.Split("SEQUENCE:")[1].Split('\r')[0], CultureInfo.InvariantCulture);
+            Assert.Contains(expected, file, StringComparison.Ordinal);
+            Assert.True(next > sequence);
+            sequence = next;
+        }
+    }
+
+    [Fact]
     public async Task Pass_WithACertificate_ContainsTheQrCodeAndTheCertificatesIdentifiers()
     {
         using var certificate = new TestWalletCertificate();
