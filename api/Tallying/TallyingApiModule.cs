@@ -86,6 +86,10 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ReplacementService>();
         services.AddSingleton<AttendeeErasureService>();
         services.AddSingleton<DeskService>();
+        services.AddSingleton<PassService>();
+        services.AddSingleton<PassPeriodService>();
+        services.AddSingleton<MemberService>();
+        services.AddSingleton<NewTicketMailer>();
         services.AddSingleton<BulkScanService>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());
         services.AddSingleton<CampaignService>();
@@ -127,6 +131,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapStaffActions();
         app.MapAttendeeErasure();
         app.MapDesk();
+        app.MapPasses();
         app.MapStatistics();
         app.MapCampaignCertificates();
         app.MapCertificateBatch();

@@ -41,6 +41,10 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("change"), Idempotent]
     Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change);
 
+    /// <summary>Tops up or renews the certificate, or takes that back. Its existing QR codes stay valid.</summary>
+    [Alias("change-pass"), Idempotent]
+    Task<PassStatus> ChangePassAsync(string campaign, PassCommand command);
+
     /// <summary>
     /// Creates the certificate for a walk-in and requests its email. A retry completes an interrupted attempt. An
     /// existing certificate is never changed.

@@ -236,6 +236,9 @@ internal sealed class AttendeeGrain(
                 Blocked = change.Blocked ?? old.Blocked,
                 Booking = change.Booking ?? old.Booking,
             };
+
+        // The replacement continues the balance and the period, so it must not start a period of its own.
+        ticket = ticket with { Pass = old.Pass ?? Pass.Empty };
         CampaignHint.Set(replacementId, content.Campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
         var saved = await replacement.SaveAsync(content with { Ticket = ticket });

@@ -91,7 +91,8 @@ internal sealed partial class CertificateGrain(
     public async Task<SaveCertificateOutcome> SaveAsync(SaveCertificate command)
     {
         // Look the campaign up first, so that a made-up slug does not get rules in the cache.
-        if (await writer.CampaignExistsAsync(command.Campaign) && await IsClosedAsync(command.Campaign))
+        var campaignExists = await writer.CampaignExistsAsync(command.Campaign);
+        if (campaignExists && await IsClosedAsync(command.Campaign))
         {
             return new(SaveCertificateStatus.CampaignClosed, Certificate: null);
         }
@@ -106,6 +107,11 @@ internal sealed partial class CertificateGrain(
         if (CertificateEdits.Validate(_cached.Content, command) is { } problem)
         {
             return Reject(problem);
+        }
+
+        if (campaignExists)
+        {
+            command = PassPeriods.ApplyTo(command, _cached.Content, await GetRulesAsync(command.Campaign), GetNow());
         }
 
         var next = _cached.Content;
@@ -139,7 +145,29 @@ internal sealed partial class CertificateGrain(
             return Reject(SaveCertificateStatus.Revoked);
         }
 
-        return await SaveWithChangeAsync(certificate, change);
+        // Another ticket type can have another period, which is part of the signed content.
+        return change.Type is null
+            ? await SaveWithChangeAsync(certificate, change)
+            : await SaveAsync(CertificateEdits.ToCommand(certificate, change));
+    }
+
+    public async Task<PassStatus> ChangePassAsync(string campaign, PassCommand command)
+    {
+        // Another activation may have applied this command.
+        _cached = await store.FindAsync(Id);
+        if (_cached.Content is not { Revoked: false, Erased: false } certificate || certificate.Campaign != campaign)
+        {
+            return PassStatus.Withdrawn;
+        }
+
+        var (status, next) = PassRules.Apply(certificate, command, await GetRulesAsync(campaign), GetNow());
+        if (status != PassStatus.Saved)
+        {
+            return status;
+        }
+
+        var saved = await SaveAsync(CertificateEdits.ToCommand(next, new TicketChange(Pass: next.Pass)));
+        return saved.Status == SaveCertificateStatus.Saved ? PassStatus.Saved : PassStatus.Withdrawn;
     }
 
     public async Task<CertificateInfo?> RevokeAsync(string campaign)
@@ -272,7 +300,7 @@ internal sealed partial class CertificateGrain(
     private async ValueTask<TallyRow> BuildRowAsync(Scan scan, EntryRulesHistory rules)
     {
         var row = await decider.DecideAsync(Id, _cached, _passages, scan, rules);
-        if (_cached.Content is not null && !ScanDecider.DependsOnContent(row.Scan.Terms?.Objection ?? row.Scan.Answer))
+        if (_cached.Content is not null && !ScanDecider.DependsOnContent(row.Scan))
         {
             return row;
         }
@@ -351,6 +379,8 @@ internal sealed partial class CertificateGrain(
 
         await context.Invoke();
     }
+
+    private async ValueTask<EntryRules> GetRulesAsync(string campaign) => (await entryRules.GetAsync(campaign)).GetCurrent();
 
     private async ValueTask<bool> IsClosedAsync(string campaign) => (await entryRules.GetAsync(campaign)).IsClosed;
 

@@ -28,6 +28,7 @@ internal sealed class CertificateIssuerGrain(
             return [];
         }
 
+        var rules = (await entryRules.GetAsync(Slug)).GetCurrent();
         var candidates = saves.DistinctBy(save => save.Id).Where(IsValid).ToList();
         var baselines = candidates.ToDictionary(save => save.Id, save => save.ImportBaseline);
         var seenBarcodes = new HashSet<BarcodeHash>();
@@ -36,7 +37,9 @@ internal sealed class CertificateIssuerGrain(
         foreach (var slice in candidates.Chunk(SignaturesPerCall))
         {
             var available = await ListAvailableAsync(slice, seenBarcodes);
-            foreach (var signed in await writer.SignAsync(Slug, available.ConvertAll(CreateUnsigned)))
+            foreach (
+                var signed in await writer.SignAsync(Slug, available.ConvertAll(save => CreateUnsigned(save, rules)))
+            )
             {
                 pending.Add(new(signed, secret.GetShortCode(signed.Id), baselines[signed.Id]));
             }
@@ -74,9 +77,10 @@ internal sealed class CertificateIssuerGrain(
         return [.. missing.Where((_, index) => !isTaken[index])];
     }
 
-    private CertificateInfo CreateUnsigned(BatchedSave save)
+    private CertificateInfo CreateUnsigned(BatchedSave save, EntryRules rules)
     {
         var command = CertificateEdits.TruncateValidity(save.Command);
+        command = PassPeriods.ApplyTo(command, current: null, rules, time.GetUtcNow());
         var certificate = CertificateEdits.SetContent(save.Id, current: null, command, time.GetUtcNow());
         certificate = command.Ticket?.ApplyTo(certificate) ?? certificate;
         var barcodes = GetBarcodes(save);

@@ -93,6 +93,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<PassStore>()
             .AddSingleton<TicketTimesStore>()
             .AddSingleton<MovePlanner>()
             .AddSingleton<ImportBaselineStore>()

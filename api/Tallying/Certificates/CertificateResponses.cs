@@ -30,7 +30,8 @@ internal static class CertificateResponses
                 : null,
             NullIfEmpty(content.GetBarcodes(change)),
             change.Revoked ? secret.GetReplacementId(change.Id) : null,
-            change.Erased
+            change.Erased,
+            change.ExtraEntries
         ));
         return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
@@ -46,7 +47,8 @@ internal static class CertificateResponses
             certificate.Type,
             certificate.Blocked,
             certificate.Note,
-            certificate.Revision
+            certificate.Revision,
+            ExtraEntries: certificate.Pass?.ExtraEntries ?? 0
         );
 
     /// <summary>Builds the response of the <c>get-certificate</c> endpoint, which includes the metadata.</summary>
@@ -96,6 +98,7 @@ internal static class CertificateResponses
         json.WriteString("validityEnd", Times.Format(certificate.ValidityEnd));
         json.WriteNumber("version", certificate.Version);
         json.WriteNumber("revision", certificate.Revision);
+        json.WriteIfSet("extraEntries"u8, certificate.ExtraEntries);
         if (certificate.Erased)
         {
             json.WriteBoolean("erased", true);
@@ -110,6 +113,7 @@ internal static class CertificateResponses
         json.WriteNumber("version"u8, certificate.Version);
         json.WriteNumber("revision"u8, certificate.Revision);
         json.WriteIfSet("type"u8, certificate.Type);
+        json.WriteIfSet("extraEntries"u8, certificate.ExtraEntries);
         json.WriteIfSet("revoked"u8, certificate.Revoked);
         json.WriteIfSet("erased"u8, certificate.Erased);
         json.WriteIfSet("blocked"u8, certificate.Blocked);

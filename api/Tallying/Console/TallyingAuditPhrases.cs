@@ -71,6 +71,11 @@ internal static class TallyingAuditPhrases
             "POST /qrcode/*/save-certificate/*"
         ),
         new(Translatable("Changed a ticket"), "ChangeTicket", "PATCH /api/campaigns/*/certificates/*"),
+        new(Translatable("Topped up or renewed a pass"), "ExtendPass", "PUT /api/campaigns/*/certificates/*/pass/extensions/*"),
+        new(Translatable("Took back a top-up or renewal"), "UndoPassExtension", "POST /api/campaigns/*/certificates/*/pass/extensions/*/undo"),
+        new(Translatable("Gave tickets an end date"), "ApplyPeriod", "POST /api/campaigns/*/ticket-types/*/apply-period"),
+        new(Translatable("Added a member"), "AddMember", "POST /api/campaigns/*/desk/members"),
+        new(Translatable("Emailed a new ticket"), "SendNewTicket"),
         new(Translatable("Changed the type of tickets"), "ChangeTicketTypes"),
         new(Translatable("Blocked tickets"), "BlockTickets"),
         new(Translatable("Unblocked tickets"), "UnblockTickets"),

@@ -45,6 +45,9 @@ public sealed record DeskAttendee(
         );
     }
 
+    internal static DeskAttendee ForNewMember(Guid id, string name, string email, string type) =>
+        new(id, name, MaskEmail(email), AttendeeStatuses.Expected, type, Blocked: false, Note: null, Erased: false, Replaced: false, IsReplacement: false);
+
     private static string? MaskEmail(string? email)
     {
         var at = email?.LastIndexOf('@') ?? -1;

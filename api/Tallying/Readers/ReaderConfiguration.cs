@@ -110,7 +110,13 @@ internal sealed class ReaderConfiguration(
         );
 
     private static ConfiguredTicketType DescribeType(TicketType type) =>
-        new(type.Name, type.Colour, Windows: DescribeWindows(type.Windows));
+        new(
+            type.Name,
+            type.Colour,
+            Windows: DescribeWindows(type.Windows),
+            Policy: type.Policy is { } policy ? WireNames.Format(policy) : null,
+            type.Max
+        );
 
     private static DateTime[][]? DescribeWindows(TimeWindow[]? windows) =>
         windows?.Select(window => new[] { window.From.UtcDateTime, window.Until.UtcDateTime }).ToArray();

@@ -69,4 +69,10 @@ internal sealed record ConfiguredZone(
 );
 
 /// <summary>A ticket type, and when it is valid.</summary>
-internal sealed record ConfiguredTicketType(string? Name, string? Colour, DateTime[][]? Windows);
+internal sealed record ConfiguredTicketType(
+    string? Name,
+    string? Colour,
+    DateTime[][]? Windows,
+    string? Policy,
+    int? Max
+);

@@ -279,7 +279,10 @@ internal static class EntryRulesEndpoints
             type.Colour,
             ToPairs(type.Windows),
             type.Id,
-            new RuleSentences(rules, GetResponseLanguage(http)).DescribeType(type)
+            new RuleSentences(rules, GetResponseLanguage(http)).DescribeTypeInFull(type),
+            type.Policy is { } policy ? WireNames.Format(policy) : null,
+            type.Max,
+            type.ValidFor
         );
 
     private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>

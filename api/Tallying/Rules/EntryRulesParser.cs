@@ -19,7 +19,7 @@ internal static class EntryRulesParser
     public static Zone ParseZone(string id, ZoneBody body, EntryRules rules)
     {
         ThrowIfInvalidId("zone", id);
-        var policy = ParsePolicy(body);
+        var policy = ParsePolicy(body.Policy, body.Max) ?? EntryPolicy.AfterExit;
         var capacity = ParseCapacity(body.Capacity ?? (id == Zone.MainId ? rules.Zones[0].Capacity : null));
         if (body.RefuseWhenFull is true && capacity is null)
         {
@@ -46,11 +46,15 @@ internal static class EntryRulesParser
     public static TicketType ParseTicketType(string id, TicketTypeBody body, EntryRules rules)
     {
         ThrowIfInvalidId("type", id);
+        var policy = ParsePolicy(body.Policy, body.Max);
         return new TicketType(
             id,
             ParseText("name", body.Name),
             ParseColour(body.Colour),
-            ParseWindows(body.Windows, rules.Event)
+            ParseWindows(body.Windows, rules.Event),
+            policy,
+            policy == EntryPolicy.Limited ? ParseEntries("max", body.Max) : null,
+            ParsePeriod(body.ValidFor)
         );
     }
 
@@ -84,7 +88,8 @@ internal static class EntryRulesParser
         return new EventDetails(timeZone, start, end, place, startTime, endTime, description);
     }
 
-    public static string? FormatTimeOfDay(TimeOnly? time) => time?.ToString(TimeOfDayFormat, CultureInfo.InvariantCulture);
+    public static string? FormatTimeOfDay(TimeOnly? time) =>
+        time?.ToString(TimeOfDayFormat, CultureInfo.InvariantCulture);
 
     /// <summary>Validates the number of entries of a multi-entry pass.</summary>
     public static int ParseEntries(string field, int? entries) =>
@@ -116,14 +121,34 @@ internal static class EntryRulesParser
         );
     }
 
-    private static EntryPolicy ParsePolicy(ZoneBody body)
+    private static PassPeriod? ParsePeriod(PassPeriod? period) =>
+        period
+            is null
+                or { Months: > 0 and <= PassPeriod.MaxMonths, Days: 0 }
+                or { Months: 0, Days: > 0 and <= PassPeriod.MaxDays }
+            ? period
+            : throw ProblemException.ForField(
+                "validFor",
+                Translatable(
+                    "Enter either 1 to {months} months or 1 to {days} days.",
+                    PassPeriod.MaxMonths,
+                    PassPeriod.MaxDays
+                )
+            );
+
+    private static EntryPolicy? ParsePolicy(string? name, int? max)
     {
-        if (body is { Policy: null, Max: not null })
+        if (name is null && max is not null)
         {
             throw ProblemException.ForField("policy", Translatable("Set 'policy' to 'limited', or remove 'max'."));
         }
 
-        if (WireNames.ParsePolicy(body.Policy ?? WireNames.Format(EntryPolicy.AfterExit)) is { } policy)
+        if (name is null)
+        {
+            return null;
+        }
+
+        if (WireNames.ParsePolicy(name) is { } policy)
         {
             return policy;
         }

@@ -1,7 +1,9 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>A set of entry rules for a common kind of event, and what it would change in a campaign.</summary>
-/// <param name="Id"><c>single-entrance</c>, <c>several-days</c>, <c>zones</c> or <c>multi-entry</c>.</param>
+/// <param name="Id">
+/// <c>single-entrance</c>, <c>several-days</c>, <c>zones</c>, <c>passes</c> or <c>multi-entry</c>.
+/// </param>
 /// <param name="Changes">The zones and ticket types that the preset would create or change.</param>
 /// <param name="Problem">Why the preset cannot be applied to the campaign, or null if it can.</param>
 public sealed record PresetView(

@@ -13,6 +13,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
     public const string SeveralDays = "several-days";
     public const string Zones = "zones";
     public const string MultiEntry = "multi-entry";
+    public const string Passes = "passes";
     public const int DefaultEntries = 10;
 
     private const int WorkshopCapacity = 30;
@@ -21,6 +22,8 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
     public static readonly TimeOnly NightlyCheckOut = new(4, 0);
 
     private Zone MainZone => rules.Zones[0];
+
+    private int Entries => EntryRulesParser.ParseEntries("entries", entries ?? DefaultEntries);
 
     /// <summary>Describes every preset and what it would change.</summary>
     /// <exception cref="ProblemException">The number of entries is out of range.</exception>
@@ -42,9 +45,14 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
                 language.L("Adds a VIP lounge and a workshop with limited seats, which you can rename and adapt.")
             ),
             Describe(
+                Passes,
+                language.L("Cards and season passes"),
+                language.L("A card that can be topped up beside a season pass, without check-outs. For a pool or a gym.")
+            ),
+            Describe(
                 MultiEntry,
-                language.L("Multi-entry pass"),
-                language.L("Each ticket gets in a fixed number of times. For a pool or a series of classes.")
+                language.L("Series of sessions"),
+                language.L("Every ticket gets in the same number of times. For a course.")
             ),
         ];
 
@@ -55,6 +63,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             SingleEntrance => new(Zones: [CreateSingleEntrance()]),
             SeveralDays => CreateSeveralDays(),
             Zones => CreateZones(),
+            Passes => new PassPreset(rules, Entries, language).CreateChange(),
             MultiEntry => new(Zones: [CreateMultiEntry()]),
             _ => throw new ProblemException(EntryRulesProblems.PresetUnknown),
         };
@@ -86,8 +95,8 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             "ticketType",
             type.Id,
             AdmissionTexts.GetTypeName(next, type.Id),
-            rules.FindType(type.Id) is { } current ? before.DescribeType(current) : null,
-            after.DescribeType(type)
+            rules.FindType(type.Id) is { } current ? before.DescribeTypeInFull(current) : null,
+            after.DescribeTypeInFull(type)
         ));
         var changes = zoneChanges.Concat(typeChanges).Where(item => item.Before != item.After);
         return new PresetView(id, name, description, [.. changes], Problem: null);
@@ -102,7 +111,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
         MainZone with
         {
             Policy = EntryPolicy.Limited,
-            Max = EntryRulesParser.ParseEntries("entries", entries ?? DefaultEntries),
+            Max = Entries,
         };
 
     private EntryRulesChange CreateSeveralDays()

@@ -9,10 +9,16 @@ namespace Actors.Api.Tallying;
 /// </param>
 /// <param name="Id">The ticket type's ID. It is ignored in a request.</param>
 /// <param name="Description">When the type is valid, in plain words. It is ignored in a request.</param>
+/// <param name="Policy">How often these tickets may enter the main zone. Default: that zone's policy.</param>
+/// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
+/// <param name="ValidFor">How long a ticket lasts if it is issued without an end: either months or days.</param>
 public sealed record TicketTypeBody(
     string? Name = null,
     string? Colour = null,
     string?[]?[]? Windows = null,
     string? Id = null,
-    string? Description = null
+    string? Description = null,
+    string? Policy = null,
+    int? Max = null,
+    PassPeriod? ValidFor = null
 );

@@ -136,7 +136,7 @@ internal sealed class SnapshotWriter : IDisposable
 
         if (_scans.ByCertificate.TryGetValue(certificate.Id, out var history))
         {
-            var selected = SnapshotEvents.Select(history, _key.EntryLimit);
+            var selected = SnapshotEvents.Select(history, _key.EntryLimit, isToppedUp: certificate.ExtraEntries > 0);
             _events.WriteEvents(_json, selected.Events);
             _json.WriteIfSet("truncated"u8, selected.IsTruncated);
         }

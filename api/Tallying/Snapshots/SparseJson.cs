@@ -19,6 +19,14 @@ internal static class SparseJson
         }
     }
 
+    public static void WriteIfSet(this Utf8JsonWriter json, ReadOnlySpan<byte> name, int value)
+    {
+        if (value != 0)
+        {
+            json.WriteNumber(name, value);
+        }
+    }
+
     /// <summary>Writes whole seconds, which is the precision of the certificates feed.</summary>
     public static void WriteIfSet(this Utf8JsonWriter json, ReadOnlySpan<byte> name, DateTimeOffset? value)
     {

@@ -18,12 +18,12 @@ internal sealed class TicketService(
     /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
     /// <remarks>The refusal of an erased ticket cannot be overridden.</remarks>
     public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoForCampaignAsync(caller, GetScanScope(caller, slug), slug, uuid, () =>
+        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
             ScanAsync(caller, slug, uuid, TallyEventType.Seen, request)
         );
 
     public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoForCampaignAsync(caller, GetScanScope(caller, slug), slug, uuid, () =>
+        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
             ScanAsync(caller, slug, uuid, TallyEventType.Exit, request)
         );
 
@@ -40,10 +40,6 @@ internal sealed class TicketService(
             TallyProblems.ThrowIfRejected(outcome);
             return id;
         });
-
-    /// <summary>Returns the scope with which the caller checks attendees in and out. Either scope is enough.</summary>
-    private static string GetScanScope(Caller caller, string slug) =>
-        caller.HasScope(TallyScopes.Desk, slug) ? TallyScopes.Desk : TallyScopes.Write;
 
     private static ScanAnswer[]? ParseOverride(string[]? names, TallyEventType type)
     {
@@ -108,6 +104,11 @@ internal sealed class TicketService(
             Answer = ScanAnswer.Ask,
             Override = certificate.Erased ? null : waived,
         };
+        if (request.AskIfRepeated is true && type == TallyEventType.Seen && await IsRepeatAsync(certificate, scan))
+        {
+            throw new ProblemException(PassProblems.EntryRepeated);
+        }
+
         var response = await grains.GetCertificateGrain(certificate.Id).ScanAsync(scan);
         if (response is null)
         {
@@ -131,6 +132,13 @@ internal sealed class TicketService(
             WireNames.Format(answer),
             answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(TallyScopes.Write, slug)
         );
+    }
+
+    private async Task<bool> IsRepeatAsync(CertificateInfo certificate, Scan entry)
+    {
+        var rules = (await grains.GetEntryRulesGrain(entry.Campaign).GetAsync()).GetCurrent();
+        return await attendees.FindAsync(entry.Campaign, [certificate.Id], CancellationToken.None) is [var attendee]
+            && PassRules.IsRepeat(rules, certificate.GetCurrentTerms(), attendee.State.GetVisit(entry.ZoneId), entry);
     }
 
     private async Task<CertificateInfo> GetCurrentCertificateAsync(string slug, string uuid)

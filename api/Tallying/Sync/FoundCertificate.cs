@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>A certificate that a reader has looked up.</summary>
@@ -11,7 +13,8 @@ internal sealed record FoundCertificate(
     string? Type,
     bool Blocked,
     string? Note,
-    long Revision
+    long Revision,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0
 );
 
 /// <summary>The certificates that match a reader's search.</summary>

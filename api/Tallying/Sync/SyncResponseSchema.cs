@@ -86,7 +86,8 @@ internal sealed record SyncTicket(
     string? ValidityEnd,
     long Version,
     long Revision,
-    [property: JsonIgnore(Condition = WhenWritingNull)] bool? Erased = null
+    [property: JsonIgnore(Condition = WhenWritingNull)] bool? Erased = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] int? ExtraEntries = null
 );
 
 /// <summary>The occupancy of the main zone and, with protocol 2, of every zone.</summary>

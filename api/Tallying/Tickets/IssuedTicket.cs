@@ -21,6 +21,9 @@ internal sealed record IssuedTicket(
 
     public TicketStatus Status { get; init; }
 
+    /// <summary>The balance of a card, or null. Only the page shows it, because a file would be out of date.</summary>
+    public int? EntriesLeft { get; init; }
+
     /// <summary>Whether a reader supplied the email address, which must then not stand in for the name.</summary>
     public bool WasTypedAtDoor { get; init; }
 
@@ -53,7 +56,9 @@ internal sealed record IssuedTicket(
     public string DescribeValidity(Language language)
     {
         var limits = Validity.Describe(language);
-        return limits.Length == 0 || Times.HasTimes ? limits : $"{limits} {language.L("Time zone: {zone}.", Event.TimeZone)}";
+        return limits.Length == 0 || Times.HasTimes
+            ? limits
+            : $"{limits} {language.L("Time zone: {zone}.", Event.TimeZone)}";
     }
 
     /// <summary>Lists the attendee, ticket type, dates and place, without those that are missing.</summary>

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying;
 internal sealed class TicketLookup(
     IGrainFactory grains,
     HolderStore holders,
+    CertificateStore certificates,
     CertificateSecrets secrets,
     EntryRulesLookup rules
 )
@@ -49,7 +50,8 @@ internal sealed class TicketLookup(
             return context.CreateSample(language, site: "");
         }
 
-        return await FindAsync(context, id, site: "", cancellationToken);
+        var ticket = await FindAsync(context, id, site: "", cancellationToken);
+        return ticket is null ? null : ticket with { EntriesLeft = await FindEntriesLeftAsync(id, context.Rules) };
     }
 
     /// <summary>Returns a ticket in any status, or null if it does not exist.</summary>
@@ -69,6 +71,11 @@ internal sealed class TicketLookup(
         var status = await GetStatusAsync(context, holder, cancellationToken);
         return context.CreateTicket(holder, site) with { Status = status };
     }
+
+    private async Task<int?> FindEntriesLeftAsync(Guid id, EntryRules current) =>
+        await certificates.FindAsync(id) is { Content: { } certificate } stored
+            ? PassRules.GetEntriesLeft(current, certificate.GetCurrentTerms(), stored.State)
+            : null;
 
     private async Task<TicketStatus> GetStatusAsync(
         TicketContext context,

@@ -34,6 +34,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             <article class="ticket">
             {RenderCover(ticket, organisation, language)}
             {(isValid ? RenderValidity(ticket, language) : "")}
+            {(isValid ? RenderBalance(ticket, language) : "")}
             {body}
             </article>
             {(isValid ? RenderActions(ticket, language) : "")}
@@ -160,6 +161,20 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
                 + RenderWarning("invalid", language.L("This ticket has expired"), always with { From = span.Until })
             : RenderWarning("invalid", language.L("This ticket is not valid"), always);
         return $"<div class=\"validity\">{warnings}<p>{Encode(description)}</p></div>";
+    }
+
+    /// <summary>Renders a card's balance with its time, because a saved copy of the page can be old.</summary>
+    private string RenderBalance(IssuedTicket ticket, Language language)
+    {
+        if (ticket.EntriesLeft is not { } left)
+        {
+            return "";
+        }
+
+        var balance = language.N("{count} entry left", "{count} entries left", left);
+        var now = new RuleSentences(ticket.Validity.Rules, language).FormatDateTime(time.GetUtcNow());
+        var asOf = language.L("Balance on {time}", now);
+        return $"<div class=\"validity balance\"><h2>{Encode(balance)}</h2><p>{Encode(asOf)}</p></div>";
     }
 
     /// <summary>Renders a warning that is visible during a period. The page's script keeps it up to date.</summary>

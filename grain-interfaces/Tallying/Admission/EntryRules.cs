@@ -27,6 +27,26 @@ public sealed record EntryRules(
     /// <summary>Returns a zone. One that did not exist in this version has the default rules.</summary>
     public Zone GetZone(string id) => FindZone(id) ?? new Zone(id);
 
+    /// <summary>Returns a zone as it applies to a ticket, whose type and top-ups count only in the main zone.</summary>
+    public Zone GetZoneFor(string id, TicketTerms ticket)
+    {
+        var zone = GetZone(id);
+        if (id != Zone.MainId)
+        {
+            return zone;
+        }
+
+        if (FindType(ticket.Type) is { Policy: { } policy } type)
+        {
+            zone = zone with { Policy = policy, Max = type.Max };
+        }
+
+        return ticket.ExtraEntries == 0 ? zone : zone with { Max = zone.Max + ticket.ExtraEntries };
+    }
+
+    /// <summary>Returns the highest number of entries that a zone or a ticket type allows, and at least 1.</summary>
+    public int GetHighestLimit() => Zones.Select(zone => zone.Max).Concat(Types.Select(type => type.Max)).Max() ?? 1;
+
     public TicketType? FindType(string? id) => id is null ? null : Types.FirstOrDefault(type => type.Id == id);
 
     /// <summary>Returns the time windows of all zones and ticket types.</summary>

@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// <param name="Revision">The number of changes so far.</param>
 /// <param name="Versions">At least one version, oldest first.</param>
 /// <param name="HighestLimit">
-/// The highest <see cref="Zone.Max"/> of any version, including versions that have been dropped. It is at least 1.
+/// The highest <see cref="EntryRules.GetHighestLimit"/> of any version, including those that have been dropped.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.entry-rules-history")]
 public sealed record EntryRulesHistory(long Revision, ImmutableArray<EntryRules> Versions, int HighestLimit)

@@ -5,7 +5,7 @@ namespace Actors.Tallying;
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
 /// <param name="Barcodes">The barcodes that replace the current ones, or an empty array to remove them.</param>
 /// <param name="Booking">The new booking, or <see cref="Booking.None"/> to leave the current one.</param>
-/// <param name="Pass">The pass that a replacement takes over, together with the end of validity.</param>
+/// <param name="Pass">The new state of the pass. The end of validity is then saved exactly as stated.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,

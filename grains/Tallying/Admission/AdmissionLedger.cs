@@ -4,7 +4,7 @@ namespace Actors.Tallying;
 /// Applies one event to a certificate's state, with the same result as an <see cref="AdmissionFold"/> of all its events.
 /// A scan that arrives in order needs no read. A late scan or an undo reads a bounded number of rows.
 /// </summary>
-/// <param name="highestLimit">See <see cref="EntryRulesHistory.HighestLimit"/>.</param>
+/// <param name="highestLimit">See <see cref="PassRules.GetHighestLimit"/>.</param>
 internal sealed class AdmissionLedger(IPassageReader passages, Guid certificate, int highestLimit)
 {
     /// <summary>Applies a scan that has its answer.</summary>

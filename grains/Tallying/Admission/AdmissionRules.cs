@@ -49,7 +49,7 @@ public static class AdmissionRules
     /// <summary>Returns the terms of an entry, given the rules and the ticket as they were at its time.</summary>
     public static EntryTerms GetTerms(EntryRules rules, TicketTerms ticket, Scan entry)
     {
-        var zone = rules.GetZone(entry.ZoneId);
+        var zone = rules.GetZoneFor(entry.ZoneId, ticket);
         var dayEnd = DayEnds.GetNext(entry.Time, TimeZones.Find(rules.Event.TimeZone), zone.DayEnds);
         var objection = GetObjections(rules, zone, ticket, entry.Time)
             .Cast<ScanAnswer?>()

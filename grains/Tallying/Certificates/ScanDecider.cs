@@ -12,8 +12,9 @@ internal sealed class ScanDecider(
 )
 {
     /// <summary>Returns whether an edit of the certificate could change the answer.</summary>
-    public static bool DependsOnContent(ScanAnswer? answer) =>
-        answer
+    public static bool DependsOnContent(Scan scan) =>
+        scan is { Answer: ScanAnswer.Duplicate, Terms.Policy: EntryPolicy.Limited }
+        || (scan.Terms?.Objection ?? scan.Answer)
             is ScanAnswer.Unknown
                 or ScanAnswer.Foreign
                 or ScanAnswer.Blocked

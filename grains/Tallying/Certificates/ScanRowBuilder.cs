@@ -24,7 +24,8 @@ internal sealed class ScanRowBuilder(
 
     private AdmissionState State => stored.State;
 
-    private AdmissionLedger Ledger => new(passages, certificateId, rules.HighestLimit);
+    private AdmissionLedger Ledger =>
+        new(passages, certificateId, PassRules.GetHighestLimit(rules, stored.Content?.Pass));
 
     public ValueTask<TallyRow> BuildAsync(Scan scan)
     {

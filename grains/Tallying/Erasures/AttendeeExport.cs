@@ -13,6 +13,10 @@ internal static class AttendeeExport
     )
     {
         var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
+        var extensions = (certificates.LastOrDefault()?.Pass ?? Pass.Empty).Extensions;
+        PersonalDataSection[] pass = extensions.IsEmpty
+            ? []
+            : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
         return
         [
             CreateSection(
@@ -37,6 +41,7 @@ internal static class AttendeeExport
                 Translatable("Fields for staff"),
                 certificates.Select(certificate => DescribeFields(certificate.Metadata))
             ),
+            .. pass,
             CreateSection(
                 "scans",
                 Translatable("Scans"),
@@ -77,6 +82,14 @@ internal static class AttendeeExport
             new("revoked", Translatable("Ticket revoked"), certificate.Revoked),
             new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),
             new("barcodeCount", Translatable("Barcodes of other ticket shops"), certificate.Barcodes?.Length ?? 0),
+        ];
+
+    private static PersonalDataField[] DescribeExtension(PassExtension extension) =>
+        [
+            new("time", Translatable("When"), extension.Time),
+            new("entries", Translatable("Number of entries"), extension.Entries),
+            new("validityEnd", Translatable("Valid until"), extension.ValidityEnd),
+            new("undone", Translatable("Taken back"), extension.IsUndone),
         ];
 
     private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs) =>

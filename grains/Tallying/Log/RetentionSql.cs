@@ -12,6 +12,7 @@ internal static class RetentionSql
     /// <list type="bullet">
     /// <item>the certificate's newest row, which holds its state;</item>
     /// <item>in each zone, the last entry and the last exit before the cutoff, and the first entries up to the limit;</item>
+    /// <item>the entries of a card, because any later top-up is compared with all of them;</item>
     /// <item>an undo or resolution whose target remains.</item>
     /// </list>
     /// </remarks>
@@ -24,9 +25,19 @@ internal static class RetentionSql
               AND (passage IS NULL OR NOT {PassageSql.IsNotUndone("tally_event")} OR (
                 EXISTS (SELECT 1 {SameKind} AND other.time < @cutoff
                   AND (other.time, other.event_id) > (tally_event.time, tally_event.event_id))
+                AND NOT ({IsCardEntry})
                 AND (passage = {PassageSql.Exit} OR @limit = (SELECT count(*) FROM (
                   SELECT 1 {SameKind} AND (other.time, other.event_id) < (tally_event.time, tally_event.event_id)
                   LIMIT @limit) AS earlier))))))
+            """;
+
+    /// <remarks>The databases have no JSON function in common, so the terms are compared as text.</remarks>
+    private static string IsCardEntry =>
+        $"""
+            passage = {PassageSql.Entry} AND zone = '{Zone.MainId}'
+              AND (coalesce(terms, '') LIKE '%"policy":{(int)EntryPolicy.Limited},%' OR EXISTS (
+                SELECT 1 FROM tally_certificate card
+                WHERE card.certificate = tally_event.certificate AND card.extra_entries > 0))
             """;
 
     private static string SameKind =>

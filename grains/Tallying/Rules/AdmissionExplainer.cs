@@ -13,7 +13,7 @@ public sealed class AdmissionExplainer(
 {
     private EntryRules Rules => history.GetAt(entry.Time);
 
-    private Zone ScannedZone => Rules.GetZone(entry.ZoneId);
+    private Zone ScannedZone => Rules.GetZoneFor(entry.ZoneId, certificate.GetTermsAt(entry.Time));
 
     private RuleSentences Sentences => new(Rules, language);
 
@@ -50,10 +50,7 @@ public sealed class AdmissionExplainer(
             ScanAnswer.Blocked => [language.L("The ticket is blocked. You can unblock it on the attendee’s page.")],
             ScanAnswer.Expired =>
             [
-                language.L(
-                    "The ticket is valid only until {time}.",
-                    Sentences.FormatEnd(ticket.ValidityEnd!.Value)
-                ),
+                language.L("The ticket is valid only until {time}.", Sentences.FormatEnd(ticket.ValidityEnd!.Value)),
             ],
             ScanAnswer.Early =>
             [

@@ -10,4 +10,10 @@ public static class AdmissionTexts
 
     public static string GetAnswerLabel(Language language, ScanAnswer answer) =>
         language.Translate(ScanAnswerTexts.Describe(answer));
+
+    /// <param name="isUsedUp">Whether the ticket is a card without entries, which explains a duplicate better.</param>
+    public static string GetAnswerLabel(Language language, ScanAnswer answer, bool isUsedUp) =>
+        isUsedUp && answer == ScanAnswer.Duplicate
+            ? language.P("scan result", "No entries left")
+            : GetAnswerLabel(language, answer);
 }

@@ -75,7 +75,7 @@ internal static class EntryRulesEditor
             versions = versions.RemoveAt(0);
         }
 
-        var highestLimit = Math.Max(history.HighestLimit, rules.Zones.Max(zone => zone.Max ?? 1));
+        var highestLimit = Math.Max(history.HighestLimit, rules.GetHighestLimit());
         return new EntryRulesHistory(history.Revision + 1, versions, highestLimit);
     }
 

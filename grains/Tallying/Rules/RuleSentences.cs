@@ -15,6 +15,11 @@ public sealed class RuleSentences(EntryRules rules, Language language)
         }
 
         var sentences = new List<string> { DescribeAllowedTypes(zone), DescribePolicy(zone) };
+        if (zone.Id == Zone.MainId && rules.Types.Any(type => type.Policy is not null))
+        {
+            sentences.Add(language.L("A ticket type’s own allowance takes precedence."));
+        }
+
         if (zone.Windows is not null)
         {
             sentences.Add(DescribeOpeningTimes(zone));
@@ -44,6 +49,39 @@ public sealed class RuleSentences(EntryRules rules, Language language)
             [] => language.L("Never valid."),
             { } windows => language.L("Valid only {periods}.", FormatPeriods(windows)),
         };
+
+    /// <summary>Describes a ticket type's allowance and period, in addition to its days.</summary>
+    public string DescribeTypeInFull(TicketType type)
+    {
+        var sentences = new List<string>();
+        if (type.Policy is not null || rules.Types.Any(other => other.Policy is not null))
+        {
+            var main = rules.Zones[0];
+            sentences.Add(
+                DescribePolicy(type.Policy is { } policy ? main with { Policy = policy, Max = type.Max } : main)
+            );
+        }
+
+        if (type.ValidFor is { } period)
+        {
+            sentences.Add(
+                period.Months > 0
+                    ? language.N(
+                        "Valid for {count} month from issue.",
+                        "Valid for {count} months from issue.",
+                        period.Months
+                    )
+                    : language.N("Valid for {count} day from issue.", "Valid for {count} days from issue.", period.Days)
+            );
+        }
+
+        if (type.ValidFor is null || type.Windows is not null)
+        {
+            sentences.Add(DescribeType(type));
+        }
+
+        return string.Join(' ', sentences);
+    }
 
     public string DescribeAllowedTypes(Zone zone) =>
         zone.Types switch

@@ -14,8 +14,7 @@ public sealed record SnapshotEvents(IReadOnlyList<Scan> Events, bool IsTruncated
     private const int MinEntryLimit = 5;
 
     /// <summary>Returns the number of entries that a phone must be able to count.</summary>
-    public static int GetEntryLimit(EntryRules rules) =>
-        Math.Max(rules.Zones.Max(zone => zone.Max ?? 0), MinEntryLimit);
+    public static int GetEntryLimit(EntryRules rules) => Math.Max(rules.GetHighestLimit(), MinEntryLimit);
 
     /// <summary>Selects the events to send to phones.</summary>
     /// <remarks>
@@ -23,7 +22,8 @@ public sealed record SnapshotEvents(IReadOnlyList<Scan> Events, bool IsTruncated
     /// </remarks>
     /// <param name="history">The certificate's events, in any order.</param>
     /// <param name="entryLimit">The result of <see cref="GetEntryLimit"/>.</param>
-    public static SnapshotEvents Select(IReadOnlyList<Scan> history, int entryLimit)
+    /// <param name="isToppedUp">Whether the certificate has extra entries.</param>
+    public static SnapshotEvents Select(IReadOnlyList<Scan> history, int entryLimit, bool isToppedUp = false)
     {
         if (history is [{ IsPassage: true }])
         {
@@ -32,9 +32,15 @@ public sealed record SnapshotEvents(IReadOnlyList<Scan> Events, bool IsTruncated
         }
 
         var passages = AdmissionFold.GetPassages(history).ToList();
+
+        // A top-up can raise a card's limit at any time, so a phone must be able to count all its entries.
+        var isCard =
+            isToppedUp || passages.Exists(scan => scan is { ZoneId: Zone.MainId, Terms.Policy: EntryPolicy.Limited });
         var kept = passages
             .GroupBy(passage => passage.ZoneId)
-            .SelectMany(zone => SelectNewest([.. zone], entryLimit + Spare))
+            .SelectMany(zone =>
+                SelectNewest([.. zone], isCard && zone.Key == Zone.MainId ? int.MaxValue : entryLimit + Spare)
+            )
             .OrderBy(passage => (passage.Time, passage.EventId))
             .ToList();
         var isTruncated = kept.Count < passages.Count;

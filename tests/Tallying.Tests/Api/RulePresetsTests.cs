@@ -57,6 +57,7 @@ public sealed class RulePresetsTests
     [InlineData(RulePresets.SeveralDays)]
     [InlineData(RulePresets.Zones)]
     [InlineData(RulePresets.MultiEntry)]
+    [InlineData(RulePresets.Passes)]
     public void Preset_OnceApplied_AnnouncesAndMakesNoFurtherChange(string id)
     {
         var rules = s_weekend with { Zones = [new Zone(Zone.MainId, Policy: EntryPolicy.Once, Capacity: 800)] };
@@ -67,6 +68,20 @@ public sealed class RulePresetsTests
         Assert.Empty(Describe(applied, id).Changes);
         Assert.True(EntryRulesEditor.AreEqual(applied, Apply(applied, id)));
         Assert.Equal(800, applied.Zones[0].Capacity);
+    }
+
+    [Theory]
+    [InlineData("Carte 12 entrées", EntryPolicy.Limited, 12)]
+    [InlineData("Abonnement 10 séances", EntryPolicy.Limited, 10)]
+    [InlineData("Season 2027", EntryPolicy.Unlimited, null)]
+    [InlineData("Under 12", null, null)]
+    public void Passes_AfterAnImport_ReadsTheAllowanceFromTheName(string name, EntryPolicy? policy, int? max)
+    {
+        var rules = Apply(s_weekend with { Types = [new TicketType("imported", name)] }, RulePresets.Passes);
+
+        Assert.Equal((policy, max), (rules.Types[0].Policy, rules.Types[0].Max));
+        Assert.Single(rules.Types, type => type.Policy == EntryPolicy.Unlimited);
+        Assert.Single(rules.Types, type => type.Max == 10);
     }
 
     [Fact]

@@ -26,6 +26,8 @@ const acceptedFeedback = {
   notes: [createNote('sine', 880, 0, 0.12), createNote('sine', 1320, 0.12, 0.2)],
 };
 
+const questionFeedback = { vibration: [200, 80, 60], notes: [createNote('triangle', 660, 0, 0.35)] };
+
 /** The sound and vibration of each result, distinct enough to recognise without looking at the screen. */
 const feedbackByTone = {
   valid: acceptedFeedback,
@@ -35,7 +37,8 @@ const feedbackByTone = {
     vibration: [120, 100, 120],
     notes: [createNote('triangle', 520, 0, 0.18), createNote('triangle', 520, 0.28, 0.18)],
   },
-  note: { vibration: [200, 80, 60], notes: [createNote('triangle', 660, 0, 0.35)] },
+  note: questionFeedback,
+  repeat: questionFeedback,
   refused: { vibration: [500], notes: [createNote('square', 150, 0, 0.7)] },
   unconfirmed: {
     vibration: [60, 60, 60, 60, 60],

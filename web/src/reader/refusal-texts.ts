@@ -3,6 +3,7 @@ import { getLocalDay } from '../shared/admission/days';
 import {
   findTicketType,
   getZone,
+  getZoneFor,
   mainZone,
   type Rules,
   type Ticket,
@@ -110,7 +111,7 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
  * @param enteredAt The time of the earlier entry, in Unix seconds, if known.
  */
 export function explainDuplicate(enteredAt: number | null, context: RefusalContext): string {
-  const { policy, max } = getZone(context.rules, context.zone);
+  const { policy, max } = getZoneFor(context.rules, context.zone, context.ticket);
   if (policy === 'limited' && max !== null)
     return N('{count} entry allowed, already used', 'All {count} entries used', max);
   if (policy === 'afterExit' || enteredAt === null) return '';
@@ -169,8 +170,7 @@ function explainWrongTime(context: RefusalContext): string {
     if (day === -1) return L('Valid yesterday only');
     return L('Valid on {date} only', { date: formatDay(firstStart, context) });
   }
-  if (nextStart === undefined)
-    return L('Ticket expired: {time}', { time: formatEventEnd(lastEnd, context) });
+  if (nextStart === undefined) return L('Ticket expired: {time}', { time: formatEventEnd(lastEnd, context) });
   return L('Not valid until {date}', { date: formatDay(nextStart, context) });
 }
 

@@ -1,4 +1,5 @@
 import { isRefusal, type Refusal } from '../shared/admission/answers';
+import { getHighestLimit } from '../shared/admission/rules';
 import { findObjection } from '../shared/admission/terms';
 import { CertificateVerifier, type VerificationResult, type SigningKey } from '../shared/certificate';
 import { estimateApiTime } from '../shared/clock';
@@ -19,6 +20,7 @@ import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import { recordAnswer, recordQuestion } from '../shared/tally/online-scan';
 import { isAnswered, resumeQuestion, withdrawQuestion } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
+import { isRepeat } from '../shared/tally/repeats';
 import { hasUnconfirmedNote, recordLocalScan, recordRefusal, type Scan } from '../shared/tally/scans';
 import { computeVisit, readVisitRecords } from '../shared/tally/visits';
 import { InterruptedScan } from './interrupted-scan';
@@ -189,6 +191,12 @@ export class ScanEvaluator {
       const repeated = { ...attempt, override: openQuestion.override ?? [] };
       const unconfirmedScanAt = attempt.confirmedNote === undefined ? openQuestion.time : null;
       return this.askApi(db, repeated, openQuestion, unconfirmedScanAt);
+    }
+    const mayBeCard = getHighestLimit(reader.rules, reader.zone) > 0;
+    if (mayBeCard && attempt.direction === 'entry' && !attempt.isRepeatConfirmed) {
+      const certificate = await rememberCertificate(db, snapshot, attempt.certificate);
+      if (await isRepeat(db, reader, certificate))
+        return { ...this.toChecked(attempt, certificate, incomplete), tone: 'repeat' };
     }
     if (this.session.isApiDown) {
       const certificate = await rememberCertificate(db, snapshot, attempt.certificate);

@@ -112,7 +112,7 @@ export class ScanQueue {
   /** Evaluates a scan and waits until its result is on the screen. */
   private async answer(input: ScanInput): Promise<void> {
     const result = await this.evaluate(input);
-    const isRefused = result.tone === 'refused' || result.tone === 'duplicate';
+    const isRefused = result.tone === 'refused' || result.tone === 'duplicate' || result.tone === 'repeat';
     this.lastRefusal =
       isRefused && input.kind === 'code' ? { text: input.text, result, readAt: performance.now() } : null;
     this.scanInProgress = null;

@@ -1,5 +1,5 @@
 import { L, N, P } from '../i18n';
-import { getZone } from '../shared/admission/rules';
+import { getZoneFor } from '../shared/admission/rules';
 import type { StoredReader } from '../shared/database';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
@@ -203,12 +203,15 @@ export class ScanResultView {
     const confirmedNote = result.certificate?.note ?? undefined;
     this.offerChoice('answer-confirm', isNote ? { ...result.attempt, confirmedNote } : null);
     this.offerChoice('answer-decline', isNote ? { ...result.attempt, isDeclined: true } : null);
+    // At a kiosk, the next visitor in the queue could spend the entry.
+    const mayRepeat = result.tone === 'repeat' && !this.isKioskMode;
+    this.offerChoice('answer-repeat', mayRepeat ? { ...result.attempt, isRepeatConfirmed: true } : null);
     this.offerChoice('answer-override', this.isKioskMode ? null : createOverrideAttempt(result, reader));
   }
 
   /** Prevents the second half of a double tap from waiving a refusal or confirming a note that was not read. */
   private ignoreDoubleTap(): void {
-    for (const id of ['answer-override', 'answer-decline', 'answer-confirm']) {
+    for (const id of ['answer-override', 'answer-repeat', 'answer-decline', 'answer-confirm']) {
       const button = byId<HTMLButtonElement>(id);
       button.disabled = true;
       self.setTimeout(() => (button.disabled = false), doubleTapMs);
@@ -239,7 +242,7 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
-function getTitle(result: ScanResult, { rules, zone }: RefusalContext, isThisDeviceOnly: boolean): string {
+function getTitle(result: ScanResult, { rules, zone, ticket }: RefusalContext, isThisDeviceOnly: boolean): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
   switch (result.tone) {
     case 'admitted':
@@ -250,8 +253,10 @@ function getTitle(result: ScanResult, { rules, zone }: RefusalContext, isThisDev
     case 'valid':
       return L('Valid ticket');
     case 'duplicate':
-      if (getZone(rules, zone).policy === 'limited') return P('scan result', 'No entries left');
+      if (getZoneFor(rules, zone, ticket).policy === 'limited') return P('scan result', 'No entries left');
       return P('scan result', 'Already checked in');
+    case 'repeat':
+      return P('scan result', 'Just checked in');
     case 'note':
       return P('scan result', 'Read the note');
     case 'refused':
@@ -279,6 +284,8 @@ function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
       ];
     case 'refused':
       return [explainRefusal(result.reason, context), result.detail ?? ''];
+    case 'repeat':
+      return [L('This card was used less than a minute ago.'), L('No further entry has been used.')];
     case 'valid':
     case 'note':
       return [];

@@ -17,6 +17,8 @@ export type BarcodeProblem = 'unknown-barcode' | 'unsynced-barcode' | 'too-many-
 export interface ScanAttempt extends Scan {
   /** Whether the visitor is turned away because of the note. */
   readonly isDeclined?: boolean;
+  /** Whether a card that has just been used is to pay for another entry. */
+  readonly isRepeatConfirmed?: boolean;
 }
 
 export interface CheckedCertificate {
@@ -70,6 +72,8 @@ export type ScanResult =
   | (RecordedScan & { readonly tone: 'unconfirmed' })
   /** The operator must confirm the ticket's note. `event` is the open question, if the API was already asked. */
   | (CheckedCertificate & { readonly tone: 'note'; readonly event: string | null })
+  /** A card was used less than a minute ago. Nothing is recorded unless the operator uses another entry. */
+  | (CheckedCertificate & { readonly tone: 'repeat' })
   /** The zone's policy allows no further entry. */
   | (CheckedCertificate & { readonly tone: 'duplicate'; readonly first: EarlierEntry | null })
   | (Partial<CheckedCertificate> & {

@@ -598,6 +598,7 @@ export function parseCertificateState(value: JsonObject): Omit<CertificateRecord
     type: asString(value.type) || null,
     revoked: value.revoked === true,
     blocked: value.blocked === true,
+    ...(typeof value.extraEntries === 'number' && { extraEntries: value.extraEntries }),
     note: asString(value.note) || null,
     version,
     revision: asNumber(value.revision),

@@ -17,6 +17,7 @@ interface TicketVersion extends Version {
   readonly type?: string;
   readonly revoked?: boolean;
   readonly blocked?: boolean;
+  readonly extraEntries?: number;
   readonly validFrom?: string;
   readonly validUntil?: string;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { getDayEndAfter } from '../../src/shared/admission/days';
 import { decide } from '../../src/shared/admission/decide';
 import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { defaultZone, policies, type Rules, type Zone } from '../../src/shared/admission/rules';
+import { defaultZone, policies, type Rules, type Ticket, type Zone } from '../../src/shared/admission/rules';
 
 const hour = 3600;
 const day = 24 * hour;
@@ -24,7 +24,7 @@ const zones = fc
 const rulesArbitrary = fc.tuple(zones, zones).map(([main, vip]): Rules => ({
   timeZone: 'Europe/Paris',
   zones: new Map(Object.entries({ main, vip })),
-  types: new Map(),
+  types: new Map([['card', { name: null, colour: null, windows: null, policy: 'limited', max: 2 }]]),
 }));
 
 const stepArbitrary = fc.record({
@@ -39,8 +39,16 @@ const stepArbitrary = fc.record({
 const stepsArbitrary = fc.array(stepArbitrary, { maxLength: 30, size: 'max' });
 type Step = typeof stepArbitrary extends fc.Arbitrary<infer T> ? T : never;
 
+/** A card at each step, after top-ups, renewals and their undos in any order. */
+const cardVersions = fc.array(
+  fc
+    .record({ extraEntries: fc.nat(8), validityEnd: fc.constantFrom(null, start + day, start + 9 * day) })
+    .map((terms) => ({ ...ticket, type: 'card', ...terms })),
+  { minLength: 30, maxLength: 30 },
+);
+
 /** Plays a history. An online door knows all earlier events, and an offline door only its own. */
-function play(rules: Rules, steps: readonly Step[]): AdmissionEvent[] {
+function play(rules: Rules, steps: readonly Step[], versions: readonly Ticket[] = []): AdmissionEvent[] {
   const events: AdmissionEvent[] = [];
   let now = start;
   for (const [index, { type, zone, reader, isOnline, wait, clockError, pick }] of steps.entries()) {
@@ -55,7 +63,7 @@ function play(rules: Rules, steps: readonly Step[]): AdmissionEvent[] {
       continue;
     }
     const known = events.filter((other) => isOnline || other.reader === reader);
-    events.push(decide(rules, ticket, getVisit(fold(known), zone), event));
+    events.push(decide(rules, versions[index] ?? ticket, getVisit(fold(known), zone), event));
   }
   return events;
 }
@@ -118,8 +126,9 @@ function countExcess(passages: readonly AdmissionEvent[], { policy, max, dayEnds
 
 describe('Admission properties', () => {
   it('any order and repetition of delivery gives one state', () => {
-    const deliveries = fc.tuple(rulesArbitrary, stepsArbitrary).chain(([rules, steps]) => {
-      const events = play(rules, steps);
+    const histories = fc.tuple(rulesArbitrary, stepsArbitrary, fc.oneof(fc.constant([]), cardVersions));
+    const deliveries = histories.chain(([rules, steps, versions]) => {
+      const events = play(rules, steps, versions);
       const repeated = [...events, ...events.filter((_, index) => index % 3 === 0)];
       return fc.tuple(fc.constant(events), fc.shuffledSubarray(repeated, { minLength: repeated.length }));
     });
@@ -141,6 +150,26 @@ describe('Admission properties', () => {
           const passages = [...listPassages(events.slice(0, index), event.zone), event];
           expect(countExcess(passages, rules.zones.get(event.zone)!)).toBe(
             event.answer === 'duplicate' ? 1 : 0,
+          );
+        }
+        expect(fold(events).conflicts).toEqual([]);
+      }),
+    );
+  });
+
+  it('online, a card enters exactly while it is valid and has entries left', () => {
+    fc.assert(
+      fc.property(rulesArbitrary, stepsArbitrary, cardVersions, (rules, steps, versions) => {
+        const online = steps.map((step) => ({ ...step, zone: 'main' as const, isOnline: true }));
+        const events = play(rules, online, versions);
+        for (const [index, event] of events.entries()) {
+          if (event.type !== 'seen') continue;
+          const { extraEntries, validityEnd } = versions[index]!;
+          const used = listPassages(events.slice(0, index), 'main').filter(
+            ({ type }) => type === 'seen',
+          ).length;
+          expect(event.answer === 'admitted').toBe(
+            used < 2 + extraEntries && event.time < (validityEnd ?? Infinity),
           );
         }
         expect(fold(events).conflicts).toEqual([]);

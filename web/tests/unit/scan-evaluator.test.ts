@@ -179,8 +179,41 @@ describe.each(['hub', 'HTTP'])('an online scan (%s)', (route) => {
     await syncCertificates(db, session.reader);
     expect(await scan()).toMatchObject({ usage: { used: 1, max: 2 } });
     session.isApiDown = true;
+    passTime(61);
     expect(await scan()).toMatchObject({ usage: { used: 2, max: 2 } });
     expect(await scan()).toMatchObject({ tone: 'duplicate' });
+  });
+});
+
+describe('a card', () => {
+  it.each([false, true])(
+    'asks before it uses a second entry in a minute (offline: %s)',
+    async (isOffline) => {
+      setMainZone({ policy: 'limited', max: 5 });
+      session.isApiDown = isOffline;
+      await scan();
+      const { tone, attempt } = await scan();
+      expect(tone).toBe('repeat');
+      await evaluator.evaluateAttempt({ ...attempt!, isRepeatConfirmed: true });
+      expect(await scan()).toMatchObject({ tone: 'repeat' });
+      await sync();
+      expect(listLog()).toEqual(['admitted', 'admitted']);
+    },
+  );
+
+  it('keeps its balance and its old code offline, after many top-ups and a renewal', async () => {
+    setMainZone({ policy: 'limited', max: 2 });
+    const terms = { policy: 'limited', max: 70, dayEnd: 100, until: null, objection: null } as const;
+    for (let time = 0; time < 70; time++)
+      await db.add('pointage', record({ certificate_uuid: certificate, time, terms }));
+    door.feed.push({ certificate, version: 300, revision: 9, validityEnd: null, extraEntries: 69 });
+    await sync();
+    await syncCertificates(db, session.reader);
+    session.isApiDown = true;
+
+    const expired = await issuer.sign({ certificate, issuedAt: 100, expires: 200 });
+    expect(await scan(expired)).toMatchObject({ tone: 'admitted', usage: { used: 71, max: 71 } });
+    expect(await scan(expired)).toMatchObject({ tone: 'duplicate' });
   });
 });
 

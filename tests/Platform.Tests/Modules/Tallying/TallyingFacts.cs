@@ -23,6 +23,11 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               PATCH  /api/campaigns/{slug}/certificates/{certificateId}
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-in
             tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/check-out
+            tally.read tally.desk     GET    /api/campaigns/{slug}/certificates/{certificateId}/pass
+            tally.write tally.desk    PUT    /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}
+            tally.write tally.desk    POST   /api/campaigns/{slug}/certificates/{certificateId}/pass/extensions/{extensionId}/undo
+            tally.write tally.desk    POST   /api/campaigns/{slug}/desk/members
+            tally.write               POST   /api/campaigns/{slug}/ticket-types/{type}/apply-period
             tally.admin               GET    /api/campaigns/{slug}/certificates/{certificateId}/erasure
             tally.admin               POST   /api/campaigns/{slug}/certificates/{certificateId}/erasure
             tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/replace
@@ -177,6 +182,7 @@ internal sealed class TallyingFacts : ModuleFacts
             ("entry-terms", typeof(EntryTerms), typeof(ColumnTypes)),
             ("counts", typeof(CountChange), typeof(ColumnTypes)),
             ("conflicts", typeof(ConflictChange), typeof(ColumnTypes)),
+            ("pass", typeof(Pass), typeof(ColumnTypes)),
             ("past-terms", typeof(PastTicketTerms), typeof(ColumnTypes)),
             ("text", typeof(TextPair), typeof(ColumnTypes)),
         ];

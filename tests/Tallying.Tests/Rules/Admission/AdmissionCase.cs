@@ -20,7 +20,9 @@ internal sealed class AdmissionCase
                 .Order(StringComparer.Ordinal),
         ];
         ImmutableArray<EntryRules> versions = [.. GetItems(json["rules"]).Select(ReadRules)];
-        var highestLimit = versions.SelectMany(version => version.Zones).Select(zone => zone.Max ?? 1).Append(1).Max();
+        var highestLimit =
+            versions.Max(version => version.GetHighestLimit())
+            + GetItems(json["ticket"]).Max(ticket => (int?)ticket["extraEntries"] ?? 0);
         Rules = new EntryRulesHistory(versions.Length, versions, highestLimit);
     }
 
@@ -53,7 +55,8 @@ internal sealed class AdmissionCase
             ReadTime(version["validFrom"]),
             ReadTime(version["validUntil"]),
             IsTrue(version["revoked"]),
-            IsTrue(version["blocked"])
+            IsTrue(version["blocked"]),
+            (int?)version["extraEntries"] ?? 0
         );
     }
 
@@ -93,7 +96,15 @@ internal sealed class AdmissionCase
             ReadTime(json["from"]) ?? DateTimeOffset.MaxValue,
             new EventDetails((string?)json["timeZone"] ?? "UTC"),
             [.. GetMembers(json["zones"]).Select(zone => ReadZone(zone.Id, zone.Json))],
-            [.. GetMembers(json["types"]).Select(type => new TicketType(type.Id, Windows: ReadWindows(type.Json)))]
+            [.. GetMembers(json["types"]).Select(type => ReadType(type.Id, type.Json))]
+        );
+
+    private static TicketType ReadType(string id, JsonNode json) =>
+        new(
+            id,
+            Windows: ReadWindows(json),
+            Policy: json["policy"] is { } policy ? ReadEnum<EntryPolicy>(policy) : null,
+            Max: (int?)json["max"]
         );
 
     private static Zone ReadZone(string id, JsonNode json) =>

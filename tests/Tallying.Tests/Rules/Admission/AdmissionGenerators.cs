@@ -30,16 +30,29 @@ internal static class AdmissionGenerators
             start,
             new EventDetails("Europe/Paris"),
             [main, vip],
-            [new TicketType("plain", Windows: windows)]
+            [
+                new TicketType("plain", Windows: windows),
+                new TicketType("card", Policy: EntryPolicy.Limited, Max: 2),
+                new TicketType("season", Policy: EntryPolicy.Unlimited),
+            ]
         );
 
     private static Gen<TicketVersion> TicketVersions =>
         from start in Instants
-        from type in OneOf("gold", "plain")
+        from type in OneOf("gold", "gold", "plain", "plain", "card", "card", "season")
+        from extraEntries in OneOf(0, 0, 1, 3, 8)
+        from end in Instants
         from fault in Gen.Choose(1, 20)
         select new TicketVersion(
             start,
-            new TicketTerms(type, ValidityStart: null, ValidityEnd: null, Revoked: fault == 1, Blocked: fault == 2)
+            new TicketTerms(
+                type,
+                ValidityStart: null,
+                ValidityEnd: fault > 16 ? end : null,
+                Revoked: fault == 1,
+                Blocked: fault == 2,
+                extraEntries
+            )
         );
 
     private static Gen<ScanAnswer[]> Overrides =>
@@ -53,7 +66,7 @@ internal static class AdmissionGenerators
     {
         var histories =
             from rules in UpTo(3, RuleVersions)
-            from ticket in UpTo(2, TicketVersions)
+            from ticket in UpTo(5, TicketVersions)
             from steps in UpTo(40, CreateSteps(kinds))
             from seed in Gen.Choose(0, 1_000_000)
             select new AdmissionHistory(

@@ -10,16 +10,28 @@ internal sealed record AdmissionHistory(EntryRules[] Rules, TicketVersion[] Tick
     public static string[] ZoneIds { get; } = [Zone.MainId, "vip"];
 
     public EntryRulesHistory CreateRulesHistory() =>
-        new(Rules.Length, [.. Rules], Rules.SelectMany(version => version.Zones).Max(zone => zone.Max ?? 1));
+        new(
+            Rules.Length,
+            [.. Rules],
+            Rules.Max(version => version.GetHighestLimit()) + Ticket.Max(version => version.Terms.ExtraEntries)
+        );
 
     public TicketTerms GetTicketAt(DateTimeOffset time) =>
         (Array.FindLast(Ticket, version => version.From <= time) ?? Ticket[0]).Terms;
 
-    /// <summary>Returns this history with only its first version of the rules, and each zone changed.</summary>
+    /// <summary>Returns this history with only its first rules, each zone changed, and no passes.</summary>
     public AdmissionHistory WithFixedRules(Func<Zone, Zone> change) =>
         this with
         {
-            Rules = [Rules[0] with { Zones = [.. Rules[0].Zones.Select(change)] }],
+            Rules =
+            [
+                Rules[0] with
+                {
+                    Zones = [.. Rules[0].Zones.Select(change)],
+                    Types = Rules[0].Types.RemoveAll(PassRules.IsPassType),
+                },
+            ],
+            Ticket = [.. Ticket.Select(version => version with { Terms = version.Terms with { ExtraEntries = 0 } })],
         };
 
     public AdmissionHistory WithoutOverrides() =>

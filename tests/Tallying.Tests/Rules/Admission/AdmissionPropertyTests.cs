@@ -133,6 +133,37 @@ public sealed class AdmissionPropertyTests
             }
         });
 
+    [Fact]
+    public void Card_WithTopUpsInAnyOrder_HasItsExcessAsConflicts_AndItsBalanceInASnapshot() =>
+        CheckAll(AdmissionGenerators.MixedHistories, async generated =>
+        {
+            var card = new TicketTerms("card", ValidityStart: null, ValidityEnd: null, Revoked: false, Blocked: false);
+            var history = generated.WithoutOverrides() with
+            {
+                Rules = [generated.Rules[0] with { Zones = [new Zone(Zone.MainId)] }],
+                Ticket =
+                [
+                    .. generated.Ticket.Select(version =>
+                        version with
+                        {
+                            Terms = card with { ExtraEntries = version.Terms.ExtraEntries },
+                        }
+                    ),
+                ],
+            };
+            var certificate = (await PlayAsync(history)).People[0];
+
+            var entries = AdmissionOracle
+                .GetPassages(certificate.Events, Zone.MainId)
+                .FindAll(scan => scan.Type == TallyEventType.Seen);
+            Assert.Equal(
+                entries.Where((entry, earlier) => earlier >= 2 + history.GetTicketAt(entry.Time).ExtraEntries),
+                entries.Where(entry => certificate.Totals.Conflicts.ContainsKey(entry.EventId))
+            );
+            var snapshot = SnapshotEvents.Select([.. certificate.Events], entryLimit: 2);
+            Assert.Equal(entries.Count, AdmissionFold.Create(snapshot.Events).State.GetVisit(Zone.MainId).Entries);
+        });
+
     private static async Task<HistoryPlayer> PlayAsync(AdmissionHistory history, int personCount = 1)
     {
         var player = new HistoryPlayer(history, personCount);

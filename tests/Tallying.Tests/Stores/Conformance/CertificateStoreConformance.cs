@@ -45,8 +45,25 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
 
         var listed = Assert.Single(await times.ListAsync("expo", cancellation));
 
-        Assert.Equal((_certificateId, new OwnValidity(s_validityStart, End: null)), (listed.Certificate, listed.Validity));
+        Assert.Equal(
+            (_certificateId, new OwnValidity(s_validityStart, End: null)),
+            (listed.Certificate, listed.Validity)
+        );
         Assert.Equal(dated.Revision, await times.GetRevisionAsync("expo", _certificateId, cancellation));
+    }
+
+    [Fact]
+    public async Task Save_ACardWithoutAnEnd_KeepsItsPassAndIsListedAsEndless()
+    {
+        var pass = new Pass([new PassExtension(Guid.NewGuid(), s_validityStart, Entries: 5)], ExtraEntries: 5);
+        var card = CreateCertificate(_certificateId, 10) with { Type = "card", ValidityEnd = null, Pass = pass };
+        var passes = Storage.GetService<PassStore>();
+
+        await Store.SaveAsync(card, "ABCD1234");
+
+        Assert.Equal(ToJson(card), ToJson((await Store.FindAsync(card.Id)).Content!));
+        Assert.Equal(card.Id, Assert.Single(await passes.ListEndlessAsync(card.Campaign, "card", 5, Cancellation)));
+        Assert.Equal(0, await passes.CountEndlessAsync(card.Campaign, "other", Cancellation));
     }
 
     [Fact]

@@ -127,6 +127,30 @@ public abstract class PassageStoreConformance<THarness> : StorageConformance<THa
         Assert.True(await Store.IsUndoneAsync(certificate.Id, target));
     }
 
+    [Theory]
+    [InlineData(EntryPolicy.Limited, 12)]
+    [InlineData(EntryPolicy.Unlimited, RandomScans.HighestLimit + 1)]
+    public async Task DeleteBefore_ManyEntries_KeepsAllOnlyForACard(EntryPolicy policy, int kept)
+    {
+        var certificate = new LoggedCertificate(Log, Store);
+        await certificate.AppendAsync(
+            Enumerable
+                .Range(1, 12)
+                .Select(number =>
+                    CreateScan(TallyEventType.Seen, number) with
+                    {
+                        Answer = ScanAnswer.Admitted,
+                        Terms = new EntryTerms(policy, Max: number, Now.AddDays(1), Until: null, Objection: null),
+                    }
+                )
+        );
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
+
+        await DeleteBeforeNowAsync();
+
+        Assert.Equal(kept, (await Store.ReadHistoryAsync(certificate.Id, Cancellation)).Count);
+    }
+
     private void AssertTotals(AdmissionFold fold, LoggedCertificate certificate)
     {
         Assert.Equal(AdmissionTotals.GetConflicts(fold), certificate.Totals.Conflicts);

@@ -23,6 +23,8 @@ export function parseRules(value: unknown): Rules {
       name: asString(type.name) || null,
       colour: asString(type.colour) || null,
       windows: parseWindows(type.windows),
+      policy: policies.find((policy) => policy === type.policy) ?? null,
+      max: asNumberOrNull(type.max),
     })),
   };
 }

@@ -29,6 +29,9 @@ export interface TicketType {
   readonly colour: string | null;
   /** When tickets of this type are valid, or null for always. */
   readonly windows: readonly TimeWindow[] | null;
+  /** Replaces the policy of the main zone, together with `max`. */
+  readonly policy?: Policy | null;
+  readonly max?: number | null;
 }
 
 /** One version of a campaign's entry rules. Phones hold only the current version. */
@@ -44,6 +47,8 @@ export interface Ticket {
   readonly type?: string | null;
   readonly revoked: boolean;
   readonly blocked?: boolean;
+  /** The entries that top-ups have added to a limited allowance in the main zone. */
+  readonly extraEntries?: number;
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
 }
@@ -67,6 +72,25 @@ export const getZone = (rules: Rules, zone: string): Zone => rules.zones.get(zon
 /** Returns a ticket's type, or undefined if it has none or the rules do not declare it. */
 export const findTicketType = (rules: Rules, { type }: Ticket): TicketType | undefined =>
   type ? rules.types.get(type) : undefined;
+
+/** Returns a zone as it applies to one ticket. In the main zone, its type and top-ups set the allowance. */
+export function getZoneFor(rules: Rules, id: string, ticket: Ticket | undefined): Zone {
+  const zone = getZone(rules, id);
+  if (id !== mainZone || !ticket) return zone;
+  const type = findTicketType(rules, ticket);
+  const max = type?.policy ? (type.max ?? null) : zone.max;
+  return {
+    ...zone,
+    policy: type?.policy ?? zone.policy,
+    max: max === null ? null : max + (ticket.extraEntries ?? 0),
+  };
+}
+
+/** Returns the highest number of entries that a ticket without top-ups can have in a zone, or 0 if none is limited. */
+export function getHighestLimit(rules: Rules, zone: string): number {
+  const types = zone === mainZone ? [...rules.types.values()] : [];
+  return Math.max(...[getZone(rules, zone), ...types].map(({ max }) => max ?? 0));
+}
 
 export const isWithin = (windows: readonly TimeWindow[] | null, time: number): boolean =>
   windows === null || windows.some(([from, until]) => from <= time && time < until);

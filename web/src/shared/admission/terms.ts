@@ -1,6 +1,6 @@
 import type { OverridableRefusal } from './answers';
 import { getDayEndAfter } from './days';
-import { findTicketType, getZone, isWithin, type Policy, type Rules, type Ticket } from './rules';
+import { findTicketType, getZone, getZoneFor, isWithin, type Policy, type Rules, type Ticket } from './rules';
 
 /**
  * What the rules said at the time of an entry. Terms are stored with the entry, so that a later change of the
@@ -25,7 +25,7 @@ export interface EntryRequest {
 }
 
 export function computeTerms(rules: Rules, ticket: Ticket, request: EntryRequest): Terms {
-  const { policy, max, dayEnds, checkOut } = getZone(rules, request.zone);
+  const { policy, max, dayEnds, checkOut } = getZoneFor(rules, request.zone, ticket);
   const dayEnd = getDayEndAfter(request.time, rules.timeZone, dayEnds);
   const objection = findObjection(rules, ticket, request);
   return { policy, max, dayEnd, until: checkOut ? dayEnd : null, objection };

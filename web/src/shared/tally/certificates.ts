@@ -9,7 +9,7 @@ import { processInSteps, yieldToScans, type Priority } from '../scan-priority';
 import { getPageNumber } from '../snapshot/format';
 import { redactPage } from '../snapshot/redaction';
 import type { Snapshot } from '../snapshot/snapshot';
-import { loadSnapshot, rewritePages } from '../snapshot/storage';
+import { loadSnapshot, markSnapshotOutdated, rewritePages } from '../snapshot/storage';
 import { createEmptyCursor, loadCursor } from './cursors';
 
 const certificatesPerRead = 200;
@@ -106,6 +106,8 @@ export async function applyCertificates(
   );
   const erased = page.certificates.filter((entry) => entry.erased).map((entry) => entry.certificate);
   if (erased.length > 0) await removeErasedAttendees(db, campaign, erased, priority);
+  if (page.certificates.some((entry) => lacksEntries(snapshot, entry)))
+    await markSnapshotOutdated(db, reader.uuid);
 
   const tx = db.transaction('cursors', 'readwrite');
   const cursor = (await tx.store.get(reader.uuid)) ?? createEmptyCursor(reader.uuid);
@@ -119,6 +121,15 @@ export async function applyCertificates(
     });
   }
   await tx.done;
+}
+
+/** Returns whether a ticket has become a card with top-ups since the snapshot left out its older entries. */
+function lacksEntries(
+  snapshot: Snapshot,
+  { certificate, extraEntries }: Pick<StoredCertificate, 'certificate' | 'extraEntries'>,
+): boolean {
+  if (!extraEntries || snapshot.findCertificate(certificate)?.extraEntries) return false;
+  return snapshot.findHistory(certificate).isShortened;
 }
 
 /** Removes attendees from the walk-ins and from the campaign's snapshots. Only their pages are rewritten. */

@@ -23,9 +23,9 @@ export async function updateCursor(
   await tx.done;
 }
 
-/** Returns the highest number of entries that a zone counts. */
+/** Returns the highest number of entries that a zone or a ticket type counts. */
 export const getEntryLimit = (reader: StoredReader): number =>
-  Math.max(1, ...[...reader.rules.zones.values()].map(({ max }) => max ?? 1));
+  Math.max(1, ...[...reader.rules.zones.values(), ...reader.rules.types.values()].map(({ max }) => max ?? 1));
 
 /** Returns whether the reader has a snapshot that may no longer give the right answers. */
 export function isSnapshotOutdated(reader: StoredReader, { snapshot }: StoredCursor): boolean {

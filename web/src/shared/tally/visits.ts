@@ -1,5 +1,5 @@
 import { fold, getVisit, isUndoOf, type Visit } from '../admission/fold';
-import { getZone } from '../admission/rules';
+import { getHighestLimit, mainZone } from '../admission/rules';
 import type { Direction, OccupancyChange, Store, StoredReader, TallyRecord } from '../database';
 import type { Snapshot, SnapshotHistory } from '../snapshot/snapshot';
 import { isPassageRecord, toAdmissionEvents } from './records';
@@ -8,6 +8,10 @@ type ScanStore = Store<'pointage', 'readonly'> | Store<'pointage'>;
 
 /** A certificate with fewer events than this is read in one request. Longer histories are read by index. */
 const shortHistoryLength = 50;
+
+/** A top-up can raise a card's limit at any time, so all its entries count. */
+const isCardEntry = ({ zone = mainZone, terms }: TallyRecord): boolean =>
+  zone === mainZone && terms?.policy === 'limited';
 
 /**
  * Returns the events that the next answer for a certificate in a zone depends on, from the snapshot and the store.
@@ -45,7 +49,7 @@ export function mergeHistories(history: SnapshotHistory, stored: TallyRecord[]):
  * conflict.
  */
 function precedesShortenedHistory(record: TallyRecord, history: SnapshotHistory): boolean {
-  if (!history.isShortened || !isPassageRecord(record)) return false;
+  if (!history.isShortened || !isPassageRecord(record) || isCardEntry(record)) return false;
   const passages = history.records.filter((other) => isPassageRecord(other) && other.zone === record.zone);
   const entryCount = passages.filter(({ type }) => type !== 'exit').length;
   return entryCount >= history.maxEntries && passages.every(({ time }) => time > record.time);
@@ -87,8 +91,9 @@ async function readStoredRecords(
     return records;
   };
   // One passage more than the policy needs gives the state before a new undo as well as after it.
-  const entryLimit = getZone(reader.rules, zone).max ?? 1;
+  const entryLimit = Math.max(1, getHighestLimit(reader.rules, zone));
   const [entries, exits] = await Promise.all([readNewest('entry', entryLimit + 1), readNewest('exit', 2)]);
+  if (entries.some(isCardEntry)) return byCertificate.getAll(certificate);
   // The undos of the snapshot's passages are not reached from any stored passage.
   const laterUndos = await Promise.all(
     history.records

@@ -1,0 +1,63 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>The rules of a pool: cards, season passes and single tickets, whose holders never check out.</summary>
+internal sealed partial class PassPreset(EntryRules rules, int entries, Language language)
+{
+    private static readonly PassPeriod s_year = new(Months: 12);
+
+    [GeneratedRegex(
+        @"\b(?<entries>[1-9][0-9]{0,2})[\s-]*(entr|visit|swim|session|s[eé]ance|passage|bain|er\b)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex CardName { get; }
+
+    [GeneratedRegex("season|saison|annu[ae]l|abonn|unlimited|illimit", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1_000)]
+    private static partial Regex SeasonPassName { get; }
+
+    public EntryRulesChange CreateChange()
+    {
+        var types = rules.Types.Select(SuggestAllowance).ToList();
+        if (!types.Exists(type => type.Max == entries))
+        {
+            AddIfUnused(new($"card-{entries}", language.L("{number}-entry card", entries), Policy: EntryPolicy.Limited, Max: entries));
+        }
+
+        if (!types.Exists(type => type.Policy == EntryPolicy.Unlimited))
+        {
+            AddIfUnused(new("season-pass", language.L("Season pass"), Policy: EntryPolicy.Unlimited, ValidFor: s_year));
+        }
+
+        // With the nightly check-out, the default policy would let a single ticket in again every day.
+        var main = rules.Zones[0];
+        var policy = main.Policy == EntryPolicy.AfterExit ? EntryPolicy.Once : main.Policy;
+        main = main with { Policy = policy, CheckOut = true, DayEnds = RulePresets.NightlyCheckOut };
+        return new EntryRulesChange(Zones: [main], Types: [.. types]);
+
+        void AddIfUnused(TicketType type)
+        {
+            if (rules.FindType(type.Id) is null)
+            {
+                types.Add(type);
+            }
+        }
+    }
+
+    /// <summary>Reads the allowance of an imported type from its name. The preview shows the result.</summary>
+    private static TicketType SuggestAllowance(TicketType type)
+    {
+        if (type.Policy is not null)
+        {
+            return type;
+        }
+
+        var name = type.Name ?? type.Id;
+        if (CardName.Match(name) is { Success: true } card)
+        {
+            var max = int.Parse(card.Groups["entries"].ValueSpan, CultureInfo.InvariantCulture);
+            return type with { Policy = EntryPolicy.Limited, Max = max };
+        }
+
+        return SeasonPassName.IsMatch(name) ? type with { Policy = EntryPolicy.Unlimited } : type;
+    }
+}

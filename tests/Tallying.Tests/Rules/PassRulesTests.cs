@@ -1,0 +1,99 @@
+namespace Actors.Tallying.Tests.Rules;
+
+public sealed class PassRulesTests
+{
+    private static readonly EntryRules s_rules = EntryRules.CreateDefault("Europe/Paris") with
+    {
+        Types =
+        [
+            new("card", Policy: EntryPolicy.Limited, Max: 10, ValidFor: new(Months: 1)),
+            new("week", ValidFor: new(Days: 7)),
+        ],
+    };
+
+    /// <summary>It is already 15 March in Paris, and the clocks change within a month.</summary>
+    private DateTimeOffset _now = new(2027, 3, 14, 23, 30, 0, TimeSpan.Zero);
+    private CertificateInfo _card = new(Guid.NewGuid(), "pool", [], [], null, null, 1, Revoked: false, "");
+
+    public PassRulesTests() => Save("card");
+
+    private string? End => Times.Format(_card.ValidityEnd);
+
+    [Theory]
+    [InlineData("card", "2027-04-14T22:00:00Z")]
+    [InlineData("week", "2027-03-21T23:00:00Z")]
+    [InlineData("", null)]
+    public void Save_LaterWithAType_CountsItsPeriodFromTheIssue(string type, string? end)
+    {
+        _now = _now.AddDays(3);
+
+        Save(type);
+
+        Assert.Equal(end, End);
+    }
+
+    [Theory]
+    [InlineData(5, "2027-05-14T22:00:00Z")]
+    [InlineData(61, "2027-06-14T22:00:00Z")]
+    public void Renew_EarlyOrLate_AddsAWholePeriodThatARepeatedSaveKeeps(int daysLater, string end)
+    {
+        _now = _now.AddDays(daysLater);
+
+        Apply(new(PassAction.Extend, Guid.NewGuid(), Renews: true));
+        Save("card");
+
+        Assert.Equal(end, End);
+    }
+
+    [Theory]
+    [InlineData("0123")]
+    [InlineData("3210")]
+    [InlineData("20213301")]
+    public void Extend_InAnyOrderAndRepeated_GivesOneResultThatCanBeUndone(string order)
+    {
+        var original = _card.GetCurrentTerms();
+        var commands = Enumerable
+            .Range(0, 4)
+            .Select(index => new PassCommand(PassAction.Extend, Guid.NewGuid(), index, Renews: index < 2))
+            .ToList();
+
+        foreach (var digit in order)
+        {
+            Apply(commands[digit - '0']);
+        }
+
+        Assert.Equal((6, "2027-06-14T22:00:00Z"), (_card.Pass!.ExtraEntries, End));
+        var extensions = _card.Pass.Extensions;
+        Assert.Equal(
+            PassStatus.Superseded,
+            Apply(new(PassAction.Undo, extensions.First(added => added.ValidityEnd is not null).Id))
+        );
+        Assert.All(extensions.Reverse(), added =>
+            Assert.Equal(PassStatus.Saved, Apply(new(PassAction.Undo, added.Id)))
+        );
+        Assert.All(commands, command => Assert.Equal(PassStatus.Unchanged, Apply(command)));
+        Assert.Equal(original, _card.GetCurrentTerms());
+    }
+
+    [Fact]
+    public void Extend_WithoutAnEffectAtTheDoor_IsRejected()
+    {
+        Save("week");
+
+        Assert.Equal(PassStatus.NotCounted, Apply(new(PassAction.Extend, Entries: 1)));
+        Assert.Equal(PassStatus.NotLonger, Apply(new(PassAction.Extend, Renews: true, ValidityEnd: _now.AddDays(1))));
+    }
+
+    private void Save(string type)
+    {
+        var command = PassPeriods.ApplyTo(new("pool", [], [], null, null, Ticket: new(type)), _card, s_rules, _now);
+        _card = command.Ticket!.ApplyTo(_card) with { ValidityEnd = command.ValidityEnd };
+    }
+
+    private PassStatus Apply(PassCommand command)
+    {
+        var result = PassRules.Apply(_card, command, s_rules, _now);
+        _card = result.Certificate;
+        return result.Status;
+    }
+}
