@@ -81,6 +81,11 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ReaderCredentialService>();
         services.AddSingleton<EntryRulesService>();
         services.AddSingleton<AdmissionCheckService>();
+        services.AddSingleton<ReadinessService>();
+        services.AddSingleton<IReadinessSource, DoorReadiness>();
+        services.AddSingleton<IReadinessSource, BarcodeReadiness>();
+        services.AddSingleton<IReadinessSource, MailReadiness>();
+        services.AddSingleton<BulkValidityService>();
         services.AddSingleton<StaffZones>();
         services.AddSingleton<TicketService>();
         services.AddSingleton<ReplacementService>();
@@ -126,6 +131,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapScanLog();
         app.MapBulkScans();
         app.MapEntryRules();
+        app.MapReadiness();
         app.MapAttendance();
         app.MapVisits();
         app.MapStaffActions();

@@ -85,6 +85,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<BulkWriteSize>()
             .AddSingleton<ChangedCampaigns>()
             .AddSingleton<BarcodeStore>()
+            .AddSingleton<ReadinessStore>()
             .AddSingleton<CampaignStore>()
             .AddSingleton<CampaignOverviewStore>()
             .AddSingleton<AttendanceStore>()

@@ -24,6 +24,7 @@ internal static class AttendanceEndpoints
                 "`status` is one of `expected` (never checked in), `came` (checked in at least once), `inside`, "
                     + "`left`, `blocked` (and never checked in), `revoked` or `no-show` (could have entered, but "
                     + "never checked in). Sort by `name`, `surname`, `status`, `firstEntry` or `type`. "
+                    + "`finding` is the ID of a readiness finding. "
                     + FiltersDescription
             );
         read.MapGet(
@@ -84,13 +85,14 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        string? finding,
         CancellationToken cancellationToken
     ) =>
         people.ListCertificatesAsync(
             caller,
             slug,
             query,
-            new AttendeeQuery(status, zone, day, type),
+            new AttendeeQuery(status, zone, day, type) { Finding = finding },
             cancellationToken
         );
 
@@ -118,11 +120,12 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        string? finding,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type);
+        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,
@@ -147,11 +150,12 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        string? finding,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type);
+        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,

@@ -8,6 +8,7 @@ internal sealed class AttendeeListReader(
     AttendanceStore store,
     AttendanceIndex index,
     EntryRulesLookup rules,
+    ReadinessService readiness,
     PollCache cache,
     IOptions<TallyingOptions> options,
     TimeProvider time
@@ -26,7 +27,27 @@ internal sealed class AttendeeListReader(
     {
         caller.EnsureScope(TallyScopes.Read, slug);
         await grains.GetCampaignOrThrowAsync(slug);
-        return filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
+        var filter = filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
+        return await NarrowToFindingAsync(caller, slug, filter, filters.Finding);
+    }
+
+    /// <summary>Limits a filter to the tickets of a readiness finding, if one is given.</summary>
+    public async Task<AttendeeFilter> NarrowToFindingAsync(
+        Caller caller,
+        string slug,
+        AttendeeFilter filter,
+        string? findingId
+    )
+    {
+        if (string.IsNullOrEmpty(findingId))
+        {
+            return filter;
+        }
+
+        return filter with
+        {
+            Selection = await readiness.SelectAsync(caller, slug, findingId),
+        };
     }
 
     public async Task<T> ReadFilteredAsync<T>(

@@ -25,6 +25,9 @@ internal sealed record AttendeeQuery(
         AttendeeStatuses.NoShow,
     ];
 
+    /// <summary>The ID of a readiness finding. <see cref="AttendeeListReader"/> looks up its tickets.</summary>
+    public string? Finding { get; init; }
+
     public static string FormatDay(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
 
     /// <param name="defaultStatus">The status to use if the request has none.</param>
@@ -80,7 +83,10 @@ internal sealed record AttendeeQuery(
         );
         return isDate && day.Year is >= MinYear and <= MaxYear
             ? day
-            : throw ProblemException.ForField(field, Translatable("'{field}' must be a date such as 2026-06-12.", field));
+            : throw ProblemException.ForField(
+                field,
+                Translatable("'{field}' must be a date such as 2026-06-12.", field)
+            );
     }
 
     private string? ParseType()

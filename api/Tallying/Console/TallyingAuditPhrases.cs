@@ -34,6 +34,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Reopened a zone"), "ReopenZone", "POST /api/campaigns/*/zones/*/reopen"),
         new(Translatable("Saved a ticket type"), "SaveTicketType", "PUT /api/campaigns/*/ticket-types/*"),
         new(Translatable("Deleted a ticket type"), "DeleteTicketType", "DELETE /api/campaigns/*/ticket-types/*"),
+        new(Translatable("Chose the days of ticket types"), "SetTypeDays"),
         new(Translatable("Applied preset entry rules"), "ApplyPreset", "POST /api/campaigns/*/presets/*"),
         new(Translatable("Viewed attendees"), "ListCertificates", "GET /api/campaigns/*/certificates"),
         new(Translatable("Searched for an attendee"), "SearchAtDesk", "POST /api/campaigns/*/desk/search"),

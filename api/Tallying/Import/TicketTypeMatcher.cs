@@ -12,6 +12,7 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
     /// <summary>The number of labels that are asked about. Further ones get a type of their name.</summary>
     private const int MaxQuestions = EntryRules.MaxTypes;
 
+    private readonly TypeDays _typeDays = new(rules);
     private readonly Dictionary<string, TicketType?> _typesByLabel = new(StringComparer.Ordinal);
     private readonly HashSet<string> _labelsWithoutTicket = new(StringComparer.Ordinal);
 
@@ -33,7 +34,7 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
             ];
             if (match is null)
             {
-                choices.Insert(0, new ImportChoice(Create, Translatable("Create this ticket type")));
+                choices.Insert(0, new ImportChoice(Create, DescribeCreation(label)));
             }
 
             // Some shops list a waiting list as a product.
@@ -67,8 +68,7 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
 
         if (!_typesByLabel.TryGetValue(label, out var type))
         {
-            var name = TextRules.IsValidName(label) ? label.Trim() : null;
-            type = RuleIds.FindType(rules, label) ?? new TicketType(RuleIds.FromName(label), name);
+            type = RuleIds.FindType(rules, label) ?? CreateType(label);
             _typesByLabel.Add(label, type);
         }
 
@@ -80,6 +80,14 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
         [.. types.DistinctBy(type => type.Id).Where(IsMissing).Take(EntryRules.MaxTypes - rules.Types.Length)];
 
     public bool IsMissing(TicketType type) => rules.FindType(type.Id) is null;
+
+    private TicketType CreateType(string label) =>
+        _typeDays.Complete(new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null));
+
+    private LocalizableText DescribeCreation(string label) =>
+        CreateType(label).Windows is null
+            ? Translatable("Create this ticket type")
+            : Translatable("Create it, valid only on the days in its name");
 
     private void Apply(string label, string answer)
     {

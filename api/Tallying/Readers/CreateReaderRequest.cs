@@ -2,7 +2,10 @@ namespace Actors.Api.Tallying;
 
 /// <summary>The request to create a reader.</summary>
 /// <param name="Gate">The gate under which the reader's scans are totalled.</param>
-/// <param name="Direction"><c>entry</c> (the default), <c>exit</c> or <c>both</c>.</param>
+/// <param name="Direction">
+/// <c>entry</c>, <c>exit</c> or <c>both</c>. Default: <c>both</c> if the zone allows re-entry after a check-out or has
+/// a capacity, and otherwise <c>entry</c>.
+/// </param>
 /// <param name="Zone">The ID of an existing zone. Default: <c>main</c>.</param>
 /// <param name="Supervisor">Whether the reader may override refusals. Default: false.</param>
 /// <param name="WalkIns">Whether the reader may add walk-ins. Default: false.</param>

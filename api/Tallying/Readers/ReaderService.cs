@@ -30,8 +30,7 @@ public sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
+        var lines = await ListAllAsync(caller, slug, cancellationToken);
         return lines.Page(
             query,
             line => $"{line.Name} {line.Gate}",
@@ -39,6 +38,16 @@ public sealed class ReaderService(
             ("lastSeen", line => line.LastSeen),
             ("scans", line => line.Scans)
         );
+    }
+
+    internal async Task<IReadOnlyList<ReaderLine>> ListAllAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        return await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
     }
 
     /// <summary>Returns one item of the list of readers, or null if no reader has this public ID.</summary>
@@ -49,9 +58,8 @@ public sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        var lines = await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
-        return lines.Find(line => line.Id == readerId);
+        var lines = await ListAllAsync(caller, slug, cancellationToken);
+        return lines.FirstOrDefault(line => line.Id == readerId);
     }
 
     public async Task<ReaderLine> GetReaderAsync(
@@ -170,6 +178,12 @@ public sealed class ReaderService(
         }
 
         var change = await ParseChangeAsync(request.ToChange(), defaults);
+        if (request.Direction is null)
+        {
+            var direction = DirectionRules.GetDefault(await rules.GetCurrentAsync(slug), change.Zone ?? Zone.MainId);
+            change = change with { Direction = direction };
+        }
+
         CampaignHint.Set(id, slug);
         var status = await grains.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
         if (TallyProblems.FromStatus(status) is { } problem)

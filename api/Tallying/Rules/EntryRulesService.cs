@@ -81,19 +81,30 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
             return await ChangeAsync(slug, new EntryRulesChange(TypesToRemove: [id]));
         });
 
+    /// <summary>Sets the days of several ticket types as one change.</summary>
+    public Task<EntryRules> SetTypeDaysAsync(Caller caller, string slug, IReadOnlyList<TypeDaysRow> rows) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            var types = rows.Select(row => row.ToType(rules, rules.Zones[0].DayEnds));
+            return await ChangeAsync(slug, new EntryRulesChange(Types: [.. types]));
+        });
+
     /// <summary>Applies a preset as one change.</summary>
     /// <param name="entries">The number of entries of a multi-entry pass, or null for the default.</param>
     /// <param name="language">The language in which new zones and ticket types are named.</param>
+    /// <param name="days">The days of the ticket types, or null to take them from their names.</param>
     public Task<EntryRules> ApplyPresetAsync(
         Caller caller,
         string slug,
         string presetId,
         int? entries,
-        Language language
+        Language language,
+        IReadOnlyList<TypeDaysRow>? days = null
     ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, presetId, async () =>
         {
             var rules = await ReadAsync(slug);
-            return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId));
+            return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId, days));
         });
 
     /// <exception cref="ProblemException">The zone does not exist.</exception>
@@ -108,8 +119,12 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
             throw new ProblemException(TallyProblems.CampaignUnknown);
         }
 
-        // The campaign's capacity applies if the main zone has none.
-        var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        return WithCapacity((await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent(), campaign);
+    }
+
+    /// <summary>Gives the main zone the campaign's capacity, if it has none of its own.</summary>
+    public static EntryRules WithCapacity(EntryRules rules, CampaignInfo campaign)
+    {
         var main = rules.Zones[0];
         return rules with
         {

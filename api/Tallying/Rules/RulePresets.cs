@@ -37,7 +37,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             Describe(
                 SeveralDays,
                 language.L("Several days"),
-                language.L("A ticket type for each day, and a check-out every night. For a conference or a festival.")
+                language.L("Days for each ticket type, and a check-out every night. For a conference or a festival.")
             ),
             Describe(
                 Zones,
@@ -47,7 +47,9 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             Describe(
                 Passes,
                 language.L("Cards and season passes"),
-                language.L("A card that can be topped up beside a season pass, without check-outs. For a pool or a gym.")
+                language.L(
+                    "A card that can be topped up beside a season pass, without check-outs. For a pool or a gym."
+                )
             ),
             Describe(
                 MultiEntry,
@@ -57,16 +59,34 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
         ];
 
     /// <exception cref="ProblemException">The preset does not exist, or cannot be applied to this campaign.</exception>
-    public EntryRulesChange CreateChange(string id) =>
+    public EntryRulesChange CreateChange(string id, IReadOnlyList<TypeDaysRow>? days = null) =>
         id switch
         {
             SingleEntrance => new(Zones: [CreateSingleEntrance()]),
-            SeveralDays => CreateSeveralDays(),
+            SeveralDays => CreateSeveralDays(days ?? SuggestDays()),
             Zones => CreateZones(),
             Passes => new PassPreset(rules, Entries, language).CreateChange(),
             MultiEntry => new(Zones: [CreateMultiEntry()]),
             _ => throw new ProblemException(EntryRulesProblems.PresetUnknown),
         };
+
+    /// <summary>Suggests days for the event's ticket types. An event without types gets one for each day.</summary>
+    public TypeDaysRow[] SuggestDays()
+    {
+        var rows = TypeDaysRow.Suggest(rules, rules.Types);
+        if (!rules.Types.All(type => DayNames.IsNumbered(type.Name ?? type.Id)))
+        {
+            return rows;
+        }
+
+        var added = new TypeDays(rules)
+            .Days.Select(
+                (day, index) =>
+                    new TypeDaysRow(GetOrCreateType($"day-{index + 1}", Translatable("Day {number}", index + 1)), [day])
+            )
+            .Where(row => rules.FindType(row.Type.Id) is null && !rows.Any(known => known.Days.Overlaps(row.Days)));
+        return [.. rows, .. added];
+    }
 
     private PresetView Describe(string id, string name, string description)
     {
@@ -102,19 +122,14 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
         return new PresetView(id, name, description, [.. changes], Problem: null);
     }
 
-    private bool HasSeveralDays() => EventDays.List(rules.Event).Length > 1;
+    private bool HasSeveralDays() => new TypeDays(rules).Days.Length > 1;
 
     private Zone CreateSingleEntrance() =>
         new(Zone.MainId, MainZone.Name, Capacity: MainZone.Capacity, RefuseWhenFull: MainZone.RefuseWhenFull);
 
-    private Zone CreateMultiEntry() =>
-        MainZone with
-        {
-            Policy = EntryPolicy.Limited,
-            Max = Entries,
-        };
+    private Zone CreateMultiEntry() => MainZone with { Policy = EntryPolicy.Limited, Max = Entries };
 
-    private EntryRulesChange CreateSeveralDays()
+    private EntryRulesChange CreateSeveralDays(IReadOnlyList<TypeDaysRow> days)
     {
         if (!HasSeveralDays())
         {
@@ -122,15 +137,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
         }
 
         var zones = rules.Zones.Select(zone => zone with { DayEnds = NightlyCheckOut, CheckOut = true });
-        var types = EventDays
-            .List(rules.Event)
-            .Select(
-                (day, index) =>
-                    GetOrCreateType($"day-{index + 1}", Translatable("Day {number}", index + 1)) with
-                    {
-                        Windows = [ZoneDays.GetPeriod(rules.Event, NightlyCheckOut, day)],
-                    }
-            );
+        var types = days.Select(row => row.ToType(rules, NightlyCheckOut));
         return new EntryRulesChange(Zones: [.. zones], Types: [.. types]);
     }
 

@@ -5,6 +5,15 @@ public static class DirectionRules
 {
     private const int MaxPastDirections = 32;
 
+    /// <summary>Returns the direction of a new reader. It checks out only if its zone's rules depend on that.</summary>
+    public static ReaderDirection GetDefault(EntryRules rules, string zoneId)
+    {
+        var needsCheckOut =
+            rules.GetZone(zoneId) is { Policy: EntryPolicy.AfterExit } or { Capacity: not null }
+            || (zoneId == Zone.MainId && rules.Types.Any(type => type.Policy == EntryPolicy.AfterExit));
+        return needsCheckOut ? ReaderDirection.Both : ReaderDirection.Entry;
+    }
+
     /// <summary>
     /// Returns whether the reader was set to accept this type of scan (entry or exit) at the given time.
     /// </summary>

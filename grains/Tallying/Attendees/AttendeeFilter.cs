@@ -24,6 +24,9 @@ public sealed record AttendeeFilter(
     /// <summary>The whole email address or ticket number that the attendees in a list must have, or null.</summary>
     public string? EmailOrReference { get; init; }
 
+    /// <summary>The tickets of a readiness finding, or null for all.</summary>
+    public TicketSelection? Selection { get; init; }
+
     internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
 
     /// <summary>Returns the period that the filter covers in a zone.</summary>
@@ -36,6 +39,12 @@ public sealed record AttendeeFilter(
     /// </summary>
     internal TimeWindow GetElapsedPeriod(Zone zone)
     {
+        // Another zone's day can begin at midnight, while the main zone is still on the day before.
+        if (Day > ZoneDays.GetDay(Rules, Rules.Zones[0], Now))
+        {
+            return new TimeWindow(Now, Now);
+        }
+
         var details = Rules.Event;
         var start = Entitlements.Always.From;
         if ((details.StartDate ?? details.EndDate) is { } first)

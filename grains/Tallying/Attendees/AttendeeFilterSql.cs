@@ -18,6 +18,7 @@ internal sealed class AttendeeFilterSql
 
     private readonly AttendeeFilter _filter;
     private readonly string _isEntitled;
+    private readonly string _isSelected;
     private readonly string _wasEntitled;
 
     /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
@@ -36,6 +37,9 @@ internal sealed class AttendeeFilterSql
         _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
         _wasEntitled = CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod);
         _entryCondition = CreateEntryCondition();
+        _isSelected = filter.Selection is { } selection
+            ? ReadinessStore.CreateCondition(tables, selection, Parameters)
+            : "1 = 1";
     }
 
     public Dictionary<string, object> Parameters { get; }
@@ -43,7 +47,7 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition for the whole filter.</summary>
     public string Where => $"{CampaignAndType} AND {StatusCondition}";
 
-    public string CampaignAndType => GetCampaignAndTypeCondition("a");
+    public string CampaignAndType => $"{GetCampaignAndTypeCondition("a")} AND {_isSelected}";
 
     public string Status =>
         $"""

@@ -41,7 +41,7 @@ internal static class Entitlements
     }
 
     /// <param name="limits">The allowed times, or null for no limit.</param>
-    private static IEnumerable<TimeWindow> Intersect(IEnumerable<TimeWindow> windows, TimeWindow[]? limits) =>
+    public static IEnumerable<TimeWindow> Intersect(IEnumerable<TimeWindow> windows, TimeWindow[]? limits) =>
         limits is null
             ? windows
             : windows.SelectMany(_ => limits, GetOverlap).Where(overlap => overlap.From < overlap.Until);

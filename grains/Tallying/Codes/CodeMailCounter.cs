@@ -13,7 +13,8 @@ public sealed class CodeMailCounter(Tables tables)
         "FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate "
         + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
 
-    private static readonly string s_stateSql =
+    /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
+    internal static readonly string StateSql =
         $"CASE WHEN {OutboxSql.IsCurrentAddress} THEN m.state "
         + $"WHEN {OutboxSql.HasAddress} THEN {Unsent} ELSE {NoAddress} END";
 
@@ -41,7 +42,7 @@ public sealed class CodeMailCounter(Tables tables)
         }
 
         var groups = await tables.ListAsync<CountRow>(
-            $"SELECT {s_stateSql} AS state, {TimesColumns}, count(*) AS count {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5",
+            $"SELECT {StateSql} AS state, {TimesColumns}, count(*) AS count {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5",
             new { campaign },
             cancellationToken
         );
@@ -83,11 +84,15 @@ public sealed class CodeMailCounter(Tables tables)
     )
     {
         var written = await tables.ListAsync<WrittenRow>(
-            $"SELECT m.certificate, m.mail, m.recipient, {TimesColumns} {FromTicketsSql} AND {s_stateSql} IN (1, 2)",
+            $"SELECT m.certificate, m.mail, m.recipient, {TimesColumns} {FromTicketsSql} AND {StateSql} IN (1, 2)",
             new { campaign },
             cancellationToken
         );
-        return [.. SelectOutdated(written, rules).Select(row => new OutdatedTicket(row.Certificate, row.Mail, row.Recipient))];
+        return
+        [
+            .. SelectOutdated(written, rules)
+                .Select(row => new OutdatedTicket(row.Certificate, row.Mail, row.Recipient)),
+        ];
     }
 
     private static IEnumerable<T> SelectOutdated<T>(IEnumerable<T> rows, EntryRules rules)
@@ -102,7 +107,7 @@ public sealed class CodeMailCounter(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT {AddressRow.Columns} {FromTicketsSql} AND {s_stateSql} = @state",
+            $"SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state",
             new { campaign, state },
             (AddressRow row) => Recipients.GetKey(row.GetAddress()),
             cancellationToken

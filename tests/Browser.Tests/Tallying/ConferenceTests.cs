@@ -218,7 +218,8 @@ public sealed class ConferenceTests
             ["Staff", "27", "0", "27"],
             ["VIP", "47", "0", "47"],
         ];
-        await Expect(desk.MainContent.Locator("#attendance tr:not(.total) td")).ToHaveTextAsync(attendance.SelectMany(row => row));
+        await Expect(desk.MainContent.Locator("#attendance tr:not(.total) td"))
+            .ToHaveTextAsync(attendance.SelectMany(row => row));
         await CheckAppearanceAsync(desk, "conference-reports");
 
         await desk.ClickAsync("Live");

@@ -52,6 +52,40 @@ public sealed class RulePresetsTests
         Assert.NotNull(rules.Types[0].Windows);
     }
 
+    [Fact]
+    public void SeveralDays_WithExistingTypes_GivesThemTheirDaysAndKeepsEverythingElse()
+    {
+        var noon = new DateTimeOffset(2027, 3, 27, 12, 0, 0, TimeSpan.Zero);
+        TimeWindow[] lunch = [new(noon, noon.AddHours(2))];
+        var before = s_weekend with
+        {
+            Types =
+            [
+                new("a", "Sunday", Policy: EntryPolicy.Once),
+                new("b", "Saturday lunch", Windows: lunch),
+                new("c"),
+            ],
+        };
+
+        var rules = Apply(before, RulePresets.SeveralDays);
+
+        Assert.Equal(["a", "b", "c"], rules.Types.Select(type => type.Id));
+        Assert.Equal(s_weekend.Event.EndDate, EventDays.FindDay(Assert.Single(rules.Types[0].Windows!), rules));
+        Assert.Equal(EntryPolicy.Once, rules.Types[0].Policy);
+        Assert.Equal(lunch, rules.Types[1].Windows);
+        Assert.Null(rules.Types[2].Windows);
+    }
+
+    [Fact]
+    public void Assign_AllDaysToATypeNamedLikeOne_IsNotSuggestedAwayAgain()
+    {
+        var days = new TypeDays(s_weekend);
+
+        var type = days.Assign(new TicketType("club", "Sunday club"), days.Days, TimeOnly.MinValue);
+
+        Assert.Equal(2, days.Suggest(type).Length);
+    }
+
     [Theory]
     [InlineData(RulePresets.SingleEntrance)]
     [InlineData(RulePresets.SeveralDays)]

@@ -27,6 +27,7 @@ public sealed class SampleEventTests : IAsyncLifetime
         Assert.Equal(first.Path, second.Path);
         Assert.Equal(slug, (string?)(await _host.PostAsync("/api/sample-campaign", new { }))["slug"]);
         Assert.Equal(4, (await _host.ListItemsAsync($"/api/campaigns/{slug}/readers")).Count);
+        Assert.Empty(await _host.ListItemsAsync($"/api/campaigns/{slug}/readiness"));
         await using var home = await _host.OpenPageAsync("/console");
         Assert.Equal(["Sample conference"], home.GetTexts(".hero h2"));
         Assert.DoesNotContain("Create your first event", home.GetTexts(".setup li.good strong"));

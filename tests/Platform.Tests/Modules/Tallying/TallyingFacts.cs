@@ -73,6 +73,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /api/campaigns/{slug}/mails
             tally.write               POST   /api/campaigns/{slug}/mails/{certificateId}
             tally.read                GET    /api/campaigns/{slug}/metadata-names
+            tally.read                GET    /api/campaigns/{slug}/readiness
             tally.read                GET    /api/campaigns/{slug}/presets
             tally.admin               POST   /api/campaigns/{slug}/presets/{presetId}
             tally.read                GET    /api/campaigns/{slug}/readers

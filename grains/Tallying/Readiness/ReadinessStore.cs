@@ -1,0 +1,132 @@
+namespace Actors.Tallying;
+
+/// <summary>Reads the tickets for the readiness check.</summary>
+/// <remarks>It reads the certificates, because the attendee list lags behind just after an import.</remarks>
+public sealed class ReadinessStore(Tables tables)
+{
+    private const string TicketsSql =
+        "tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate";
+
+    /// <summary>An attendee who has another shop's barcode, or has already been at the door, needs no email.</summary>
+    private const string NeedsMailSql =
+        "c.barcodes IS NULL AND NOT EXISTS (SELECT 1 FROM tally_event e "
+        + "WHERE e.certificate = c.certificate AND e.passage IS NOT NULL AND e.related_event IS NULL)";
+
+    private static readonly string s_classColumns =
+        "coalesce(c.validity_start, 0) AS valid_from, "
+        + $"coalesce(c.validity_end, {ColumnTypes.ToTicks(Entitlements.Always.Until)}) AS valid_until";
+
+    /// <summary>Returns a number that changes with any of the campaign's certificates, but not with scans.</summary>
+    public ValueTask<long> GetVersionAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<long>(
+            "SELECT coalesce(max(change), 0) FROM tally_certificate WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
+    public async Task<IReadOnlyList<TicketClass>> ListClassesAsync(
+        string campaign,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.ListAsync<TicketClass>(
+            $"""
+            SELECT c.ticket_type AS type, {s_classColumns}, count(*) AS count FROM tally_certificate c
+            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql} GROUP BY 1, 2, 3
+            """,
+            new { campaign },
+            cancellationToken
+        );
+
+    /// <summary>Selects the tickets that have a guessable barcode.</summary>
+    public Task<TicketSelection> SelectGuessableAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        SelectAsync(
+            campaign,
+            "EXISTS (SELECT 1 FROM tally_barcode b WHERE b.certificate = c.certificate AND b.is_guessable)",
+            now,
+            cancellationToken
+        );
+
+    public Task<TicketSelection> SelectUnsentAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        SelectAsync(
+            campaign,
+            $"{NeedsMailSql} AND {CodeMailCounter.StateSql} = {CodeMailStore.CancelledState}",
+            now,
+            cancellationToken
+        );
+
+    public Task<TicketSelection> SelectUndeliveredAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        SelectAsync(
+            campaign,
+            $"{NeedsMailSql} AND {CodeMailCounter.StateSql} = {(int)MailState.Failed}",
+            now,
+            cancellationToken
+        );
+
+    /// <summary>Returns the condition that the attendee <c>a</c> is selected, and adds its parameters.</summary>
+    internal static string CreateCondition(
+        Tables tables,
+        TicketSelection selection,
+        Dictionary<string, object> parameters
+    )
+    {
+        var condition = $"""
+            EXISTS (SELECT 1 FROM {TicketsSql}
+              WHERE c.certificate = a.certificate AND {HolderStore.CanBeIssuedSql} AND {selection.Condition})
+            """;
+        if (selection.Ids is { } ids)
+        {
+            parameters["selected"] = ColumnTypes.ToJson(ids.Select(id => new { Chosen = id }));
+            condition += $" AND a.certificate IN (SELECT chosen FROM {tables.JsonRowsSql("@selected", "chosen uuid")})";
+        }
+
+        if (selection.Classes is not { } classes)
+        {
+            return condition;
+        }
+
+        parameters["classes"] = ColumnTypes.ToJson(
+            classes.Select(tickets => new
+            {
+                Kind = tickets.Type ?? "",
+                Starts = ColumnTypes.ToTicks(tickets.ValidFrom),
+                Ends = ColumnTypes.ToTicks(tickets.ValidUntil),
+            })
+        );
+        return $"""
+            (coalesce(a.ticket_type, ''), a.valid_from, a.valid_until) IN (
+              SELECT kind, starts, ends FROM {tables.JsonRowsSql("@classes", "kind text, starts bigint, ends bigint")})
+            AND {condition}
+            """;
+    }
+
+    private async Task<TicketSelection> SelectAsync(
+        string campaign,
+        string condition,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var unexpired = $"(c.validity_end IS NULL OR c.validity_end > @now) AND {condition}";
+        var count = await tables.FindAsync<long>(
+            $"""
+            SELECT count(*) FROM {TicketsSql}
+            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql} AND {unexpired}
+            """,
+            new { campaign, now = ColumnTypes.ToTicks(now) },
+            cancellationToken
+        );
+        return new TicketSelection((int)count) { Condition = unexpired };
+    }
+}

@@ -1,0 +1,10 @@
+namespace Actors.Tallying;
+
+/// <summary>The console forms that resolve findings.</summary>
+public enum RemedyForm
+{
+    None,
+    Zone,
+    TypeDays,
+    CheckOut,
+}

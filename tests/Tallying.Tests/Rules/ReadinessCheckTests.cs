@@ -1,0 +1,163 @@
+namespace Actors.Tallying.Tests.Rules;
+
+/// <summary>Each test starts from a correct festival, from Wednesday 16 to Friday 18 June, and changes one thing.</summary>
+public sealed class ReadinessCheckTests
+{
+    private static readonly EventDetails s_dates = new("UTC", new(2027, 6, 16), new(2027, 6, 18));
+    private static readonly ReaderFacts s_door = new(Guid.Empty, "Door", Zone.MainId, ReaderDirection.Both, Tally: true, ValidityStart: null, ValidityEnd: null, WasOpened: true, HasScanned: false);
+
+    private readonly List<Zone> _rooms = [];
+    private EventDetails _event = s_dates;
+    private Zone _main = new(Zone.MainId, DayEnds: new(4, 0), CheckOut: true);
+    private List<TicketType> _types = [new("first", Windows: [Day(16)]), new("last", Windows: [Day(18)]), new("pass")];
+    private List<TicketClass> _tickets = [Tickets("first", 100), Tickets("last", 48), Tickets("pass", 20)];
+    private List<ReaderFacts> _readers = [s_door];
+    private DateTimeOffset _now = At(2, 12);
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(18)]
+    public void Run_CorrectEventBeforeOrWhileItRuns_FindsNothing(int today)
+    {
+        _now = At(today, 12);
+        _types.Add(new("crew", Windows: [Day(15), Day(16), Day(17), Day(18)]));
+        _types.Add(new("night", Windows: [new(At(19, 0), At(19, 4))]));
+        _types.Add(new("any", Policy: EntryPolicy.Once));
+        _tickets.AddRange(Tickets("crew", 5), Tickets("night", 5), Tickets("any", 5));
+        _rooms.Add(new("abandoned", Windows: []));
+
+        Assert.Empty(Run());
+    }
+
+    [Theory]
+    [InlineData(7, 148)]
+    [InlineData(1, 100)]
+    [InlineData(-1, 48)]
+    public void Run_MovedEvent_OffersToMoveTheDayTickets(int days, int tickets)
+    {
+        _event = s_dates with { StartDate = new(2027, 6, 16 + days), EndDate = new(2027, 6, 18 + days) };
+
+        var finding = Assert.Single(Run());
+
+        Assert.Equal($"{tickets} tickets cannot enter on any day.", finding.Message);
+        Assert.Equal("Move their days", finding.Remedy.Label);
+    }
+
+    [Fact]
+    public void Run_WrongDatesWithoutAMove_OffersToCorrectThem()
+    {
+        _types[0] = new("first", Windows: [Day(15), Day(16)]);
+        _tickets.Add(new("pass", At(1, 0), At(16, 2), 3));
+
+        Assert.Equal(["validity_outside_event 3", "type_partly_outside_event 100"], Summarise());
+        Assert.Equal(["Change their validity", "Choose their days"], Run().Select(finding => finding.Remedy.Label));
+    }
+
+    [Theory]
+    [InlineData("jeudi", "type_named_like_day 7")]
+    [InlineData("frist", "type_unknown 7")]
+    [InlineData(null, "type_missing 7")]
+    public void Run_TicketsThatEscapeTheDays_AreReported(string? type, string expected)
+    {
+        _tickets.Add(Tickets(type, 7));
+
+        Assert.Equal([expected], Summarise());
+    }
+
+    [Fact]
+    public void Run_MainZoneThatDoesNotSuitTheTickets_CountsThoseConcerned()
+    {
+        var main = _main;
+
+        Assert.Equal(["type_not_admitted 20"], With(main with { Types = ["first", "last"] }));
+        Assert.Equal(["entrance_never_open 168", "zone_closed.main"], With(main with { Windows = [] }));
+        Assert.Equal(["entrance_never_open 48", "entrance_closed_on_day 20"], With(main with { Windows = [Day(16)] }));
+        Assert.Equal(["too_few_entries 20"], With(main with { Policy = EntryPolicy.Once }));
+        Assert.Equal(["no_nightly_check_out.main 20"], With(main with { CheckOut = false, DayEnds = default }));
+        Assert.Equal(["capacity_too_low.main 120"], With(main with { Capacity = 119, RefuseWhenFull = true }));
+        Assert.Empty(With(main with { Capacity = 120, RefuseWhenFull = true }));
+
+        string[] With(Zone zone)
+        {
+            _main = zone;
+            return Summarise();
+        }
+    }
+
+    [Fact]
+    public void Run_ReadersThatCannotDoTheJob_AreReported()
+    {
+        Assert.Equal(["zone_without_reader.main"], With(s_door with { ValidityEnd = _now }));
+        Assert.Equal(["readers_not_valid.main"], With(s_door with { ValidityEnd = At(18, 0) }));
+        Assert.Equal(["readers_not_valid.main"], With(s_door with { ValidityStart = At(17, 0) }));
+        Assert.Equal(["reader_outside_event.main"], With(s_door, s_door with { ValidityEnd = At(9, 0) }));
+        Assert.Equal(["readers_not_tallying.main"], With(s_door with { Tally = false }));
+        Assert.Equal(["readers_exit_only.main"], With(s_door with { Direction = ReaderDirection.Exit }));
+        Assert.Equal(["reentry_needs_check_out.main 168"], With(s_door with { Direction = ReaderDirection.Entry }));
+        Assert.Equal(["readers_never_opened.main"], With(s_door, s_door with { WasOpened = false }));
+        Assert.Empty(With(s_door with { ValidityStart = At(16, 8), WasOpened = false }));
+
+        string[] With(params ReaderFacts[] readers)
+        {
+            _readers = [.. readers];
+            return Summarise();
+        }
+    }
+
+    [Fact]
+    public void Run_RoomsThatDoNotSuitTheTickets_AreReported()
+    {
+        _rooms.Add(new("vip", Policy: EntryPolicy.Unlimited, Types: ["vip"]));
+        _rooms.Add(new("gala", Policy: EntryPolicy.Once, Types: ["first", "pass"], Windows: [Day(18)]));
+        _rooms.Add(new("bar", Policy: EntryPolicy.Unlimited, Capacity: 30, RefuseWhenFull: true));
+        _readers.AddRange(_rooms.Select(room => s_door with { Zone = room.Id, Direction = ReaderDirection.Entry }));
+
+        Assert.Equal(["zone_admits_no_ticket.vip", "zone_never_open.gala 100", "capacity_needs_check_out.bar"], Summarise());
+    }
+
+    [Fact]
+    public void Run_DayAddedToTheEventButNotToItsPass_IsReported()
+    {
+        _types[2] = new("pass", Windows: [Day(16), Day(17), Day(18)]);
+        _event = s_dates with { EndDate = new(2027, 6, 19) };
+
+        Assert.Equal(["day_without_tickets"], Summarise());
+    }
+
+    [Fact]
+    public void Run_EveningTalk_ReportsOnlyTicketsThatEndLongBeforeIt()
+    {
+        _event = s_dates with { EndDate = null, StartTime = new(19, 30), EndTime = new(1, 0) };
+        _main = new(Zone.MainId, Windows: [new(At(16, 18), At(16, 19))]);
+        _tickets = [Tickets(type: null, 50), new(Type: null, At(16, 14), At(16, 16), 2)];
+
+        Assert.Equal(["validity_outside_event 2"], Summarise());
+    }
+
+    [Fact]
+    public void Run_UndatedPoolWithExpiredPasses_FindsNothing()
+    {
+        _event = new("UTC");
+        _now = At(25, 12);
+        _main = _main with { Capacity = 10, RefuseWhenFull = true };
+        _types = [new("card", Policy: EntryPolicy.Limited, Max: 10), new("spring", Windows: [Day(3)])];
+        _tickets = [Tickets("card", 90), Tickets("spring", 9), new("withdrawn", At(1, 0), At(3, 0), 4)];
+
+        Assert.Empty(Run());
+    }
+
+    private static DateTimeOffset At(int day, int hour) => new(2027, 6, day, hour, 0, 0, TimeSpan.Zero);
+
+    private static TimeWindow Day(int day) => new(At(day, 4), At(day + 1, 4));
+
+    private static TicketClass Tickets(string? type, int count) => new(type, DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue, count);
+
+    private string[] Summarise() => [.. Run().Select(finding => $"{finding.Id} {finding.Tickets?.Count}".TrimEnd())];
+
+    private IReadOnlyList<ReadinessFinding> Run()
+    {
+        var first = new EntryRules(At(1, 0), s_dates, [_main, .. _rooms], [.. _types]);
+        var history = new EntryRulesHistory(2, [first, first with { From = At(2, 0), Event = _event }], 1);
+        return ReadinessCheck.Run(new AdmissionForecast(history, _tickets, _now), _readers, Language.English);
+    }
+}
