@@ -83,6 +83,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<ReadinessService>();
         services.AddSingleton<IReadinessSource, DoorReadiness>();
+        services.AddSingleton<IReadinessSource, PassReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();
         services.AddSingleton<IReadinessSource, MailReadiness>();
         services.AddSingleton<BulkValidityService>();

@@ -9,10 +9,16 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
 
     [GeneratedRegex(
         @"\b(?<entries>[1-9][0-9]{0,2})[\s-]*(entr|visit|swim|session|s[eé]ance|passage|bain|er\b)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1_000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1_000
+    )]
     private static partial Regex CardName { get; }
 
-    [GeneratedRegex("season|saison|annu[ae]l|abonn|unlimited|illimit", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1_000)]
+    [GeneratedRegex(
+        "season|saison|annu[ae]l|abonn|unlimited|illimit",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        matchTimeoutMilliseconds: 1_000
+    )]
     private static partial Regex SeasonPassName { get; }
 
     public EntryRulesChange CreateChange()
@@ -20,7 +26,14 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
         var types = rules.Types.Select(SuggestAllowance).ToList();
         if (!types.Exists(type => type.Max == entries))
         {
-            AddIfUnused(new($"card-{entries}", language.L("{number}-entry card", entries), Policy: EntryPolicy.Limited, Max: entries));
+            AddIfUnused(
+                new(
+                    $"card-{entries}",
+                    language.L("{number}-entry card", entries),
+                    Policy: EntryPolicy.Limited,
+                    Max: entries
+                )
+            );
         }
 
         if (!types.Exists(type => type.Policy == EntryPolicy.Unlimited))
@@ -44,7 +57,7 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
     }
 
     /// <summary>Reads the allowance of an imported type from its name. The preview shows the result.</summary>
-    private static TicketType SuggestAllowance(TicketType type)
+    public static TicketType SuggestAllowance(TicketType type)
     {
         if (type.Policy is not null)
         {

@@ -5,6 +5,7 @@ public enum RemedyForm
 {
     None,
     Zone,
+    TicketType,
     TypeDays,
     CheckOut,
 }

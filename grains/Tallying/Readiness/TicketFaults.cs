@@ -10,7 +10,9 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
     private readonly EventCalendar _calendar = forecast.Calendar;
     private readonly DateOnly[] _remainingDays = forecast.Calendar.GetRemainingDays(forecast.Now);
     private readonly Dictionary<string, DateOnly[]> _namedDays = new(StringComparer.Ordinal);
-    private readonly bool _usesLimitedTypes = forecast.Tickets.Any(tickets => IsLimited(forecast.Rules.FindType(tickets.Type)));
+    private readonly bool _hasDayTickets = forecast.Tickets.Any(tickets =>
+        forecast.Rules.FindType(tickets.Type)?.Windows is not null
+    );
 
     public TicketFault Find(TicketClass tickets)
     {
@@ -37,9 +39,14 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
         return fault == TicketFault.None && type is null ? FindInUndeclared(tickets) : fault;
     }
 
-    private static bool IsLimited(TicketType? type) => type is { Windows: not null } or { Policy: not null };
+    private static bool IsLimited(TicketType type) => type is { Windows: not null } or { Policy: not null };
 
-    private TicketFault FindInDays(TicketClass tickets, TicketType? type, TimeWindow[] validity, List<TimeWindow> admissions)
+    private TicketFault FindInDays(
+        TicketClass tickets,
+        TicketType? type,
+        TimeWindow[] validity,
+        List<TimeWindow> admissions
+    )
     {
         var hasChosenDays = type?.Windows is not null;
         if (_calendar.IsDisplaced(validity))
@@ -73,7 +80,7 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
         if (tickets.Type is null)
         {
             var hasOwnLimit = !EventDays.IsUnlimited(tickets.ValidUntil);
-            return _usesLimitedTypes && !hasOwnLimit ? TicketFault.TypeMissing : TicketFault.None;
+            return _hasDayTickets && !hasOwnLimit ? TicketFault.TypeMissing : TicketFault.None;
         }
 
         var isListed = _rules.Zones.Any(zone => zone.Types?.Contains(tickets.Type) is true);

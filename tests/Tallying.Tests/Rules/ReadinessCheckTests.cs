@@ -1,10 +1,22 @@
+using Actors.Api.Tallying;
+
 namespace Actors.Tallying.Tests.Rules;
 
-/// <summary>Each test starts from a correct festival, from Wednesday 16 to Friday 18 June, and changes one thing.</summary>
+/// <summary>Each test starts from a correct festival, from Wednesday 16 to Friday 18 June.</summary>
 public sealed class ReadinessCheckTests
 {
     private static readonly EventDetails s_dates = new("UTC", new(2027, 6, 16), new(2027, 6, 18));
-    private static readonly ReaderFacts s_door = new(Guid.Empty, "Door", Zone.MainId, ReaderDirection.Both, Tally: true, ValidityStart: null, ValidityEnd: null, WasOpened: true, HasScanned: false);
+    private static readonly ReaderFacts s_door = new(
+        Guid.Empty,
+        "Door",
+        Zone.MainId,
+        ReaderDirection.Both,
+        Tally: true,
+        ValidityStart: null,
+        ValidityEnd: null,
+        WasOpened: true,
+        HasScanned: false
+    );
 
     private readonly List<Zone> _rooms = [];
     private EventDetails _event = s_dates;
@@ -112,7 +124,10 @@ public sealed class ReadinessCheckTests
         _rooms.Add(new("bar", Policy: EntryPolicy.Unlimited, Capacity: 30, RefuseWhenFull: true));
         _readers.AddRange(_rooms.Select(room => s_door with { Zone = room.Id, Direction = ReaderDirection.Entry }));
 
-        Assert.Equal(["zone_admits_no_ticket.vip", "zone_never_open.gala 100", "capacity_needs_check_out.bar"], Summarise());
+        Assert.Equal(
+            ["zone_admits_no_ticket.vip", "zone_never_open.gala 100", "capacity_needs_check_out.bar"],
+            Summarise()
+        );
     }
 
     [Fact]
@@ -146,11 +161,32 @@ public sealed class ReadinessCheckTests
         Assert.Empty(Run());
     }
 
+    [Fact]
+    public void Run_SeasonPassUnderTheLimitOfTheCards_IsReported()
+    {
+        _event = new("UTC");
+        _main = _main with { Policy = EntryPolicy.Limited, Max = 10 };
+        _types = [new("card", "10 entries"), new("season"), new("month", ValidFor: new(Months: 1))];
+        _tickets = [Tickets("card", 90), Tickets("season", 9), Tickets("month", 2)];
+
+        Assert.Equal(["type_named_like_pass 9", "pass_without_end 2"], Summarise());
+    }
+
+    [Fact]
+    public void Run_HundredThousandDifferentValidities_IsOneFinding()
+    {
+        var ends = Enumerable.Range(1, 100_000).Select(minutes => At(16, 7).AddMinutes(minutes));
+        _tickets = [.. ends.Select(end => new TicketClass("pass", At(1, 0), end, 1))];
+
+        Assert.Equal(["validity_outside_event 60"], Summarise());
+    }
+
     private static DateTimeOffset At(int day, int hour) => new(2027, 6, day, hour, 0, 0, TimeSpan.Zero);
 
     private static TimeWindow Day(int day) => new(At(day, 4), At(day + 1, 4));
 
-    private static TicketClass Tickets(string? type, int count) => new(type, DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue, count);
+    private static TicketClass Tickets(string? type, int count) =>
+        new(type, DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue, count);
 
     private string[] Summarise() => [.. Run().Select(finding => $"{finding.Id} {finding.Tickets?.Count}".TrimEnd())];
 
@@ -158,6 +194,11 @@ public sealed class ReadinessCheckTests
     {
         var first = new EntryRules(At(1, 0), s_dates, [_main, .. _rooms], [.. _types]);
         var history = new EntryRulesHistory(2, [first, first with { From = At(2, 0), Event = _event }], 1);
-        return ReadinessCheck.Run(new AdmissionForecast(history, _tickets, _now), _readers, Language.English);
+        var forecast = new AdmissionForecast(history, _tickets, _now);
+        return
+        [
+            .. ReadinessCheck.Run(forecast, _readers, Language.English),
+            .. PassReadiness.Check(forecast, Language.English),
+        ];
     }
 }
