@@ -8,6 +8,11 @@ public static class TallyProblems
         404,
         Translatable("This event does not exist.")
     );
+    public static readonly Problem NoRecipients = new(
+        "no_recipients",
+        409,
+        Translatable("None of these attendees has a valid ticket and an email address.")
+    );
     public static readonly Problem CampaignExists = new(
         "campaign_exists",
         409,

@@ -39,7 +39,10 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BadgeService>();
         services.AddSingleton<CodeService>();
         services.AddSingleton<TicketLookup>();
-        services.AddSingleton<TicketMessageService>();
+        services.AddSingleton<SampleMailService>();
+        services.AddSingleton<AudienceService>();
+        services.AddSingleton<AttendeeMessageService>();
+        services.AddSingleton<MessageMailSender>();
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();
         services.AddSingleton<TicketMailSender>();
@@ -49,6 +52,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketFileService>();
         services.AddSingleton<WalletPass>();
         services.AddHostedService<CodeMailer>();
+        services.AddHostedService<MessageMailer>();
         services.AddHostedService<SentTimesConversion>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
@@ -122,6 +126,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapPeopleImport();
         app.MapBadges();
         app.MapCodes();
+        app.MapAttendeeMessages();
         app.MapTickets();
         app.MapTicketFiles();
         app.MapReaders();

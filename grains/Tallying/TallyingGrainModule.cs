@@ -118,6 +118,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SnapshotStore>()
             .AddSingleton<CodeMailCounter>()
             .AddSingleton<CodeMailQueueStore>()
+            .AddSingleton<AttendeeMessageStore>()
+            .AddSingleton<MessageQueueStore>()
             .AddSingleton<CodeMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>

@@ -25,8 +25,10 @@ internal static class CodeEndpoints
             )
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapGet("mailing/plan", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
-                codes.PlanMailingAsync(caller, slug, cancellationToken)
+            .MapGet(
+                "mailing/plan",
+                (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
+                    codes.PlanMailingAsync(caller, slug, cancellationToken)
             )
             .WithName("planMailing")
             .WithSummary("Counts the tickets and the emails that would be sent now.");
@@ -37,25 +39,21 @@ internal static class CodeEndpoints
             .WithDescription("The request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapPut(
-                "mailing/message",
-                (Caller caller, TicketMessageService messages, string slug, TicketMessage body) =>
-                    messages.SaveTicketMessageAsync(caller, slug, body)
+            .MapPut("mailing/message", (Caller caller, CodeService codes, string slug, TicketMessage body) =>
+                codes.SaveTicketMessageAsync(caller, slug, body)
             )
             .WithName("saveTicketMessage")
             .WithSummary("Saves the subject, text and language of the ticket email without sending it.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapPost(
-                "mailing/preview",
-                (Caller caller, TicketMessageService messages, string slug, TicketMessage body) =>
-                    messages.PreviewAsync(caller, slug, body)
+            .MapPost("mailing/preview", (Caller caller, SampleMailService samples, string slug, TicketMessage body) =>
+                samples.PreviewTicketAsync(caller, slug, body)
             )
             .WithName("previewTicketMail")
             .WithSummary("Renders the ticket email with a sample ticket. Nothing is saved or sent.");
         campaign
-            .MapPost("mailing/test", (Caller caller, TicketMessageService messages, string slug, SendTestTicket body) =>
-                messages.SendTestTicketAsync(caller, slug, body)
+            .MapPost("mailing/test", (Caller caller, SampleMailService samples, string slug, SendTestTicket body) =>
+                samples.SendTestTicketAsync(caller, slug, body)
             )
             .WithName("sendTestTicket")
             .WithSummary("Emails a sample ticket, which no reader accepts, to one address.")
@@ -124,8 +122,11 @@ internal static class CodeEndpoints
         return ToAccepted(slug, await codes.ResendCodeAsync(caller, slug, id, body));
     }
 
-    private static async Task<Accepted<MailCountResponse>> SendOutdatedAsync(Caller caller, CodeService codes, string slug) =>
-        ToAccepted(slug, await codes.SendOutdatedAsync(caller, slug));
+    private static async Task<Accepted<MailCountResponse>> SendOutdatedAsync(
+        Caller caller,
+        CodeService codes,
+        string slug
+    ) => ToAccepted(slug, await codes.SendOutdatedAsync(caller, slug));
 
     private static async Task<NoContent> StopAsync(Caller caller, CodeService codes, string slug)
     {

@@ -36,6 +36,16 @@ internal sealed class CodeService(
         );
     }
 
+    /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
+    public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            var template = message.ToTemplate(await AuthorizeAndGetContextAsync(caller, slug), caller.BaseUrl);
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await mails.SaveTemplateAsync(template, CancellationToken.None);
+            return message;
+        });
+
     public async Task<MailingPlan> PlanMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         var context = await AuthorizeAndGetContextAsync(caller, slug);

@@ -172,7 +172,12 @@ internal static class TallyingAuditPhrases
             "GET /qrcode/*/read-metadata/*",
             "read metadata"
         ),
-        new(Translatable("Sent a test email"), "SendTestTicket", "POST /api/campaigns/*/mailing/test"),
+        new(Translatable("Sent a test email"), "SendTestTicket", "TestAttendeeMessage", "POST /api/campaigns/*/mailing/test", "POST /api/campaigns/*/messages/test"),
+        new(Translatable("Wrote to attendees"), "WriteToAttendees", "PUT /api/campaigns/*/messages/*"),
+        new(Translatable("Previewed a message"), "POST /api/campaigns/*/messages/preview"),
+        new(Translatable("Stopped a message"), "StopAttendeeMessage", "POST /api/campaigns/*/messages/*/stop"),
+        new(Translatable("Resumed a message"), "ResumeAttendeeMessage", "POST /api/campaigns/*/messages/*/resume"),
+        new(Translatable("Viewed failed emails"), "ListMessageFailures", "GET /api/campaigns/*/messages/*/failures"),
         new(Translatable("Replaced a signing key"), "RotateKey", "POST /api/campaigns/*/keys"),
         new(Translatable("Erased personal data"), "EraseAttendee", "POST /api/campaigns/*/certificates/*/erasure"),
     ];

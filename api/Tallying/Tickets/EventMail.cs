@@ -9,6 +9,11 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     public Language GetLanguage(CodeMailTemplate template) =>
         Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
 
+    /// <summary>Returns an email with only the organiser's words. It has no code and no link to a ticket.</summary>
+    /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
+    public OutgoingMail CreateMessage(string id, CodeMailTemplate template, TicketBundle bundle) =>
+        Frame(Fill(id, template, bundle), kind: "", bundle, GetLanguage(template));
+
     /// <summary>Returns a plain email with the template's subject and text.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
     public OutgoingMail Fill(string id, CodeMailTemplate template, TicketBundle bundle)

@@ -22,7 +22,7 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
             Rules.Event,
             holder.PersonName with
             {
-                Full = holder.NameOrEmpty,
+                Full = holder.NameOrEmpty is { Length: > 0 } name ? name : holder.Booking?.BuyerName ?? "",
             },
             holder.Company,
             type?.Name ?? holder.Type ?? holder.Category,

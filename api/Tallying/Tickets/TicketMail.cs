@@ -3,18 +3,21 @@ using System.Net;
 namespace Actors.Api.Tallying;
 
 /// <summary>Writes the email that delivers the tickets of one address.</summary>
-internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organisations, TicketPdf pdf, WalletPass wallet)
+internal sealed class TicketMail(
+    EventMail eventMail,
+    OrganisationProvider organisations,
+    TicketPdf pdf,
+    WalletPass wallet
+)
 {
     /// <summary>More tickets are only listed, because mail clients cut long emails. The PDF has all codes.</summary>
     private const int MaxShownTickets = 10;
-
-    public Language GetLanguage(CodeMailTemplate template) => eventMail.GetLanguage(template);
 
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
     public OutgoingMail Create(string id, CodeMailTemplate template, TicketBundle bundle)
     {
         var mail = CreateWithoutPdf(id, template, bundle);
-        var content = pdf.Write(bundle.Tickets, GetLanguage(template));
+        var content = pdf.Write(bundle.Tickets, eventMail.GetLanguage(template));
         var file = new MailAttachment(bundle.Tickets[0].GetFileName("pdf"), "application/pdf", content);
         return mail with { Attachments = mail.Attachments.Add(file) };
     }
@@ -22,9 +25,13 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
     public OutgoingMail CreateWithoutPdf(string id, CodeMailTemplate template, TicketBundle bundle)
     {
-        var language = GetLanguage(template);
+        var language = eventMail.GetLanguage(template);
         var tickets = bundle.Tickets;
-        var mail = eventMail.Fill(id, tickets.Count > 1 ? DefaultCodeMail.ToPlural(template, language) : template, bundle);
+        var mail = eventMail.Fill(
+            id,
+            tickets.Count > 1 ? DefaultCodeMail.ToPlural(template, language) : template,
+            bundle
+        );
         List<Section> sections = [new(mail.Text.TrimEnd(), MailLayout.ConvertToHtml(mail.Text))];
         if (tickets[0].Description is { Length: > 0 } description)
         {
@@ -68,10 +75,13 @@ internal sealed class TicketMail(EventMail eventMail, OrganisationProvider organ
 
     private Section WriteClosing(int ticketCount, bool canReply, Language language)
     {
-        var attached = ticketCount == 1
-            ? language.L("Your ticket is also attached as a PDF.")
-            : language.L("The attached PDF has one page for each ticket, with its QR code.");
-        var text = canReply ? $"{attached} {language.L("If you have a question, just reply to this email.")}" : attached;
+        var attached =
+            ticketCount == 1
+                ? language.L("Your ticket is also attached as a PDF.")
+                : language.L("The attached PDF has one page for each ticket, with its QR code.");
+        var text = canReply
+            ? $"{attached} {language.L("If you have a question, just reply to this email.")}"
+            : attached;
         var colour = organisations.Current.Palette.Light.InkSoft;
         return new(text, $"<p style=\"margin:16px 0 12px;color:{colour}\">{Encode(text)}</p>");
     }

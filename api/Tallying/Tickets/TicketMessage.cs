@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The organiser's part of a ticket email. See <see cref="SendCodes"/> for the placeholders.</summary>
+/// <summary>The organiser's part of an email. See <see cref="SendCodes"/> for the placeholders.</summary>
 /// <param name="Language">
 /// The language of the rest of the email and of the PDF, such as <c>de</c>, or null for the installation's language.
 /// </param>
@@ -20,6 +20,8 @@ public sealed record TicketMessage(
     [property: StringLength(20)] string? Language = null
 )
 {
+    internal bool IsIncomplete => string.IsNullOrWhiteSpace(Subject) || string.IsNullOrWhiteSpace(Text);
+
     internal static LocalizableText DescribeLanguages() =>
         Translatable(
             "Tickets are available in these languages: {list}.",

@@ -158,7 +158,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         return count;
     }
 
-    /// <summary>Deletes an erased certificate's email. If it is still queued, its other tickets get a new one.</summary>
+    /// <summary>Deletes an erased certificate's email. If it is queued, its other tickets get a new one.</summary>
     internal async Task EraseAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
         const string FromOwnRow = "FROM tally_code_mail WHERE certificate = @certificate AND campaign = @campaign";

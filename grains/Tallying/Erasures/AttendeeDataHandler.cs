@@ -69,7 +69,8 @@ internal sealed class AttendeeDataHandler(
         var distinctRows = rows.SelectMany(group => group)
             .Where(row => ids.Contains(row.Certificate))
             .DistinctBy(row => row.Scan.EventId);
-        return AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position));
+        var messages = await records.ListMessagesAsync(ids, cancellationToken);
+        return AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages);
     }
 
     /// <remarks>

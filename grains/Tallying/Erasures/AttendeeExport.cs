@@ -9,7 +9,8 @@ internal static class AttendeeExport
     /// <param name="rows">The log rows of all these certificates, oldest first.</param>
     public static IReadOnlyList<PersonalDataSection> Create(
         ImmutableArray<AttendeeTicket> tickets,
-        IEnumerable<TallyRow> rows
+        IEnumerable<TallyRow> rows,
+        IEnumerable<ReceivedMessage> messages
     )
     {
         var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
@@ -52,6 +53,7 @@ internal static class AttendeeExport
                 Translatable("Ticket emails"),
                 tickets.Where(ticket => ticket.MailAddress is not null).Select(DescribeMail)
             ),
+            CreateSection("messages", Translatable("Messages"), messages.Select(DescribeMessage)),
         ];
     }
 
@@ -136,6 +138,15 @@ internal static class AttendeeExport
             new("email", Translatable("Email"), ticket.MailAddress),
             new("sent", Translatable("Email sent"), ticket.MailStatus == (int)MailState.Sent),
             new("error", Translatable("Delivery error"), ticket.MailError),
+        ];
+
+    private static PersonalDataField[] DescribeMessage(ReceivedMessage message) =>
+        [
+            new("time", Translatable("When"), message.CreatedAt),
+            new("subject", Translatable("Subject"), message.Subject),
+            new("email", Translatable("Email"), message.Address),
+            new("sent", Translatable("Email sent"), message.IsSent),
+            new("error", Translatable("Delivery error"), message.Error),
         ];
 
     private static string FormatName(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());

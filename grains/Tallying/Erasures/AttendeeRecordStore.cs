@@ -89,6 +89,19 @@ public sealed class AttendeeRecordStore(Tables tables)
         ];
     }
 
+    /// <summary>Returns the messages that were written to the holder of some certificates, oldest first.</summary>
+    internal ValueTask<ImmutableArray<ReceivedMessage>> ListMessagesAsync(IEnumerable<Guid> certificates, CancellationToken cancellationToken) =>
+        tables.ListAsync<ReceivedMessage>(
+            $"""
+            SELECT l.created_at, l.subject, m.address, m.state = {(int)MailState.Sent} AS is_sent, m.error
+            FROM tally_message_mail m JOIN tally_message l ON l.id = m.message
+            WHERE m.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+            ORDER BY l.created_at
+            """,
+            new { ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
     /// <summary>Removes the personal fields from the attendee list.</summary>
     public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {

@@ -6,7 +6,12 @@ namespace Actors.Tallying;
 /// stay right. A batch of <see cref="AttendanceIndex"/> that is already running can write the name to the attendee list
 /// again. It is gone for good once <see cref="AttendanceIndex.TryCatchUpAsync"/> has returned true.
 /// </remarks>
-public sealed class CertificateEraser(IGrainFactory grains, AttendeeRecordStore records, CodeMailStore mails)
+public sealed class CertificateEraser(
+    IGrainFactory grains,
+    AttendeeRecordStore records,
+    CodeMailStore mails,
+    MessageQueueStore messages
+)
 {
     /// <summary>
     /// Erases a certificate, but not its replacements. It is idempotent, and does nothing to a certificate of another
@@ -44,6 +49,7 @@ public sealed class CertificateEraser(IGrainFactory grains, AttendeeRecordStore 
 
     private async Task EraseCopiesAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
+        await messages.EraseAsync(campaign, certificate, cancellationToken);
         await mails.EraseAsync(campaign, certificate, cancellationToken);
         await records.EraseFromListsAsync(campaign, certificate, cancellationToken);
     }

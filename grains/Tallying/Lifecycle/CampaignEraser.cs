@@ -33,6 +33,7 @@ internal sealed class CampaignEraser(
         // The log comes before the certificates, because the attendee list copies a changed certificate's scans.
         var areRowsErased =
             await RepeatAsync(run, () => store.DeleteMailsAsync(campaign, cancellationToken))
+            && await RepeatAsync(run, () => store.DeleteMessagesAsync(campaign, cancellationToken))
             && await EraseLogAndCertificatesAsync(run, cancellationToken)
             && await RepeatAsync(run, () => store.EraseOtherRowsAsync(campaign, run.Erasure, cancellationToken));
         if (!areRowsErased)

@@ -233,6 +233,36 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         return true;
     }
 
+    /// <summary>Stops the messages, and deletes the next emails of one, and then that message itself.</summary>
+    /// <returns>False if there were none.</returns>
+    public async Task<bool> DeleteMessagesAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var found = await tables.ListAsync<Guid>(
+            "SELECT id FROM tally_message WHERE campaign = @campaign LIMIT 1",
+            new { campaign },
+            cancellationToken
+        );
+        if (found is not [var message])
+        {
+            return false;
+        }
+
+        var batch = $"FROM tally_message_mail WHERE message = @message ORDER BY state, recipient, certificate LIMIT {BatchSize}";
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId)}
+            UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE campaign = @campaign;
+            DELETE FROM mail WHERE id IN (SELECT mail {batch});
+            DELETE FROM tally_message_mail WHERE (certificate, message) IN (SELECT certificate, message {batch});
+            DELETE FROM tally_message
+            WHERE id = @message AND NOT EXISTS (SELECT 1 FROM tally_message_mail WHERE message = @message)
+            """,
+            new { campaign, message },
+            cancellationToken
+        );
+        return true;
+    }
+
     public async Task DeleteReaderAsync(string campaign, Guid reader, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """

@@ -64,6 +64,22 @@ public static class Lists
         return tables.ListAsync<T>(BuildSelect(list, query, where), values, cancellationToken);
     }
 
+    /// <summary>Returns all rows that match a search, in no particular order.</summary>
+    public static ValueTask<ImmutableArray<T>> SearchAsync<T>(
+        this Tables tables,
+        ListSql list,
+        string? search,
+        object? parameters,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new ListQuery(search);
+        Validate(query, list.Sorts.Keys);
+        var values = new DynamicParameters(parameters);
+        var where = BuildCondition(tables, list, query, values);
+        return tables.ListAsync<T>($"SELECT {list.Columns} FROM {list.From} WHERE {where}", values, cancellationToken);
+    }
+
     /// <summary>Searches, sorts and pages a short list in memory.</summary>
     /// <param name="text">Returns the searchable text of a row.</param>
     public static ListPage<T> Page<T>(

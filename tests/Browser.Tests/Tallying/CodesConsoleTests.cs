@@ -139,6 +139,24 @@ public sealed class CodesConsoleTests
         Assert.Equal("ines@example.org", (string?)(await smtp.WaitForNextMailAsync())["to"]![0]);
         await Expect(desk.DetailValue("Sent")).ToHaveTextAsync("3");
 
+        await desk.ClickAsync("Attendees");
+        await desk.Field("Search").FillAsync("petit");
+        await Expect(desk.MainContent.Locator(".list tbody tr")).ToHaveCountAsync(1);
+        await desk.ClickAsync("Write to this list");
+        await desk.Field("Subject").FillAsync("Rain at {event}");
+        await desk.Field("Message").FillAsync("Bring a coat, {first_name}.");
+        await Expect(preview.GetByText("Bring a coat, Camille.")).ToBeVisibleAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-attendee-message");
+        await desk.ClickAsync("Send a test");
+        await desk.Field("Email address").FillAsync("me@example.org");
+        await desk.SubmitDialogAsync();
+        Assert.Equal("Rain at Concert", (string?)(await smtp.WaitForNextMailAsync())["subject"]);
+        await desk.ClickAsync("Review and send");
+        await desk.ClickAsync("Send 1 email");
+        await desk.ClickAsync("Details", desk.Row("1 email failed"));
+        await Expect(desk.Dialog).ToContainTextAsync("no such user");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-attendee-message-failures");
+
         async Task ImportAsync(string rows)
         {
             using var response = await client.PostAsync(

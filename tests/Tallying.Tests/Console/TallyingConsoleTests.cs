@@ -248,5 +248,13 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         );
         await page.ClickAsync("Stop sending");
         Assert.Equal("1", page.GetDefinitionValue("Not sent yet"));
+
+        await page.ClickAsync("Messages");
+        await page.FillAsync("Subject", "Rain");
+        await page.FillAsync("Message", "Bring a coat.");
+        await page.SubmitAsync("Review and send");
+        await page.SubmitAsync("Send 1 email");
+        await page.ClickAsync("Stop sending");
+        page.ShouldHaveRow("Rain", "Sending stopped");
     }
 }

@@ -36,6 +36,9 @@ internal sealed partial class MarkerScenario
         };
         var certificate = await AddTicketAsync(Concert, ticket);
         await UploadScanAsync(door, TallyCampaign.CreateScan(certificate));
+        var message = new { subject = $"For {person.Mark("ticketname")}", text = "Hello {name}" };
+        var audience = new { search = certificate };
+        await PutAsync($"/api/campaigns/{Concert}/messages/{Guid.NewGuid()}", new { message, audience });
 
         // A second entry, admitted offline, is a conflict.
         var secondEntry = new

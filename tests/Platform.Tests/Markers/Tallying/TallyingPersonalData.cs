@@ -11,6 +11,8 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_certificate", Blanked, "Name, other fields, QR text, note and import hashes of a ticket"),
             new("tally_attendee", Blanked, "Name, email address and ticket number for the attendee list"),
             new("tally_code_mail", Deleted, "Name and address of a ticket email"),
+            new("tally_message", Deleted, "What staff wrote to attendees"),
+            new("tally_message_mail", Deleted, "The addresses that a message was written to"),
             new("tally_event", Blanked, "Scans, with the names of scanners and gates"),
             new("tally_entry", Blanked, "Check-ins, with the name of the gate"),
             new("tally_open_conflict", Blanked, "Conflicts, with the name of a scanner"),

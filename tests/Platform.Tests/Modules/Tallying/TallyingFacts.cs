@@ -72,6 +72,15 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/mailing/test
             tally.write               GET    /api/campaigns/{slug}/mails
             tally.write               POST   /api/campaigns/{slug}/mails/{certificateId}
+            tally.write               GET    /api/campaigns/{slug}/messages
+            tally.write               GET    /api/campaigns/{slug}/messages/audience
+            tally.write               POST   /api/campaigns/{slug}/messages/preview
+            tally.write               POST   /api/campaigns/{slug}/messages/test
+            tally.write               GET    /api/campaigns/{slug}/messages/{id}
+            tally.write               PUT    /api/campaigns/{slug}/messages/{id}
+            tally.write               GET    /api/campaigns/{slug}/messages/{id}/failures
+            tally.write               POST   /api/campaigns/{slug}/messages/{id}/resume
+            tally.write               POST   /api/campaigns/{slug}/messages/{id}/stop
             tally.read                GET    /api/campaigns/{slug}/metadata-names
             tally.read                GET    /api/campaigns/{slug}/readiness
             tally.read                GET    /api/campaigns/{slug}/presets
@@ -104,6 +113,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}
             tally.write               GET    /console/campaigns/{slug}/badges
             tally.write               GET    /console/campaigns/{slug}/tickets
+            tally.write               GET    /console/campaigns/{slug}/messages
             tally.write               GET    /console/campaigns/{slug}/import
             tally.read                GET    /console/campaigns/{slug}/people
             tally.read                GET    /console/campaigns/{slug}/people/{uuid}

@@ -139,15 +139,39 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.InRange((int)pdf!["size"]!, count * 1_000, 60_000 + (count * 10_000));
     }
 
-    [Fact]
-    public async Task SendOutdated_AfterTheDatesChanged_SendsTheNewDateWithANoticeOnce()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task SendOutdated_AfterTheDatesChanged_SendsTheNewDateWithANoticeOnce(bool wasSentByVersion1)
     {
-        await _campaign.PutAsync("", new { name = "The fair", startDate = "2037-06-01", endDate = "2037-06-01" });
+        await _campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                startDate = "2037-06-01",
+                endDate = "2037-06-01",
+            }
+        );
         await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
         await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
         Assert.Equal("Ticket", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
         await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), mailing => (int)mailing["counts"]!["sent"]! == 1);
-        await _campaign.PutAsync("", new { name = "The fair", startDate = "2037-07-01", endDate = "2037-07-01" });
+        if (wasSentByVersion1)
+        {
+            await ConvertFromVersion1Async();
+        }
+
+        Assert.Equal(0, (int)(await _campaign.GetAsync("/mailing"))["counts"]!["outdated"]!);
+        await _campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                startDate = "2037-07-01",
+                endDate = "2037-07-01",
+            }
+        );
         Assert.Equal(1, (int)(await _campaign.GetAsync("/mailing/plan"))["outdated"]!["emails"]!);
 
         Assert.Equal(1, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
@@ -156,6 +180,47 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         var mail = await _smtp.WaitForNextMailAsync();
         Assert.Equal("New date or time – Ticket", (string?)mail["subject"]);
         Assert.Contains("Jul", (string)mail["text"]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Message_ToASearchAndRepeated_SendsOneEmailWithoutATicket()
+    {
+        await TestTicket.IssueAsync(_campaign, "Ada Roy", "roy@example.org");
+        await TestTicket.IssueAsync(_campaign, "Bo Roy", "Roy@example.org");
+        await TestTicket.IssueAsync(_campaign, "Cy", "cy@example.org");
+        var path = $"messages/{Guid.NewGuid()}";
+        var request = new SendAttendeeMessage(new("For {name}", "Bring a coat."), new(Search: "roy"));
+        var size = await _campaign.GetAsync("/messages/audience?search=roy");
+        Assert.Equal((2, 1), ((int)size["attendees"]!, (int)size["emails"]!));
+
+        Assert.Equal(HttpStatusCode.Conflict, await PutAsync(request with { Audience = new(Status: "came") }));
+        Assert.Equal(HttpStatusCode.Accepted, await PutAsync(request));
+        Assert.Equal(HttpStatusCode.Accepted, await PutAsync(request));
+        Assert.Equal(HttpStatusCode.Conflict, await PutAsync(request with { Audience = null }));
+
+        var mail = await _smtp.WaitForNextMailAsync();
+        Assert.Equal("For Ada Roy, Bo Roy", (string?)mail["subject"]);
+        Assert.DoesNotContain("/ticket/", (string)mail["html"]!, StringComparison.Ordinal);
+        Assert.Equal(1, (int)(await _campaign.GetAsync($"/{path}"))["counts"]!["total"]!);
+
+        async Task<HttpStatusCode> PutAsync(SendAttendeeMessage body)
+        {
+            using var response = await _campaign.StaffClient.PutAsJsonAsync(GetPath(path), body, Cancellation);
+            return response.StatusCode;
+        }
+    }
+
+    private async Task ConvertFromVersion1Async()
+    {
+        const string IsConverted = "SELECT sent_times IS NOT NULL FROM tally_code_mail WHERE campaign = @Slug";
+        await _api.ExecuteSqlAsync("UPDATE tally_code_mail SET times = NULL, sent_times = NULL");
+        var tables = _api.Services.GetRequiredService<Tables>();
+        using var conversion = ActivatorUtilities.CreateInstance<SentTimesConversion>(_api.Services);
+        await conversion.StartAsync(Cancellation);
+        await Eventually.TrueAsync(async () =>
+            await tables.FindAsync<bool>(IsConverted, new { _campaign.Slug }, Cancellation)
+        );
+        await conversion.StopAsync(Cancellation);
     }
 
     private string GetPath(string path) => $"/api/campaigns/{_campaign.Slug}/{path}";

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Stores;
 
-public abstract class CodeMailStoreConformance<THarness> : StorageConformance<THarness>
+public abstract partial class CodeMailStoreConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private readonly EntryRules _june = CreateRules(new DateOnly(2027, 6, 1));
@@ -145,7 +145,9 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         // The first mail is being sent, the second is deferred, and the third has not been attempted.
         await queue.ClaimDueAsync(now.AddMinutes(1), now.AddHours(1), 2, Cancellation);
         await queue.MarkFailedAsync(GetQueueId(mails[1]), "451", now, Cancellation);
-        await Task.WhenAll(mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Holder.Id)));
+        await Task.WhenAll(
+            mails[3..].Select(mail => SaveCertificateAsync("Moved", "new@example.org", mail.Tickets[0].Holder.Id))
+        );
         Assert.Empty(await Outbox.ListRequestedAsync(maxUnattempted: 5, Cancellation));
         Assert.Equal(2, await RequestMailsAsync());
 
@@ -209,12 +211,14 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         var leo = await SaveCertificateAsync("Léo", "roy@example.org");
         var queued = Assert.Single(await QueueAllAsync());
 
-        await (change switch
-        {
-            "revoked" => SaveCertificateAsync("Zoé", "roy@example.org", zoe, revoked: true),
-            "readdressed" => SaveCertificateAsync("Zoé", "zoe@example.org", zoe),
-            _ => Store.EraseAsync("expo", zoe, Cancellation),
-        });
+        await (
+            change switch
+            {
+                "revoked" => SaveCertificateAsync("Zoé", "roy@example.org", zoe, revoked: true),
+                "readdressed" => SaveCertificateAsync("Zoé", "zoe@example.org", zoe),
+                _ => Store.EraseAsync("expo", zoe, Cancellation),
+            }
+        );
         await Outbox.RecallWithdrawnAsync(Cancellation);
 
         Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
@@ -256,7 +260,10 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
     }
 
     private static EntryRules CreateRules(DateOnly day) =>
-        EntryRules.CreateDefault("UTC") with { Event = new("UTC", day, day) };
+        EntryRules.CreateDefault("UTC") with
+        {
+            Event = new("UTC", day, day),
+        };
 
     private static string GetQueueId(RequestedMail mail) => $"code>{mail.Tickets[0].Holder.Recipient}";
 
@@ -288,7 +295,13 @@ public abstract class CodeMailStoreConformance<THarness> : StorageConformance<TH
         return (await Store.RequestEmailsAsync("expo", holders, again, Cancellation)).Tickets;
     }
 
-    private async Task<Guid> SaveCertificateAsync(string name, string email, Guid? id = null, bool revoked = false, string? buyer = null)
+    private async Task<Guid> SaveCertificateAsync(
+        string name,
+        string email,
+        Guid? id = null,
+        bool revoked = false,
+        string? buyer = null
+    )
     {
         var certificate = new CertificateInfo(
             id ?? Guid.NewGuid(),

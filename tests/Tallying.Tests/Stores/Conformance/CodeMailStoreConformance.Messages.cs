@@ -1,0 +1,107 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public abstract partial class CodeMailStoreConformance<THarness>
+{
+    private readonly Guid _message = Guid.NewGuid();
+
+    private AttendeeMessageStore Messages => Storage.GetService<AttendeeMessageStore>();
+
+    private MessageQueueStore MessageQueue => Storage.GetService<MessageQueueStore>();
+
+    [Fact]
+    public async Task Message_Repeated_ReachesEachMatchingAddressOnce()
+    {
+        await SaveCertificateAsync("Zoé Roy", "roy@example.org");
+        await SaveCertificateAsync("Léo Roy", "", buyer: "ROY@example.org");
+        await SaveCertificateAsync("Max Roy", "max@example.org");
+        await SaveCertificateAsync("Gone Roy", "gone@example.org", revoked: true);
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        var leaving = await SaveCertificateAsync("Eve Roy", "eve@example.org");
+        Assert.True(await AddMessageAsync("roy"));
+        await SaveCertificateAsync("Eve Roy", "eve@example.org", leaving, revoked: true);
+
+        Assert.Equal(["max@example.org", "roy@example.org"], await QueueMessageAsync());
+        await Queue.MarkSentAsync("max@example.org", Cancellation);
+        await Queue.MarkFailedAsync("roy@example.org", "550", retryAt: null, Cancellation);
+        await MessageQueue.SyncWithQueueAsync(Cancellation);
+        await SaveCertificateAsync("Late Roy", "late@example.org");
+
+        Assert.True(await AddMessageAsync("roy"));
+        Assert.False(await AddMessageAsync("ada"));
+        Assert.False(await MessageQueue.HasUnfinishedAsync(Cancellation));
+        var message = Assert.Single((await Messages.ListAsync("expo", new(), Cancellation)).Items);
+        Assert.Equal(new(Waiting: 0, Sent: 1, Failed: 1, Skipped: 1), message.Counts);
+        Assert.Equal("…", message.Audience.Search);
+        var failures = await Messages.ListFailuresAsync(_message, new(), Cancellation);
+        Assert.Equal(new("roy@example.org", "550"), Assert.Single(failures.Items));
+        Assert.Null(await Messages.FindAsync("gala", _message, Cancellation));
+    }
+
+    [Fact]
+    public async Task Message_StoppedAndResumed_SendsOnlyTheRest()
+    {
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        await SaveCertificateAsync("Bob", "bob@example.org");
+        await AddMessageAsync();
+        await QueueMessageAsync();
+        await Queue.MarkSentAsync("ada@example.org", Cancellation);
+
+        await Messages.StopAsync(_message, Cancellation);
+        await AddMessageAsync();
+
+        Assert.Empty(await QueueMessageAsync());
+        Assert.False(await Queue.IsQueuedAsync("bob@example.org", Cancellation));
+        await Messages.ResumeAsync(_message, Cancellation);
+        Assert.Equal(["bob@example.org"], await QueueMessageAsync());
+    }
+
+    [Fact]
+    public async Task Message_AttendeeAndThenCampaignErased_StillReachesTheOtherAndThenLeavesNothing()
+    {
+        var records = Storage.GetService<AttendeeRecordStore>();
+        var zoe = await SaveCertificateAsync("Zoé", "roy@example.org");
+        var leo = await SaveCertificateAsync("Léo", "roy@example.org");
+        await AddMessageAsync();
+        await QueueMessageAsync();
+
+        await MessageQueue.EraseAsync("expo", zoe, Cancellation);
+
+        Assert.False(await Queue.IsQueuedAsync("roy@example.org", Cancellation));
+        Assert.Single(await records.ListMessagesAsync([zoe, leo], Cancellation));
+        Assert.Equal(["roy@example.org"], await QueueMessageAsync());
+
+        Assert.True(await Storage.GetService<CampaignErasureStore>().DeleteMessagesAsync("expo", Cancellation));
+
+        Assert.False(await Queue.IsQueuedAsync("roy@example.org", Cancellation));
+        Assert.Null(await Messages.FindAsync("expo", _message, Cancellation));
+    }
+
+    private async Task<bool> AddMessageAsync(string? search = null)
+    {
+        Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
+        var all = new AttendeeFilter(_june, Storage.Clock.GetUtcNow());
+        var addressees = await Messages.ListAddresseesAsync("expo", all, search, certificate: null, Cancellation);
+        var template = new CodeMailTemplate("expo", "Rain", "Bring a coat.", "");
+        return await Messages.AddAsync(_message, template, new(Search: search), addressees, Cancellation);
+    }
+
+    /// <summary>Runs one round of sending, and returns the recipients, which are also the emails' IDs.</summary>
+    private async Task<List<string>> QueueMessageAsync()
+    {
+        await MessageQueue.RecallWithdrawnAsync(Cancellation);
+        List<string> recipients = [];
+        foreach (var mail in await MessageQueue.ListRequestedAsync(10, Cancellation))
+        {
+            if (mail.Holders.IsEmpty)
+            {
+                await MessageQueue.DropAsync(mail, error: null, Cancellation);
+                continue;
+            }
+
+            await MessageQueue.EnqueueAsync(mail, new(mail.Recipient, [1]), Cancellation);
+            recipients.Add(mail.Recipient);
+        }
+
+        return recipients;
+    }
+}
