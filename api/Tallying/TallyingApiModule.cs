@@ -33,6 +33,9 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<ImportPlanner>();
         services.AddSingleton<ImportWriter>();
+        services.AddSingleton<ImportJournal>();
+        services.AddSingleton<ImportUndoService>();
+        services.AddSingleton<WithdrawalService>();
         services.AddSingleton<GuessableBarcodeService>();
         services.AddSingleton<FontLibrary>();
         services.AddSingleton<BadgeRenderer>();
@@ -124,6 +127,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapPointage();
         app.MapCertificates();
         app.MapPeopleImport();
+        app.MapUndo();
         app.MapBadges();
         app.MapCodes();
         app.MapAttendeeMessages();

@@ -15,6 +15,7 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Booking">The booking that the certificate belongs to, or null.</param>
 /// <param name="Pass">The top-ups, renewals and period, or null if the certificate has never had any.</param>
+/// <param name="Deleted">Whether the ticket, which is then revoked and erased, is ignored by lists and imports.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -34,7 +35,8 @@ public sealed record CertificateInfo(
     BarcodeHash[]? Barcodes = null,
     bool Erased = false,
     Booking? Booking = null,
-    Pass? Pass = null
+    Pass? Pass = null,
+    bool Deleted = false
 )
 {
     public TicketTerms GetCurrentTerms() =>
@@ -54,8 +56,30 @@ public sealed record CertificateInfo(
 
     /// <summary>Returns what every reader of the campaign may know about the certificate.</summary>
     public CertificateChange ToChangeWithoutData() =>
-        new(Id, Version, Revoked, ValidityStart, ValidityEnd, Data: [], Revision, Type, Blocked, Note, Erased: Erased, ExtraEntries: Pass?.ExtraEntries ?? 0, BookingId: Booking?.Id);
+        new(
+            Id,
+            Version,
+            Revoked,
+            ValidityStart,
+            ValidityEnd,
+            Data: [],
+            Revision,
+            Type,
+            Blocked,
+            Note,
+            Erased: Erased,
+            ExtraEntries: Pass?.ExtraEntries ?? 0,
+            BookingId: Booking?.Id
+        );
 
     /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>
-    public CertificateInfo WithoutPersonalData() => this with { Data = [], Metadata = [], QrText = "", Note = null, Booking = null };
+    public CertificateInfo WithoutPersonalData() =>
+        this with
+        {
+            Data = [],
+            Metadata = [],
+            QrText = "",
+            Note = null,
+            Booking = null,
+        };
 }

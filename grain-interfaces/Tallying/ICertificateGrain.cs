@@ -58,4 +58,14 @@ public interface ICertificateGrain : IGrainWithStringKey
     /// </summary>
     [Alias("erase"), Idempotent]
     Task EraseAsync(string campaign, bool revoke);
+
+    /// <summary>Revokes and erases the certificate, releases its barcodes, and takes it out of the lists.</summary>
+    /// <param name="unusedRevision">If not null, it must still have this revision, and no entries.</param>
+    /// <returns>Whether it is deleted now. One that was erased on request stays, to keep imports from adding it.</returns>
+    [Alias("delete"), Idempotent]
+    Task<bool> DeleteAsync(string campaign, long? unusedRevision);
+
+    /// <summary>Takes back the one change that followed a former revision, unless it was a revocation.</summary>
+    [Alias("restore"), Idempotent]
+    Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former);
 }

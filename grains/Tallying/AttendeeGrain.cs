@@ -238,7 +238,7 @@ internal sealed class AttendeeGrain(
             };
 
         // The replacement continues the balance and the period, so it must not start a period of its own.
-        ticket = ticket with { Pass = old.Pass ?? Pass.Empty };
+        ticket = ticket with { Pass = change.Pass ?? old.Pass ?? Pass.Empty };
         CampaignHint.Set(replacementId, content.Campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
         var saved = await replacement.SaveAsync(content with { Ticket = ticket });

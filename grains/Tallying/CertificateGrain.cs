@@ -212,6 +212,53 @@ internal sealed partial class CertificateGrain(
         }
     }
 
+    public async Task<bool> DeleteAsync(string campaign, long? unusedRevision)
+    {
+        // Another activation may have created, changed or admitted the certificate.
+        _cached = await store.FindAsync(Id);
+        if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
+        {
+            return false;
+        }
+
+        if (!certificate.Deleted)
+        {
+            var isUnused = certificate.Revision == unusedRevision && _cached.State.Zones.IsEmpty;
+            if (certificate is { Erased: true, Revoked: true } || (unusedRevision is not null && !isUnused))
+            {
+                return false;
+            }
+
+            await StoreIfChangedAsync(CertificateEdits.Delete(certificate, time.GetUtcNow()));
+        }
+
+        await StopDuplicateActivationsAsync(campaign, isRevocation: true);
+        DeactivateOnIdle();
+        return true;
+    }
+
+    public async Task<SaveCertificateStatus> RestoreAsync(CertificateInfo former)
+    {
+        _cached = await store.FindAsync(Id);
+        if (_cached.Content is not { Revoked: false, Erased: false } current || await IsClosedAsync(current.Campaign))
+        {
+            return SaveCertificateStatus.Revoked;
+        }
+
+        if (current.Revision != former.Revision + 1)
+        {
+            return CertificateEdits.HaveSameValues(current, former) ? SaveCertificateStatus.Saved : SaveCertificateStatus.Changed;
+        }
+
+        var next = CertificateEdits.Restore(current, former, time.GetUtcNow());
+        if (next.Version != current.Version)
+        {
+            next = (await writer.SignAsync(current.Campaign, [next])).Single();
+        }
+
+        return (await SaveWithChangeAsync(next, new TicketChange(Barcodes: former.Barcodes ?? []))).Status;
+    }
+
     public async Task<IssueWalkInStatus> IssueWalkInAsync(IssueWalkIn command)
     {
         // Another activation may have created the certificate, which must not be overwritten.

@@ -120,6 +120,10 @@ public static class ImportEndpoints
             )
             .Take(MaxReportedRows)
             .ToList();
+        var changes = result.Rows.SelectMany(
+            row => row.Changes,
+            (row, change) => new ChangedValue(row.Source.Line, language.Translate(change.Field), change.Old, change.New)
+        );
         return new ImportResponse(
             table.Sheet,
             table.HeaderLine,
@@ -130,7 +134,10 @@ public static class ImportEndpoints
             warnings,
             result.GuessableBarcodes,
             [.. result.Questions.Select(question => QuestionResponse.From(question, language))],
-            table.Rows.Count
+            table.Rows.Count,
+            result.Id,
+            [.. changes.Take(MaxReportedRows)],
+            result.Missing?.Page(new ListQuery(Limit: MaxReportedRows))
         );
     }
 
@@ -150,6 +157,9 @@ public static class ImportEndpoints
 /// </param>
 /// <param name="Questions">The questions that the file raises, both open and answered.</param>
 /// <param name="RowCount">The number of rows below the header that are not empty. The counts add up to it.</param>
+/// <param name="Id">The ID for undoing the import. It is null in a preview, and if there is no route for that.</param>
+/// <param name="Changes">The first 1,000 values that are replaced.</param>
+/// <param name="Missing">The first 1,000 stored records that the file lacks, or null if they are not reported.</param>
 public sealed record ImportResponse(
     string Sheet,
     int HeaderLine,
@@ -160,5 +170,8 @@ public sealed record ImportResponse(
     IReadOnlyList<RefusedLine> Warnings,
     GuessableBarcodes? GuessableBarcodes,
     IReadOnlyList<QuestionResponse> Questions,
-    int RowCount
+    int RowCount,
+    Guid? Id,
+    IReadOnlyList<ChangedValue> Changes,
+    ListPage<ExistingRecord>? Missing
 );

@@ -13,6 +13,12 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
 
     public IReadOnlyList<ImportRow> RowsWithWarnings { get; } = [.. Rows.Where(row => !row.Warnings.IsEmpty)];
 
+    /// <summary>The ID with which the import can be undone, or null.</summary>
+    public Guid? Id { get; init; }
+
+    /// <summary>The stored records that the file does not list, or null if they are not reported.</summary>
+    public IReadOnlyList<ExistingRecord>? Missing { get; init; }
+
     /// <summary>The questions that the file raises, with their answers.</summary>
     public IReadOnlyList<ImportQuestion> Questions { get; init; } = [];
 

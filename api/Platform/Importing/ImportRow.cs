@@ -13,6 +13,9 @@ public sealed record ImportRow(
     /// <summary>The warnings for a row that is not rejected but should be reviewed.</summary>
     public ImmutableArray<ImportProblem> Warnings { get; init; } = [];
 
+    /// <summary>The stored values that the row replaces.</summary>
+    public ImmutableArray<ImportChange> Changes { get; init; } = [];
+
     public static string JoinDetails(params string?[] values) =>
         string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
 
@@ -20,5 +23,5 @@ public sealed record ImportRow(
         problem is null ? this : this with { Warnings = Warnings.Add(problem) };
 
     public ImportRow RejectIfProblem(ImportProblem? problem) =>
-        problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem };
+        problem is null ? this : this with { Outcome = ImportOutcome.Refused, Problem = problem, Changes = [] };
 }

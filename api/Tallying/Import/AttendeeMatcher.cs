@@ -38,7 +38,13 @@ internal sealed class AttendeeMatcher
     {
         _rows = rows;
         _secret = secret;
-        _known = [.. known.OrderBy(holder => holder.Revoked).Select(holder => new Candidate(holder))];
+        _known =
+        [
+            .. known
+                .Where(holder => !holder.Deleted)
+                .OrderBy(holder => holder.Revoked)
+                .Select(holder => new Candidate(holder)),
+        ];
         _holdersById = known.ToDictionary(holder => holder.Id);
     }
 
@@ -230,7 +236,7 @@ internal sealed class AttendeeMatcher
     {
         foreach (var row in _rows.Where(row => !row.HasUniqueKey && IsUnmatched(row)))
         {
-            var id = DeriveId(row.Identity, attempt: 0);
+            var id = DeriveIds(row.Identity).First();
             if (
                 _holdersById.GetValueOrDefault(id) is { Revoked: false, Erased: false } holder
                 && baselines.FindIdentity(id) is null
@@ -289,7 +295,9 @@ internal sealed class AttendeeMatcher
 
         var remaining = _known
             .Select(candidate => candidate.Holder)
-            .Where(holder => !holder.Erased && !_rowsByCertificate.ContainsKey(holder.Id) && FindReplacement(holder) is null)
+            .Where(holder =>
+                !holder.Erased && !_rowsByCertificate.ContainsKey(holder.Id) && FindReplacement(holder) is null
+            )
             .ToList();
         if (remaining.Count > 0)
         {
@@ -297,8 +305,13 @@ internal sealed class AttendeeMatcher
         }
 
         // The same name under another booking reference is a second purchase.
-        var named = _rows.Where(row => row.Key.Name.Length > 0).ToLookup(row => BookingMatcher.HasReference(row.Booking));
-        MatchByName([.. named[true]], candidates.FindAll(candidate => !BookingMatcher.HasReference(candidate.Holder.Booking)));
+        var named = _rows
+            .Where(row => row.Key.Name.Length > 0)
+            .ToLookup(row => BookingMatcher.HasReference(row.Booking));
+        MatchByName(
+            [.. named[true]],
+            candidates.FindAll(candidate => !BookingMatcher.HasReference(candidate.Holder.Booking))
+        );
         MatchByName([.. named[false]], candidates);
     }
 
@@ -315,7 +328,7 @@ internal sealed class AttendeeMatcher
         {
             if (
                 IsUnmatched(row)
-                && _holdersById.GetValueOrDefault(DeriveId(identity, attempt: 0)) is { Erased: true } holder
+                && _holdersById.GetValueOrDefault(DeriveIds(identity).First()) is { Erased: true } holder
                 && !HasLapsed(FindCurrent(holder))
                 && !_rowsByCertificate.ContainsKey(holder.Id)
             )
@@ -498,9 +511,7 @@ internal sealed class AttendeeMatcher
         {
             // Skip a certificate that was created for this barcode but has been given another one since.
             // Skip a lapsed one too, so that a member who renews gets a new ticket.
-            row.CertificateId = Enumerable
-                .Range(0, int.MaxValue)
-                .Select(attempt => DeriveId(row.Identity, attempt))
+            row.CertificateId = DeriveIds(row.Identity)
                 .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
                 .Where(id => !_holdersById.TryGetValue(id, out var holder) || !HasLapsed(FindCurrent(holder)))
                 .First(id => _rowsByCertificate.TryAdd(id, row));
@@ -508,7 +519,12 @@ internal sealed class AttendeeMatcher
         }
     }
 
-    private Guid DeriveId(string identity, int attempt) => _secret.GetAttendeeId($"{attempt}:{identity}");
+    /// <summary>Skips deleted certificates, so that their attendees get new codes and the old ones stay refused.</summary>
+    private IEnumerable<Guid> DeriveIds(string identity) =>
+        Enumerable
+            .Range(0, int.MaxValue)
+            .Select(attempt => _secret.GetAttendeeId($"{attempt}:{identity}"))
+            .Where(id => _holdersById.GetValueOrDefault(id) is not { Deleted: true });
 
     private void Assign(PersonRow row, Holder holder)
     {

@@ -7,5 +7,6 @@ internal sealed record ImportPlan(
     List<PersonRow> Rows,
     TicketType[] TypesToAdd,
     QuestionList Questions,
-    ImportBaselines Baselines
+    ImportBaselines Baselines,
+    List<ExistingRecord>? Missing
 );

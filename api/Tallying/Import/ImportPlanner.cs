@@ -62,7 +62,7 @@ internal sealed class ImportPlanner(
         var transfers = new Transfers(known, secret, baselines, questions, mayShowTickets);
         transfers.ResolveNewHolders(matched);
         matched.RemoveAll(IsSkipped);
-        new DeskChanges(baselines, questions, mayShowTickets).Resolve(matched);
+        new DeskChanges(baselines, questions, context.Zone, mayShowTickets).Resolve(matched);
         transfers.ResolveRemaining(matched);
         matched.RemoveAll(IsSkipped);
 
@@ -70,6 +70,7 @@ internal sealed class ImportPlanner(
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
             .ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
+        var differences = new ImportDifferences(context, rules, mayShowTickets);
         foreach (var row in matched)
         {
             row.Result = PersonRowOutcomes.DecideOutcome(row, table.RevokeCancelled);
@@ -81,11 +82,16 @@ internal sealed class ImportPlanner(
             row.Result = row.Result.WarnIfProblem(PersonRowOutcomes.GetWarning(row, absent, walkIns));
             if (row.IsImported)
             {
-                row.Result = row.Result with { Warnings = row.Result.Warnings.AddRange(row.ListCellWarnings()) };
+                row.Result = row.Result with
+                {
+                    Warnings = row.Result.Warnings.AddRange(row.ListCellWarnings()),
+                    Changes = [.. differences.ListChanges(row)],
+                };
             }
         }
 
-        return new(rows, PlanTicketTypes(people, context.Types), questions, baselines);
+        var missing = differences.ListMissing(rows, known.Where(holder => !walkIns.Contains(holder.Id)));
+        return new(rows, PlanTicketTypes(people, context.Types), questions, baselines, missing);
     }
 
     private static bool IsSkipped(PersonRow row) => row.Result.Outcome is ImportOutcome.Skipped;

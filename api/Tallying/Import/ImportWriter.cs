@@ -7,6 +7,7 @@ internal sealed class ImportWriter(
     IGrainFactory grains,
     ImportBaselineStore baselineStore,
     ImportProgressStore progressStore,
+    ImportJournal journal,
     CertificateSecrets secrets,
     ReplacementService replacements,
     AuditTrail audit
@@ -25,7 +26,7 @@ internal sealed class ImportWriter(
     }
 
     /// <exception cref="ProblemException">An outage interrupted the import. The problem says what was saved.</exception>
-    public async Task SaveRowsAsync(Caller caller, string slug, ImportPlan plan, IProgress<int>? progress)
+    public async Task SaveRowsAsync(Caller caller, string slug, Guid id, ImportPlan plan, IProgress<int>? progress)
     {
         var import = await progressStore.StartAsync(slug, plan.Rows.Count, CancellationToken.None);
         var batchSize = Math.Clamp(plan.Rows.Count / ProgressSteps, BulkWriteSize.Small, BulkWriteSize.Large);
@@ -34,6 +35,7 @@ internal sealed class ImportWriter(
         {
             foreach (var batch in plan.Rows.Chunk(batchSize))
             {
+                await journal.RecordAsync(slug, id, batch, plan.Baselines);
                 var issued = await SaveAsync(slug, batch, plan.Baselines);
                 await TransferAndRevokeAsync(caller, slug, batch);
 
@@ -44,6 +46,8 @@ internal sealed class ImportWriter(
                 done += batch.Length;
                 progress?.Report(done);
             }
+
+            await journal.FinishAsync(slug, id);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {

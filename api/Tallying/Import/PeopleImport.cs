@@ -9,6 +9,7 @@ internal sealed class PeopleImport(
     IGrainFactory grains,
     ImportPlanner planner,
     ImportWriter writer,
+    ImportJournal journal,
     ImportProgressStore progressStore,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
@@ -72,11 +73,19 @@ internal sealed class PeopleImport(
                 var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
                 plan.Questions.ThrowIfOpen();
 
-                // Change the setting first, so that readers never receive hashes that the organiser wants to withhold.
                 var isOffline = await guessable.IsCheckedOfflineAsync(slug);
-                if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
+                var changesSetting = table.OfflineGuessableBarcodes == !isOffline;
+                if (changesSetting)
                 {
-                    await guessable.SetCheckedOfflineAsync(caller, slug, requested);
+                    caller.EnsureScope(TallyScopes.Admin, slug);
+                }
+
+                var id = await journal.StartAsync(slug, plan, changesSetting ? isOffline : null);
+
+                // Change the setting first, so that readers never receive hashes that the organiser wants to withhold.
+                if (changesSetting)
+                {
+                    await guessable.SetCheckedOfflineAsync(caller, slug, !isOffline);
                 }
 
                 if (plan.TypesToAdd.Length > 0)
@@ -84,8 +93,8 @@ internal sealed class PeopleImport(
                     await writer.AddTicketTypesAsync(slug, plan.TypesToAdd);
                 }
 
-                await writer.SaveRowsAsync(caller, slug, plan, progress);
-                return CreateResult(table, plan, isOffline);
+                await writer.SaveRowsAsync(caller, slug, id, plan, progress);
+                return CreateResult(table, plan, isOffline) with { Id = id };
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
         );
@@ -99,6 +108,7 @@ internal sealed class PeopleImport(
         return new(table, rows.ConvertAll(row => row.Result))
         {
             GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
+            Missing = plan.Missing,
             Questions = plan.Questions.Questions,
         };
     }

@@ -176,8 +176,13 @@ internal sealed class Transfers(
         var id = row.CertificateId;
         while (_replaced.TryGetValue(id, out var earlier))
         {
-            var change = HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Recipient, row.Result.Name, row.Key.Email);
-            if (earlier.Erased || change < HolderChange.LikelyTransfer)
+            var change = HolderChangeRules.Classify(
+                earlier.NameOrEmpty,
+                earlier.Recipient,
+                row.Result.Name,
+                row.Key.Email
+            );
+            if (!earlier.Deleted && (earlier.Erased || change < HolderChange.LikelyTransfer))
             {
                 return true;
             }

@@ -46,9 +46,12 @@ internal sealed class AttendanceWriter(Tables tables)
                 nextPlace = to.Position,
                 ids = ToIdsJson(changes.Select(GetCertificateId)),
                 rebuilt = ToIdsJson(changes.Where(change => change.IsRebuild).Select(GetCertificateId)),
+                removed = ToIdsJson(changes.Where(change => change.IsRemoval).Select(GetCertificateId)),
                 undone = ToIdsJson(changes.SelectMany(change => change.UndoneEntries)),
                 closed = ToIdsJson(changes.SelectMany(change => change.ClosedConflicts)),
-                attendees = ColumnTypes.ToJson(changes.Where(change => change.IsRebuild).Select(ToAttendeeRow)),
+                attendees = ColumnTypes.ToJson(
+                    changes.Where(change => change.IsRebuild && !change.IsRemoval).Select(ToAttendeeRow)
+                ),
                 scanned = ColumnTypes.ToJson(changes.Where(change => !change.IsRebuild).Select(ToScannedRow)),
                 entries = ColumnTypes.ToJson(changes.SelectMany(change => change.Entries, ToEntryRow)),
                 stays = ColumnTypes.ToJson(changes.SelectMany(GetStays, ToStayRow)),
@@ -78,6 +81,11 @@ internal sealed class AttendanceWriter(Tables tables)
         if (hasRebuilds)
         {
             yield return BuildDeleteOutdatedSql();
+        }
+
+        if (changes.Exists(change => change.IsRemoval))
+        {
+            yield return $"DELETE FROM tally_attendee WHERE certificate IN ({SelectIds("@removed")}) AND {IsCurrent};";
         }
 
         if (changes.Exists(change => change.UndoneEntries.Count > 0))

@@ -19,6 +19,9 @@ internal sealed record AttendeeChange(Attendee Attendee, AdmissionState State, b
     /// <summary>The event IDs of the conflicts to remove before <see cref="OpenConflicts"/> are added.</summary>
     public HashSet<Guid> ClosedConflicts { get; } = [];
 
+    /// <summary>Whether a rebuild removes the attendee. Entries keep a nameless row, so that all counts agree.</summary>
+    public bool IsRemoval => IsRebuild && Attendee.Certificate.Deleted && Entries.Count == 0;
+
     /// <summary>Derives everything from the attendee's whole history.</summary>
     public static AttendeeChange FromHistory(Attendee attendee)
     {

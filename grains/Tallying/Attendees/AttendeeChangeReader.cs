@@ -66,7 +66,7 @@ internal sealed class AttendeeChangeReader(Tables tables, AttendanceStore store,
     /// <returns>Null if the attendee must be rebuilt from their whole history.</returns>
     private static AttendeeChange? TryApplyScans(ScannedCertificateRow stored, IEnumerable<TallyEventRow> scans)
     {
-        if (stored.IsReplaced || stored.State is null)
+        if (stored.IsReplaced || stored.Deleted || stored.State is null)
         {
             return null;
         }

@@ -33,6 +33,9 @@ public sealed record Holder(
 {
     public const string CategoryField = "category";
 
+    /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
+    public bool Deleted { get; init; }
+
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 
     /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>

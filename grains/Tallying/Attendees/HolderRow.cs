@@ -11,6 +11,8 @@ internal record HolderRow : CertificateRowBase
 
     public required long Change { get; init; }
 
+    public required bool Deleted { get; init; }
+
     public required bool IsWalkIn { get; init; }
 
     public required string? BookingReference { get; init; }
@@ -36,5 +38,8 @@ internal record HolderRow : CertificateRowBase
             Blocked,
             Erased,
             Booking: ToBooking(BookingReference, BuyerName, BuyerEmail)
-        );
+        )
+        {
+            Deleted = Deleted,
+        };
 }

@@ -17,15 +17,37 @@ internal static class CertificateEdits
 
     /// <summary>Returns the command that saves a certificate's content together with a change.</summary>
     public static SaveCertificate ToCommand(CertificateInfo certificate, TicketChange change) =>
-        new(certificate.Campaign, certificate.Data, certificate.Metadata, certificate.ValidityStart, certificate.ValidityEnd, Ticket: change);
+        new(
+            certificate.Campaign,
+            certificate.Data,
+            certificate.Metadata,
+            certificate.ValidityStart,
+            certificate.ValidityEnd,
+            Ticket: change
+        );
 
     public static long GetNextVersion(CertificateInfo? current, DateTimeOffset now) =>
         Math.Max(now.ToUnixTimeSeconds(), (current?.Version ?? 0) + 1);
 
-    /// <summary>Returns the next version of a certificate, with the command's content. It has yet to be signed.</summary>
-    public static CertificateInfo SetContent(Guid id, CertificateInfo? current, SaveCertificate command, DateTimeOffset now)
+    /// <summary>Returns a certificate's next version, with the command's content. It has yet to be signed.</summary>
+    public static CertificateInfo SetContent(
+        Guid id,
+        CertificateInfo? current,
+        SaveCertificate command,
+        DateTimeOffset now
+    )
     {
-        current ??= new(id, command.Campaign, [], [], ValidityStart: null, ValidityEnd: null, Version: 0, Revoked: false, QrText: "");
+        current ??= new(
+            id,
+            command.Campaign,
+            [],
+            [],
+            ValidityStart: null,
+            ValidityEnd: null,
+            Version: 0,
+            Revoked: false,
+            QrText: ""
+        );
         return current with
         {
             Data = command.Data,
@@ -81,6 +103,36 @@ internal static class CertificateEdits
             Revoked = isRevoked,
             Erased = true,
         };
+    }
+
+    public static CertificateInfo Delete(CertificateInfo certificate, DateTimeOffset now) =>
+        Erase(certificate, revoke: true, now) with
+        {
+            Barcodes = null,
+            Deleted = true,
+        };
+
+    /// <summary>Returns the former values, except for the barcodes. A new version has yet to be signed.</summary>
+    public static CertificateInfo Restore(CertificateInfo current, CertificateInfo former, DateTimeOffset now)
+    {
+        var keepsCode = current.HasContent(
+            new(former.Data, current.Metadata, former.ValidityStart, former.ValidityEnd)
+        );
+        return former with
+        {
+            Version = keepsCode ? current.Version : GetNextVersion(current, now),
+            QrText = current.QrText,
+            Barcodes = current.Barcodes,
+        };
+    }
+
+    /// <summary>Compares two revisions of a certificate, ignoring their signatures and their history.</summary>
+    public static bool HaveSameValues(CertificateInfo first, CertificateInfo second)
+    {
+        return Serialize(first) == Serialize(second);
+
+        static string Serialize(CertificateInfo certificate) =>
+            ColumnTypes.ToJson(certificate with { Version = 0, QrText = "", Revision = 0, PastTerms = null });
     }
 
     /// <summary>Truncates the validity to seconds, as in the QR code, so that offline readers agree on it.</summary>

@@ -4,7 +4,8 @@ namespace Actors.Tallying;
 public record CertificateRow : ReaderCertificateRow
 {
     public const string Columns =
-        $"{ReaderColumns}, campaign, metadata, qr_text, past_terms, pass, booking_reference, buyer_name, buyer_email";
+        $"{ReaderColumns}, deleted, campaign, metadata, qr_text, past_terms, pass, "
+        + "booking_reference, buyer_name, buyer_email";
 
     /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
     public const string OuterJoinColumns = """
@@ -13,7 +14,7 @@ public record CertificateRow : ReaderCertificateRow
         coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
         coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
         c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
-        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased,
+        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, coalesce(c.deleted, FALSE) AS deleted,
         c.booking, c.booking_reference, c.buyer_name, c.buyer_email
         """;
 
@@ -21,13 +22,13 @@ public record CertificateRow : ReaderCertificateRow
     public const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
-        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
         + "pass text, extra_entries integer, "
-        + "blocked boolean, note text, past_terms text, erased boolean";
+        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
+        + "blocked boolean, note text, past_terms text, erased boolean, deleted boolean";
 
     /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
     public const string ErasePersonalDataSql =
-        "data = '[]', metadata = '[]', qr_text = '', note = NULL, "
+        "data = '[]', metadata = '[]', qr_text = '', note = NULL, before_import = NULL, "
         + "booking = NULL, booking_reference = NULL, buyer_name = NULL, buyer_email = NULL";
 
     public required string Campaign { get; init; }
@@ -35,6 +36,8 @@ public record CertificateRow : ReaderCertificateRow
     public required string Metadata { get; init; }
 
     public required string QrText { get; init; }
+
+    public required bool Deleted { get; init; }
 
     public required string? PastTerms { get; init; }
 
@@ -64,6 +67,7 @@ public record CertificateRow : ReaderCertificateRow
             ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
+            Deleted: Deleted,
             Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
             Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass)
         );
@@ -93,6 +97,7 @@ public record CertificateRow : ReaderCertificateRow
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
             certificate.Erased,
+            certificate.Deleted,
             BarcodeStore.ToColumnValue(certificate.Barcodes),
         ];
 

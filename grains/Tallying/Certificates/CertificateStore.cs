@@ -164,7 +164,9 @@ public class CertificateStore : IDisposable
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   import_baseline = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.import_baseline END,
-                  barcodes = CASE WHEN excluded.revoked THEN tally_certificate.barcodes ELSE excluded.barcodes END
+                  before_import = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.before_import END,
+                  barcodes = CASE WHEN excluded.revoked AND NOT excluded.deleted
+                    THEN tally_certificate.barcodes ELSE excluded.barcodes END
                   WHERE CASE WHEN excluded.erased
                     THEN tally_certificate.revision < excluded.revision
                       AND (excluded.revoked OR NOT tally_certificate.revoked)

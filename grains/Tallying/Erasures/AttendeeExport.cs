@@ -18,6 +18,9 @@ internal static class AttendeeExport
         PersonalDataSection[] pass = extensions.IsEmpty
             ? []
             : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
+        var oldValues = CreateSection("oldValues", Translatable("Values before the last import"),
+            tickets.Select(ticket => DescribeFields([.. TicketBeforeImport.ParseFields(ticket.BeforeImport).DistinctBy(pair => pair.Key)])));
+        PersonalDataSection[] imported = oldValues.Items.Count == 0 ? [] : [oldValues];
         return
         [
             CreateSection(
@@ -43,6 +46,7 @@ internal static class AttendeeExport
                 certificates.Select(certificate => DescribeFields(certificate.Metadata))
             ),
             .. pass,
+            .. imported,
             CreateSection(
                 "scans",
                 Translatable("Scans"),

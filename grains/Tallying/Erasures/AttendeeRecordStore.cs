@@ -24,7 +24,7 @@ public sealed class AttendeeRecordStore(Tables tables)
         {
             var page = await tables.ListAsync<SearchRow>(
                 $"""
-                SELECT c.campaign, c.change, c.certificate, c.data, c.metadata, c.note,
+                SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
                   (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
                 ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
@@ -65,7 +65,7 @@ public sealed class AttendeeRecordStore(Tables tables)
         const string FromMail = "FROM tally_code_mail m WHERE m.certificate = c.certificate";
         var tickets = await tables.ListAsync<AttendeeTicket>(
             $"""
-            SELECT {CertificateRow.Columns}, change,
+            SELECT {CertificateRow.Columns}, change, before_import,
               coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
               (SELECT m.address {FromMail}) AS mail_address,
               (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error,
@@ -90,7 +90,10 @@ public sealed class AttendeeRecordStore(Tables tables)
     }
 
     /// <summary>Returns the messages that were written to the holder of some certificates, oldest first.</summary>
-    internal ValueTask<ImmutableArray<ReceivedMessage>> ListMessagesAsync(IEnumerable<Guid> certificates, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<ReceivedMessage>> ListMessagesAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync<ReceivedMessage>(
             $"""
             SELECT l.created_at, l.subject, m.address, m.state = {(int)MailState.Sent} AS is_sent, m.error
@@ -131,11 +134,19 @@ public sealed class AttendeeRecordStore(Tables tables)
         Guid Certificate,
         string Data,
         string Metadata,
+        string? BeforeImport,
         string? Note,
         string? Address
     )
     {
-        public string[] GetValues() => [.. ParseValues(Data), .. ParseValues(Metadata), Note ?? "", Address ?? ""];
+        public string[] GetValues() =>
+            [
+                .. ParseValues(Data),
+                .. ParseValues(Metadata),
+                .. TicketBeforeImport.ParseFields(BeforeImport).Select(pair => pair.Value),
+                Note ?? "",
+                Address ?? "",
+            ];
 
         private static string[] ParseValues(string json)
         {

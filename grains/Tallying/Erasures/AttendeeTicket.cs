@@ -5,6 +5,9 @@ public sealed record AttendeeTicket : CertificateRow
 {
     public required long Change { get; init; }
 
+    /// <summary>The <see cref="TicketBeforeImport"/> as JSON, or null.</summary>
+    public required string? BeforeImport { get; init; }
+
     public required string CampaignName { get; init; }
 
     /// <summary>Whether the attendee's ticket has since been transferred to another person.</summary>

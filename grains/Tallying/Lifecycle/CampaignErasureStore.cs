@@ -21,6 +21,8 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     private static readonly CampaignTable[] s_personalTables =
     [
         new("tally_barcode", "hash"),
+        new("tally_import_journal", "campaign"),
+        new("tally_import_batch", "number", IsKeyUnique: true),
         new("tally_speed_warning", "reader_id"),
     ];
 
@@ -247,7 +249,9 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             return false;
         }
 
-        var batch = $"FROM tally_message_mail WHERE message = @message ORDER BY state, recipient, certificate LIMIT {BatchSize}";
+        var batch =
+            $"FROM tally_message_mail WHERE message = @message "
+            + $"ORDER BY state, recipient, certificate LIMIT {BatchSize}";
         await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId)}

@@ -10,6 +10,7 @@ internal sealed partial class LogRetention(
     EntryRulesCache rules,
     CampaignRetention campaigns,
     ErasureRepeater erasureRepeater,
+    ImportJournalStore importJournal,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -21,6 +22,7 @@ internal sealed partial class LogRetention(
             [
                 () => erasureRepeater.RepeatAsync(cancellationToken),
                 () => campaigns.ApplyAsync(cancellationToken),
+                () => importJournal.DeleteObsoleteAsync(cancellationToken),
                 () => DeleteScansAsync(cancellationToken),
             ],
             cancellationToken

@@ -31,7 +31,7 @@ public sealed class CodesConsoleTests
         // A reload clears the file input, but choosing the file again restores the column mapping.
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
-        await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("2036-04-04 00:00");
+        await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("→ 2036-04-03");
         await Expect(desk.Field("Company")).ToBeHiddenAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-import");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
@@ -42,7 +42,7 @@ public sealed class CodesConsoleTests
         await desk.ChooseFileAsync("refused-rows.xlsx", refused);
         await desk.Field("Full name").SelectOptionAsync("C – Invité");
         await desk.Field("Valid until").SelectOptionAsync("(none)");
-        await Expect(desk.Row()).ToContainTextAsync("New");
+        await Expect(desk.Row("Inès")).ToContainTextAsync("New");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
 
         await desk.ClickAsync("Import another file");
@@ -140,6 +140,7 @@ public sealed class CodesConsoleTests
         await Expect(desk.DetailValue("Sent")).ToHaveTextAsync("3");
 
         await desk.ClickAsync("Attendees");
+        await Expect(desk.Row("Ada Lovelace")).ToBeVisibleAsync();
         await desk.Field("Search").FillAsync("petit");
         await Expect(desk.MainContent.Locator(".list tbody tr")).ToHaveCountAsync(1);
         await desk.ClickAsync("Write to this list");

@@ -50,6 +50,44 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
         Assert.Equal(1, await CountCertificatesAsync(campaign));
     }
 
+    [Theory]
+    [InlineData(false, 200)]
+    [InlineData(true, 210)]
+    public async Task Undo_OfAnInterruptedImport_RemovesTheTicketsOfEveryAttempt(bool isResumed, int expected)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var file = string.Join('\n', Enumerable.Range(1, 210).Select(number => $"Guest {number}").Prepend("Name"));
+        Outage.Start(campaign.Slug, afterSaves: 200);
+        await PostAsync(campaign, "import", file, HttpStatusCode.ServiceUnavailable);
+        Outage.End(campaign.Slug);
+        var import = isResumed ? await PostAsync(campaign, "import", file) : await campaign.GetAsync("/imports/latest");
+
+        var report = await PostAsync(campaign, $"imports/{import["id"]}/undo", "");
+
+        Assert.Equal(expected, (int)report["removed"]!);
+        Assert.Equal(0, await CountCertificatesAsync(campaign));
+    }
+
+    [Fact]
+    public async Task Undo_InterruptedWhileReturningATicket_IsFinishedWhenRepeated()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Ada Veld;ada@example.org");
+        var import = await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Bo Kern;bo@example.org");
+        Outage.Start(campaign.Slug, afterSaves: 1);
+        await PostAsync(campaign, $"imports/{import["id"]}/undo", "", HttpStatusCode.ServiceUnavailable);
+        Assert.False((bool)(await campaign.GetAsync("/imports/latest"))["undone"]!);
+
+        Outage.End(campaign.Slug);
+        await PostAsync(campaign, $"imports/{import["id"]}/undo", "");
+
+        var holders = await api
+            .Services.GetRequiredService<HolderStore>()
+            .ListAsync(campaign.Slug, since: null, Cancellation);
+        Assert.Equal("Ada Veld", Assert.Single(holders, holder => !holder.Revoked).Name);
+        Assert.DoesNotContain(holders, holder => holder.Name == "Bo Kern");
+    }
+
     [Fact]
     public async Task Import_OfRepeatedRowsWhoseBaselinesWereNotSaved_CreatesNoFurtherTicket()
     {

@@ -20,6 +20,12 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_reader_list", Blanked, "Names of scanners and gates"),
             new("tally_speed_warning", NotPlanted, "A scanner's name, only after a flood of scans"),
             new("tally_barcode", Pseudonymous, "Keyed hashes of barcodes"),
+            new(
+                "tally_import_journal",
+                Pseudonymous,
+                "The latest import, and a keyed hash of an unfinished one's file"
+            ),
+            new("tally_import_batch", Pseudonymous, "Which tickets the latest import added"),
             new("tally_replacement", Pseudonymous, "Which ticket replaced which"),
             new("tally_stay", Pseudonymous, "Until when a ticket is inside a zone"),
             new("tally_contact", Pseudonymous, "When a scanner was last online"),

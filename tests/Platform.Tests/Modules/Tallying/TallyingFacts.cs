@@ -50,6 +50,10 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /api/campaigns/{slug}/import
             tally.write               POST   /api/campaigns/{slug}/import
             tally.write               POST   /api/campaigns/{slug}/import/refused.xlsx
+            tally.write               GET    /api/campaigns/{slug}/imports/latest
+            tally.write               POST   /api/campaigns/{slug}/imports/{importId}/undo
+            tally.write               POST   /api/campaigns/{slug}/certificates/revoke
+            tally.admin               POST   /api/campaigns/{slug}/certificates/delete
             tally.admin               POST   /api/campaigns/{slug}/anonymise
             tally.admin               PUT    /api/campaigns/{slug}/archive
             tally.admin@all           POST   /api/campaigns/{slug}/copy
@@ -115,6 +119,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /console/campaigns/{slug}/tickets
             tally.write               GET    /console/campaigns/{slug}/messages
             tally.write               GET    /console/campaigns/{slug}/import
+            tally.write               GET    /console/campaigns/{slug}/import/undo
             tally.read                GET    /console/campaigns/{slug}/people
             tally.read                GET    /console/campaigns/{slug}/people/{uuid}
             tally.read                GET    /console/campaigns/{slug}/readers

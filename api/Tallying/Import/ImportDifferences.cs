@@ -1,0 +1,84 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying;
+
+/// <summary>Describes how a file differs from the attendee list.</summary>
+/// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
+internal sealed class ImportDifferences(ImportContext context, EntryRules rules, bool mayShowTickets)
+{
+    /// <summary>Returns the old and new values of a row that changes its ticket.</summary>
+    public IEnumerable<ImportChange> ListChanges(PersonRow row)
+    {
+        if (row.Result.Outcome is not (ImportOutcome.Updated or ImportOutcome.Transferred))
+        {
+            yield break;
+        }
+
+        var changed = row.ListValues()
+            .Where(value => value.InFile != value.Current && !row.KeptValues.Contains(value.Key));
+        foreach (var value in changed)
+        {
+            yield return new(
+                value.Label,
+                mayShowTickets ? Format(row, value.Key, value.Current) : "…",
+                Format(row, value.Key, value.InFile)
+            );
+        }
+
+        if (row.SetsBarcode)
+        {
+            yield return new(
+                AttendeeFields.Barcode.Label,
+                row.ReplacesBarcode ? "••••" : "",
+                ImportTable.Mask(row.BarcodeCell)
+            );
+        }
+    }
+
+    /// <summary>Returns the attendees whom the file does not mention, or null if the caller may not see them.</summary>
+    /// <remarks>A row that is refused or left out still mentions its attendee, who must not be revoked.</remarks>
+    public List<ExistingRecord>? ListMissing(List<PersonRow> rows, IEnumerable<Holder> known)
+    {
+        if (!mayShowTickets)
+        {
+            return null;
+        }
+
+        var matched = rows.Select(row => row.CertificateId).ToHashSet();
+        var unmatched = rows.FindAll(row => row.CertificateId == Guid.Empty);
+        var mentions = unmatched
+            .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
+            .Where(key => key.Length > 0)
+            .ToHashSet(StringComparer.Ordinal);
+        var missing = known.Where(holder =>
+            holder is { Revoked: false, Erased: false } && !matched.Contains(holder.Id) && !IsMentioned(holder)
+        );
+        return
+        [
+            .. missing.Select(holder => new ExistingRecord(
+                holder.Id,
+                Hide(holder.Name),
+                ImportRow.JoinDetails(Hide(holder.Recipient), Hide(holder.Reference))
+            )),
+        ];
+
+        bool IsMentioned(Holder holder) =>
+            mentions.Count > 0
+            && mentions.Overlaps(
+                ListKeys(PersonKey.From(holder)).Concat((holder.Barcodes ?? []).Select(barcode => barcode.Value))
+            );
+    }
+
+    private static string[] ListKeys(PersonKey key) => [key.TicketNumber, key.Email, key.Name];
+
+    private string Hide(string text) =>
+        context.Detector.ContainsBarcode(text, ownBarcode: "") ? "••••" : ColumnText.Truncate(text);
+
+    private string Format(PersonRow row, string key, string value) =>
+        key switch
+        {
+            _ when value.Length == 0 => "",
+            ImportedValue.TypeKey => (row.Type?.Id == value ? row.Type : rules.FindType(value))?.Name ?? value,
+            _ => ImportedValue.Format(key, value, context.Zone),
+        };
+}

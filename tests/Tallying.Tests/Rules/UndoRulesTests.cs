@@ -1,0 +1,69 @@
+namespace Actors.Tallying.Tests.Rules;
+
+public sealed class UndoRulesTests
+{
+    private static readonly CertificateInfo s_former = new(
+        Guid.NewGuid(),
+        "expo",
+        [],
+        [],
+        ValidityStart: null,
+        ValidityEnd: null,
+        Version: 1,
+        Revoked: false,
+        QrText: "",
+        Revision: 1,
+        Type: "day"
+    );
+
+    [Theory]
+    [InlineData(2, "vip", 3, "old", UndoOutcome.Restored)]
+    [InlineData(2, "vip", 4, "old", UndoOutcome.Scanned)]
+    [InlineData(2, "vip", 3, "new", UndoOutcome.Mailed)]
+    [InlineData(3, "vip", 3, "old", UndoOutcome.Edited)]
+    [InlineData(2, "crew", 3, "old", UndoOutcome.Edited)]
+    [InlineData(1, "day", 4, "new", UndoOutcome.Unchanged)]
+    [InlineData(3, "day", 3, "old", UndoOutcome.Unchanged)]
+    public void DecideChanged_TicketThatWasUsedBeforeTheImport_CountsOnlyWhatHappenedSince(
+        int revision,
+        string type,
+        int passages,
+        string mail,
+        UndoOutcome expected
+    )
+    {
+        var before = TicketBeforeImport.Create(
+            ImportAction.Update,
+            new(s_former, Passages: 3, "old"),
+            s_former with
+            {
+                Type = "vip",
+            }
+        );
+        var now = new TicketUsage(
+            s_former with
+            {
+                Revision = revision,
+                Type = type,
+            },
+            passages,
+            mail,
+            BeforeImport: before
+        );
+
+        Assert.Equal(expected, UndoRules.DecideChanged(now, replacement: null, secondReplacement: null));
+    }
+
+    [Fact]
+    public void DecideChanged_RevokedBeforeTheImportReachedIt_StaysRevoked()
+    {
+        var found = new TicketUsage(s_former with { Revoked = true });
+        var now = found with { BeforeImport = TicketBeforeImport.Create(ImportAction.Revoke, found, found.Ticket) };
+
+        Assert.Equal(UndoOutcome.Unchanged, UndoRules.DecideChanged(now, replacement: null, secondReplacement: null));
+    }
+
+    [Fact]
+    public void DecideAdded_MailedTicket_IsKept() =>
+        Assert.Equal(UndoOutcome.Mailed, UndoRules.DecideAdded(new(s_former, MailId: "mail")));
+}
