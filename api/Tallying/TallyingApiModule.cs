@@ -98,10 +98,12 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketService>();
         services.AddSingleton<ReplacementService>();
         services.AddSingleton<AttendeeErasureService>();
+        services.AddSingleton<BookingService>();
+        services.AddSingleton<DeskAttendeeReader>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<PassService>();
         services.AddSingleton<PassPeriodService>();
-        services.AddSingleton<MemberService>();
+        services.AddSingleton<PassIssueService>();
         services.AddSingleton<NewTicketMailer>();
         services.AddSingleton<BulkScanService>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());
@@ -146,6 +148,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapVisits();
         app.MapStaffActions();
         app.MapAttendeeErasure();
+        app.MapBookings();
         app.MapDesk();
         app.MapPasses();
         app.MapStatistics();

@@ -59,6 +59,12 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("erase"), Idempotent]
     Task EraseAsync(string campaign, bool revoke);
 
+    /// <summary>
+    /// Removes the buyer's name and address, even from a revoked certificate. It stays in its booking.
+    /// </summary>
+    [Alias("erase-buyer"), Idempotent]
+    Task EraseBuyerAsync(string campaign);
+
     /// <summary>Revokes and erases the certificate, releases its barcodes, and takes it out of the lists.</summary>
     /// <param name="unusedRevision">If not null, it must still have this revision, and no entries.</param>
     /// <returns>Whether it is deleted now. One that was erased on request stays, to keep imports from adding it.</returns>

@@ -212,6 +212,15 @@ internal sealed partial class CertificateGrain(
         }
     }
 
+    public async Task EraseBuyerAsync(string campaign)
+    {
+        _cached = await store.FindAsync(Id);
+        if (_cached.Content is { Booking: { } booking } certificate && certificate.Campaign == campaign)
+        {
+            await StoreIfChangedAsync(certificate with { Booking = new(booking.Id, booking.Reference) });
+        }
+    }
+
     public async Task<bool> DeleteAsync(string campaign, long? unusedRevision)
     {
         // Another activation may have created, changed or admitted the certificate.
@@ -247,7 +256,9 @@ internal sealed partial class CertificateGrain(
 
         if (current.Revision != former.Revision + 1)
         {
-            return CertificateEdits.HaveSameValues(current, former) ? SaveCertificateStatus.Saved : SaveCertificateStatus.Changed;
+            return CertificateEdits.HaveSameValues(current, former)
+                ? SaveCertificateStatus.Saved
+                : SaveCertificateStatus.Changed;
         }
 
         var next = CertificateEdits.Restore(current, former, time.GetUtcNow());
@@ -271,7 +282,9 @@ internal sealed partial class CertificateGrain(
     /// from returning the content that it cached before, and from writing that content back. A scan does neither.
     /// </remarks>
     Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context) =>
-        _cached?.Content is { } certificate ? ReloadAndInvokeAsync(certificate.Campaign, context) : InvokeEmptyAsync(context);
+        _cached?.Content is { } certificate
+            ? ReloadAndInvokeAsync(certificate.Campaign, context)
+            : InvokeEmptyAsync(context);
 
     /// <summary><see cref="CertificateIssuerGrain"/> may have created the certificate since it was looked up.</summary>
     private async Task InvokeEmptyAsync(IIncomingGrainCallContext context)
@@ -427,7 +440,8 @@ internal sealed partial class CertificateGrain(
         await context.Invoke();
     }
 
-    private async ValueTask<EntryRules> GetRulesAsync(string campaign) => (await entryRules.GetAsync(campaign)).GetCurrent();
+    private async ValueTask<EntryRules> GetRulesAsync(string campaign) =>
+        (await entryRules.GetAsync(campaign)).GetCurrent();
 
     private async ValueTask<bool> IsClosedAsync(string campaign) => (await entryRules.GetAsync(campaign)).IsClosed;
 

@@ -34,7 +34,7 @@ internal sealed class AttendanceFile(
 
     private readonly bool _hasWalkInColumn = attendees.HasWalkIns;
 
-    /// <summary>The parts of the name follow all other columns, so that those keep their positions.</summary>
+    /// <summary>The parts of the name follow the older columns, so that those keep their positions.</summary>
     private readonly string[] _nameKeys = Array.FindAll(s_nameKeys, key => fields.Contains((false, key)));
 
     private readonly List<(bool IsData, string Key)> _otherFields = fields.FindAll(column =>
@@ -46,6 +46,11 @@ internal sealed class AttendanceFile(
             .. CommonHeader,
             .. SelectOptionalColumns(language.L("Ticket type"), language.L("Walk-in added by")),
             .. _nameKeys.Select(key => AttendanceLabels.GetFieldLabel(key, language)),
+            .. SelectBookingColumns(
+                language.L("Booking reference"),
+                language.L("Buyer’s name"),
+                language.L("Buyer’s email")
+            ),
         ];
 
     private string[] CommonHeader =>
@@ -193,7 +198,12 @@ internal sealed class AttendanceFile(
             ];
             var typeName = line.Type is null ? null : AdmissionTexts.GetTypeName(rules, line.Type);
             var nameParts = _nameKeys.Select(key => line.Metadata.FirstOrDefault(pair => pair.Key == key)?.Value);
-            yield return [.. row, .. SelectOptionalColumns(typeName, line.WalkInReaderName), .. nameParts];
+            var booking = SelectBookingColumns(
+                line.Booking?.Reference,
+                line.Booking?.BuyerName,
+                line.Booking?.BuyerEmail
+            );
+            yield return [.. row, .. SelectOptionalColumns(typeName, line.WalkInReaderName), .. nameParts, .. booking];
         }
     }
 
@@ -202,6 +212,8 @@ internal sealed class AttendanceFile(
         key is Attendee.NameField or Attendee.EmailField or Attendee.ReferenceField
             ? AttendanceLabels.GetFieldLabel(key, language)
             : key;
+
+    private T[] SelectBookingColumns<T>(params T[] columns) => attendees.HasBookings ? columns : [];
 
     private IEnumerable<T> SelectOptionalColumns<T>(T type, T walkIn)
     {

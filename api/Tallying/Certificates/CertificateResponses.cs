@@ -31,7 +31,8 @@ internal static class CertificateResponses
             NullIfEmpty(content.GetBarcodes(change)),
             change.Revoked ? secret.GetReplacementId(change.Id) : null,
             change.Erased,
-            change.ExtraEntries
+            ExtraEntries: change.ExtraEntries,
+            Booking: change.BookingId
         ));
         return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
@@ -117,6 +118,7 @@ internal static class CertificateResponses
         json.WriteIfSet("revoked"u8, certificate.Revoked);
         json.WriteIfSet("erased"u8, certificate.Erased);
         json.WriteIfSet("blocked"u8, certificate.Blocked);
+        json.WriteIfSet("booking"u8, certificate.BookingId?.ToString());
         json.WriteIfSet("note"u8, certificate.Note);
         json.WriteIfSet("validityStart"u8, certificate.ValidityStart);
         json.WriteIfSet("validityEnd"u8, certificate.ValidityEnd);

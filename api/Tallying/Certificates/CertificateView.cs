@@ -17,6 +17,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Type">The ID of the ticket type, or null.</param>
 /// <param name="Blocked">Whether the certificate is blocked. Unlike a revocation, a block can be lifted.</param>
 /// <param name="Note">The text that the door must confirm, or null.</param>
+/// <param name="Booking">The booking that the certificate belongs to, or null.</param>
 /// <param name="BarcodeCount">The number of barcodes of other ticket shops. They cannot be read back.</param>
 /// <param name="GuessableBarcodeCount">
 /// How many of the barcodes are short enough to be guessed. Readers check those online only, unless the campaign has
@@ -38,6 +39,7 @@ public sealed record CertificateView(
     string? Type,
     bool Blocked,
     string? Note,
+    Booking? Booking,
     int BarcodeCount,
     int GuessableBarcodeCount,
     bool Erased
@@ -59,6 +61,7 @@ public sealed record CertificateView(
             found.Certificate.Type,
             found.Certificate.Blocked,
             found.Certificate.Note,
+            found.Certificate.Booking,
             found.Certificate.Barcodes?.Length ?? 0,
             found.Certificate.Barcodes?.Count(barcode => barcode.IsGuessable) ?? 0,
             found.Certificate.Erased

@@ -194,8 +194,19 @@ internal sealed class CodeService(
             }
 
             MailState[] finished = [MailState.Sent, MailState.Failed];
-            return MailCountResponse.From(await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None));
+            return MailCountResponse.From(
+                await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
+            );
         });
+
+    /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
+    public async Task EnsureCanSendAsync(Caller caller, string slug)
+    {
+        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        RequireMailServer();
+        await EnsureSavedMessageIsValidAsync(context);
+        await actions.CountMailingAsync(caller, CancellationToken.None);
+    }
 
     private void RequireMailServer()
     {

@@ -36,6 +36,14 @@ internal static class TallyingAuditPhrases
         new(Translatable("Deleted a ticket type"), "DeleteTicketType", "DELETE /api/campaigns/*/ticket-types/*"),
         new(Translatable("Chose the days of ticket types"), "SetTypeDays"),
         new(Translatable("Applied preset entry rules"), "ApplyPreset", "POST /api/campaigns/*/presets/*"),
+        new(Translatable("Saved a booking"), "SaveBooking", "POST /api/campaigns/*/bookings"),
+        new(
+            Translatable("Viewed a booking"),
+            "FindBooking",
+            "ListBookingAtDesk",
+            "GET /api/campaigns/*/bookings/*",
+            "GET /api/campaigns/*/desk/bookings/*"
+        ),
         new(Translatable("Viewed attendees"), "ListCertificates", "GET /api/campaigns/*/certificates"),
         new(Translatable("Searched for an attendee"), "SearchAtDesk", "POST /api/campaigns/*/desk/search"),
         new(
@@ -72,10 +80,22 @@ internal static class TallyingAuditPhrases
             "POST /qrcode/*/save-certificate/*"
         ),
         new(Translatable("Changed a ticket"), "ChangeTicket", "PATCH /api/campaigns/*/certificates/*"),
-        new(Translatable("Topped up or renewed a pass"), "ExtendPass", "PUT /api/campaigns/*/certificates/*/pass/extensions/*"),
-        new(Translatable("Took back a top-up or renewal"), "UndoPassExtension", "POST /api/campaigns/*/certificates/*/pass/extensions/*/undo"),
-        new(Translatable("Gave tickets an end date"), "ApplyPeriod", "POST /api/campaigns/*/ticket-types/*/apply-period"),
-        new(Translatable("Added a member"), "AddMember", "POST /api/campaigns/*/desk/members"),
+        new(
+            Translatable("Topped up or renewed a pass"),
+            "ExtendPass",
+            "PUT /api/campaigns/*/certificates/*/pass/extensions/*"
+        ),
+        new(
+            Translatable("Took back a top-up or renewal"),
+            "UndoPassExtension",
+            "POST /api/campaigns/*/certificates/*/pass/extensions/*/undo"
+        ),
+        new(
+            Translatable("Gave tickets an end date"),
+            "ApplyPeriod",
+            "POST /api/campaigns/*/ticket-types/*/apply-period"
+        ),
+        new(Translatable("Issued a pass"), "IssuePass", "POST /api/campaigns/*/desk/members"),
         new(Translatable("Emailed a new ticket"), "SendNewTicket"),
         new(Translatable("Changed the type of tickets"), "ChangeTicketTypes"),
         new(Translatable("Previewed the undo of an import"), "PreviewUndo"),
@@ -176,7 +196,13 @@ internal static class TallyingAuditPhrases
             "GET /qrcode/*/read-metadata/*",
             "read metadata"
         ),
-        new(Translatable("Sent a test email"), "SendTestTicket", "TestAttendeeMessage", "POST /api/campaigns/*/mailing/test", "POST /api/campaigns/*/messages/test"),
+        new(
+            Translatable("Sent a test email"),
+            "SendTestTicket",
+            "TestAttendeeMessage",
+            "POST /api/campaigns/*/mailing/test",
+            "POST /api/campaigns/*/messages/test"
+        ),
         new(Translatable("Wrote to attendees"), "WriteToAttendees", "PUT /api/campaigns/*/messages/*"),
         new(Translatable("Previewed a message"), "POST /api/campaigns/*/messages/preview"),
         new(Translatable("Stopped a message"), "StopAttendeeMessage", "POST /api/campaigns/*/messages/*/stop"),

@@ -27,6 +27,31 @@ public sealed record DeskAttendee(
     bool IsReplacement
 )
 {
+    /// <summary>
+    /// The booking, if it has other tickets that the desk can check in with this one. Otherwise null.
+    /// </summary>
+    public Guid? BookingId { get; init; }
+
+    /// <summary>The number of those other tickets.</summary>
+    public int OthersInBooking { get; init; }
+
+    internal static DeskAttendee From(Attendee attendee, DateTimeOffset now)
+    {
+        var ticket = attendee.Certificate;
+        return new(
+            ticket.Id,
+            attendee.Name,
+            MaskEmail(attendee.Email),
+            attendee.GetStatus(now),
+            ticket.Type,
+            ticket.Blocked,
+            ticket.Note,
+            ticket.Erased,
+            Replaced: false,
+            IsReplacement: attendee.Rows.Any(row => row.Certificate != ticket.Id)
+        );
+    }
+
     internal static DeskAttendee From(AttendeeLine line, List<Attendee> found)
     {
         // The store returns the replacement in place of a replaced certificate.
@@ -46,7 +71,18 @@ public sealed record DeskAttendee(
     }
 
     internal static DeskAttendee ForNewMember(Guid id, string name, string email, string type) =>
-        new(id, name, MaskEmail(email), AttendeeStatuses.Expected, type, Blocked: false, Note: null, Erased: false, Replaced: false, IsReplacement: false);
+        new(
+            id,
+            name,
+            MaskEmail(email),
+            AttendeeStatuses.Expected,
+            type,
+            Blocked: false,
+            Note: null,
+            Erased: false,
+            Replaced: false,
+            IsReplacement: false
+        );
 
     private static string? MaskEmail(string? email)
     {

@@ -25,6 +25,11 @@ internal static class DeskEndpoints
                     + $"Each token can search {DeskService.MaxSearches} times in ten minutes."
             )
             .WithExample("""{"search":"Lovelace"}""");
+        app.MapGet("/api/campaigns/{slug}/desk/bookings/{bookingId}", ListBookingAsync)
+            .RequireCampaignScope(TallyScopes.Desk)
+            .WithTags("Campaigns")
+            .WithName("listBookingAtDesk")
+            .WithSummary("Lists the tickets of a booking, for checking them in. It counts as a search.");
     }
 
     private static async Task<ListPage<DeskLine>> ListAsync(
@@ -47,6 +52,20 @@ internal static class DeskEndpoints
             [.. rules.Zones.Select(zone => new DeskLabel(zone.Id, zone.Name))],
             [.. rules.Types.Select(type => new DeskLabel(type.Id, type.Name))]
         );
+    }
+
+    private static async Task<ListPage<DeskAttendee>> ListBookingAsync(
+        Caller caller,
+        DeskService desk,
+        string slug,
+        string bookingId,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = RouteValues.ParseUuid(bookingId, Problem.NotFound);
+        var tickets = await desk.ListBookingAtDeskAsync(caller, slug, id, cancellationToken);
+        return tickets.Page(query, ticket => ticket.Name);
     }
 
     private static Task<ListPage<DeskAttendee>> SearchAsync(

@@ -8,7 +8,7 @@ internal sealed class DeskService(
     IGrainFactory grains,
     CampaignStore campaigns,
     AttendeeSearchService attendance,
-    AttendanceStore attendees,
+    DeskAttendeeReader attendees,
     EntryRulesLookup rules,
     ActionLimiter limiter,
     AuditTrail audit
@@ -66,8 +66,23 @@ internal sealed class DeskService(
 
         await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
         var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
-        var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
         await audit.AddAccessAsync(caller, slug);
-        return new ListPage<DeskAttendee>([.. page.Items.Select(line => DeskAttendee.From(line, found))], page.Total);
+        return await attendees.AddDetailsAsync(slug, page, cancellationToken);
+    }
+
+    /// <summary>Lists the unrevoked tickets of a booking. It counts as a search.</summary>
+    public async Task<IReadOnlyList<DeskAttendee>> ListBookingAtDeskAsync(
+        Caller caller,
+        string slug,
+        Guid booking,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Desk, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
+        return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
     }
 }

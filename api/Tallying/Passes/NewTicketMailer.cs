@@ -1,25 +1,45 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Emails one new ticket, in the default wording if staff have not written any. It checks no scope.</summary>
-internal sealed class NewTicketMailer(HolderStore holders, CodeMailStore mails, MailServerProvider mailServer, PublicOptions organisation)
+internal sealed class NewTicketMailer(
+    HolderStore holders,
+    CodeMailStore mails,
+    MailServerProvider mailServer,
+    PublicOptions organisation
+)
 {
     /// <summary>Queues the email once. Returns false if there is no mail server, valid ticket or address.</summary>
     public async Task<bool> TryQueueAsync(Caller caller, string slug, Guid id)
     {
         var holder = await holders.FindAsync(slug, id, CancellationToken.None);
-        if (mailServer.Current.Host is null || holder is not { Revoked: false, Blocked: false } || !MailAddresses.IsValid(holder.Email))
+        if (
+            mailServer.Current.Host is null
+            || holder is not { Revoked: false, Blocked: false }
+            || !MailAddresses.IsValid(holder.Recipient)
+        )
         {
             return false;
         }
 
+        await EnsureMessageAsync(caller, slug);
+        await mails.RequestEmailsAsync(slug, [holder], statesToResend: [], CancellationToken.None);
+        return true;
+    }
+
+    /// <summary>Gives an event that has no message the default one.</summary>
+    public async Task EnsureMessageAsync(Caller caller, string slug)
+    {
         if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null)
         {
             var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
-            var template = new CodeMailTemplate(slug, DefaultCodeMail.GetSubject(language), DefaultCodeMail.GetText(language), caller.BaseUrl, language.Code);
+            var template = new CodeMailTemplate(
+                slug,
+                DefaultCodeMail.GetSubject(language),
+                DefaultCodeMail.GetText(language),
+                caller.BaseUrl,
+                language.Code
+            );
             await mails.SaveTemplateAsync(template, CancellationToken.None);
         }
-
-        await mails.RequestEmailsAsync(slug, [holder], statesToResend: [], CancellationToken.None);
-        return true;
     }
 }

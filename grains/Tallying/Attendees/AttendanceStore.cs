@@ -103,8 +103,8 @@ public sealed class AttendanceStore(Tables tables)
         );
 
     /// <summary>
-    /// Returns the current certificates of the attendees who have a whole email address or ticket number. Leading zeros
-    /// of the number are ignored, because spreadsheets drop them.
+    /// Returns the current certificates of the attendees who have a whole email address, ticket number, booking
+    /// reference or buyer's address. Leading zeros of a ticket number are ignored, because spreadsheets drop them.
     /// </summary>
     public ValueTask<ImmutableArray<Guid>> FindByEmailOrReferenceAsync(
         string campaign,
@@ -113,16 +113,17 @@ public sealed class AttendanceStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<Guid>(
-            """
-            SELECT certificate FROM tally_attendee
-            WHERE campaign = @campaign AND (lower(email) = lower(@text)
-              OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@text, '0'))))
+            $"""
+            SELECT certificate FROM tally_attendee a
+            WHERE campaign = @campaign AND (lower(email) = lower(@contact) OR {BookingStore.HasContactSql}
+              OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@contact, '0'))))
             ORDER BY name_key, certificate LIMIT @limit
             """,
             new
             {
                 campaign,
-                text,
+                contact = text,
+                contactKey = NameKey.From(text),
                 limit,
             },
             cancellationToken
@@ -130,7 +131,7 @@ public sealed class AttendanceStore(Tables tables)
 
     /// <summary>Returns a page of a campaign's attendees.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
-    public Task<ListPage<AttendeeLine>> ListAsync(
+    public async Task<ListPage<AttendeeLine>> ListAsync(
         string campaign,
         ListQuery query,
         AttendeeFilter filter,
@@ -149,7 +150,21 @@ public sealed class AttendanceStore(Tables tables)
         if (filter.EmailOrReference is { } contact)
         {
             sql.Parameters["contact"] = contact;
-            where += " AND (lower(a.email) = lower(@contact) OR lower(a.reference) = lower(@contact))";
+            sql.Parameters["contactKey"] = NameKey.From(contact);
+            where += $" AND (lower(@contact) IN (lower(a.email), lower(a.reference)) OR {BookingStore.HasContactSql})";
+        }
+
+        var searched = "a.search_key";
+        if (filter.SearchesNamesOnly)
+        {
+            var bought = await new BookingStore(tables).FindByBuyerNameAsync(
+                campaign,
+                query.Search ?? "",
+                cancellationToken
+            );
+            sql.Parameters["ids"] = ColumnTypes.ToJson(bought.Select(wanted => new { wanted }));
+            searched =
+                $"(CASE WHEN a.certificate IN (SELECT wanted FROM {WantedIdsSql}) THEN a.search_key ELSE a.name_key END)";
         }
 
         var columns = $"""
@@ -164,7 +179,7 @@ public sealed class AttendanceStore(Tables tables)
         var list = new ListSql(columns, "tally_attendee a", order)
         {
             Where = where,
-            NameSearchSql = filter.SearchesNamesOnly ? "a.name_key" : "a.search_key",
+            NameSearchSql = searched,
             Sorts =
             {
                 ["name"] = "a.name_key",
@@ -174,7 +189,7 @@ public sealed class AttendanceStore(Tables tables)
                 [SurnameSort] = "a.surname_key",
             },
         };
-        return tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
+        return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
 
     /// <summary>Adds the details that the attendee index does not have to a page of attendees.</summary>
@@ -187,7 +202,7 @@ public sealed class AttendanceStore(Tables tables)
         var detailsByCertificate = details.ToDictionary(row => row.Certificate);
         return page.Select(line =>
             detailsByCertificate.TryGetValue(line.Id, out var found)
-                ? new AttendeeListItem(line, FindCompany(found.Metadata), found.IsEmailUndelivered)
+                ? new AttendeeListItem(line, FindCompany(found.Metadata), found.IsEmailUndelivered, found.Booking)
                 : new AttendeeListItem(line, Company: null, IsEmailUndelivered: false)
         );
     }
@@ -355,7 +370,8 @@ public sealed class AttendanceStore(Tables tables)
     ) =>
         tables.ListAsync<DetailsRow>(
             $"""
-            SELECT c.certificate, c.metadata, EXISTS (
+            SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
+            EXISTS (
               SELECT 1 FROM tally_code_mail m
               WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
                 AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered
@@ -365,7 +381,7 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
-    private sealed record DetailsRow(Guid Certificate, string Metadata, bool IsEmailUndelivered);
+    private sealed record DetailsRow(Guid Certificate, string Metadata, string? Booking, bool IsEmailUndelivered);
 
     private sealed record Totals(long People, long Came, long NoShows);
 

@@ -60,7 +60,9 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// </summary>
     public string SearchKey =>
         new[] { Name, Email, Reference }
-            .Concat(Certificate.Booking is { } booking ? [booking.Reference, booking.BuyerEmail, booking.BuyerName] : [])
+            .Concat(
+                Certificate.Booking is { } booking ? [booking.Reference, booking.BuyerEmail, booking.BuyerName] : []
+            )
             .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
             .OfType<string>()
             .Select(text => ColumnText.Truncate(NameKey.From(text)))
@@ -120,6 +122,14 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
         return $"{given} {family}".Trim();
     }
+
+    /// <summary>Sets the name, and removes the given name that <see cref="FindName"/> would put before it.</summary>
+    internal static ImmutableArray<TextPair> WithName(ImmutableArray<TextPair> data, string name) =>
+        Holder.SetField(
+            data.RemoveAll(pair => s_givenNameKeys.Contains(pair.Key.Trim(), StringComparer.OrdinalIgnoreCase)),
+            NameField,
+            name
+        );
 
     private static string? FindField(ImmutableArray<TextPair> pairs, params string[] keys) =>
         keys.Select(key =>

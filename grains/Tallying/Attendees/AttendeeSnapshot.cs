@@ -18,6 +18,7 @@ public sealed class AttendeeSnapshot : IDisposable
 
     private readonly ImmutableArray<Line> _lines;
     private readonly Dictionary<Guid, FieldsLocation> _locations;
+    private readonly Dictionary<Guid, Booking> _bookings = [];
     private readonly FileStream _file;
 
     private AttendeeSnapshot(ImmutableArray<Line> lines, Func<FileStream> createFile)
@@ -32,6 +33,8 @@ public sealed class AttendeeSnapshot : IDisposable
 
     /// <summary>Whether any of the attendees is a walk-in.</summary>
     public bool HasWalkIns => _lines.Any(line => line.WalkInReaderName is not null);
+
+    public bool HasBookings => _bookings.Count > 0;
 
     /// <summary>Streams the attendees. It can be called more than once.</summary>
     /// <remarks>The reads are synchronous, because each is small and the file has just been written.</remarks>
@@ -55,7 +58,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 line.TicketType,
                 data,
                 metadata,
-                line.WalkInReaderName
+                line.WalkInReaderName,
+                _bookings.GetValueOrDefault(line.Certificate)
             );
         }
     }
@@ -120,7 +124,8 @@ public sealed class AttendeeSnapshot : IDisposable
         {
             var page = await tables.ListAsync<CertificateFields>(
                 $"""
-                SELECT certificate, change, data, metadata FROM tally_certificate
+                SELECT certificate, change, data, metadata, booking, booking_reference, buyer_name, buyer_email
+                FROM tally_certificate
                 WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
                 """,
                 new { campaign, after },
@@ -132,6 +137,15 @@ public sealed class AttendeeSnapshot : IDisposable
                 var dataLength = (int)Encoding.UTF8.GetBytes(fields.Data, buffer);
                 var metadataLength = (int)Encoding.UTF8.GetBytes(fields.Metadata, buffer);
                 _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength);
+                if (fields.Booking is { } id)
+                {
+                    _bookings[fields.Certificate] = new(
+                        id,
+                        fields.BookingReference ?? "",
+                        fields.BuyerName ?? "",
+                        fields.BuyerEmail ?? ""
+                    );
+                }
             }
 
             await _file.WriteAsync(buffer.WrittenMemory, cancellationToken);
@@ -150,7 +164,16 @@ public sealed class AttendeeSnapshot : IDisposable
         string? WalkInReaderName
     );
 
-    private sealed record CertificateFields(Guid Certificate, long Change, string Data, string Metadata);
+    private sealed record CertificateFields(
+        Guid Certificate,
+        long Change,
+        string Data,
+        string Metadata,
+        Guid? Booking,
+        string? BookingReference,
+        string? BuyerName,
+        string? BuyerEmail
+    );
 
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct FieldsLocation(long Offset, int DataLength, int MetadataLength);

@@ -11,5 +11,6 @@ public sealed record ExportedAttendee(
     string? Type,
     ImmutableArray<TextPair> Data,
     ImmutableArray<TextPair> Metadata,
-    string? WalkInReaderName
+    string? WalkInReaderName,
+    Booking? Booking
 );

@@ -153,7 +153,7 @@ public class CertificateStore : IDisposable
         var withBarcodes = rows.Where(row => row.AffectsBarcodes).Select(row => row.Certificate).ToList();
 
         // A revocation is stored even if its revision is stale, so it must not bring back former barcodes.
-        // Only an erased certificate replaces a revoked or an erased one, and it never lifts a revocation.
+        // Only an erasure, of the attendee or the buyer, changes a revoked certificate. It never lifts a revocation.
         var written = await _tables.ForBatches.InsertAsync(
             new AppendBatch(
                 TallyCounters.Certificates,
@@ -170,6 +170,10 @@ public class CertificateStore : IDisposable
                   WHERE CASE WHEN excluded.erased
                     THEN tally_certificate.revision < excluded.revision
                       AND (excluded.revoked OR NOT tally_certificate.revoked)
+                    WHEN tally_certificate.revoked AND excluded.revoked
+                    THEN tally_certificate.revision < excluded.revision
+                      AND coalesce(tally_certificate.buyer_name, tally_certificate.buyer_email) IS NOT NULL
+                      AND coalesce(excluded.buyer_name, excluded.buyer_email) IS NULL
                     ELSE NOT tally_certificate.revoked AND NOT tally_certificate.erased
                       AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
                         AND tally_certificate.version <= excluded.version)) END

@@ -12,6 +12,7 @@ internal sealed class AttendeeDataHandler(
     AttendanceStore attendance,
     AttendanceIndex index,
     CertificateEraser eraser,
+    BuyerDataHandler buyers,
     CertificateSecrets secrets,
     IGrainFactory grains
 ) : IPersonalDataHandler
@@ -96,6 +97,11 @@ internal sealed class AttendeeDataHandler(
         if (chain.IsEmpty)
         {
             return true;
+        }
+
+        if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), cancellationToken))
+        {
+            return false;
         }
 
         var campaign = chain[0].Campaign;

@@ -18,8 +18,13 @@ internal static class AttendeeExport
         PersonalDataSection[] pass = extensions.IsEmpty
             ? []
             : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
-        var oldValues = CreateSection("oldValues", Translatable("Values before the last import"),
-            tickets.Select(ticket => DescribeFields([.. TicketBeforeImport.ParseFields(ticket.BeforeImport).DistinctBy(pair => pair.Key)])));
+        var oldValues = CreateSection(
+            "oldValues",
+            Translatable("Values before the last import"),
+            tickets.Select(ticket =>
+                DescribeFields([.. TicketBeforeImport.ParseFields(ticket.BeforeImport).DistinctBy(pair => pair.Key)])
+            )
+        );
         PersonalDataSection[] imported = oldValues.Items.Count == 0 ? [] : [oldValues];
         return
         [
@@ -83,6 +88,7 @@ internal static class AttendeeExport
             new("type", Translatable("Ticket type"), certificate.Type),
             new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
             new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
+            new("bookingReference", Translatable("Booking reference"), certificate.Booking?.Reference),
             new("note", Translatable("Note for the door"), certificate.Note),
             new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
             new("revoked", Translatable("Ticket revoked"), certificate.Revoked),

@@ -108,7 +108,7 @@ public sealed class CampaignOverviewStore(Tables tables)
         // A scan with a related event is only a copy, made when a lost certificate was replaced.
         await tables.ListAsync(
             $"""
-            SELECT e.event_id, e.certificate, e.answer, e.reader_name, e.time, c.data,
+            SELECT e.event_id, e.certificate, e.answer, e.reader_name, e.time, c.data, c.buyer_name,
               coalesce(c.erased, FALSE) AS erased, {s_isUndoneSql} AS is_undone
             FROM (
               SELECT * FROM (
@@ -119,7 +119,12 @@ public sealed class CampaignOverviewStore(Tables tables)
             LEFT JOIN tally_certificate c ON c.certificate = e.certificate AND c.campaign = @campaign
             ORDER BY e.id DESC
             """,
-            new { campaign, limit, staff = Guid.Empty },
+            new
+            {
+                campaign,
+                limit,
+                staff = Guid.Empty,
+            },
             (ScanRow row) => row.ToScan(),
             cancellationToken
         );
@@ -179,6 +184,7 @@ public sealed class CampaignOverviewStore(Tables tables)
         string ReaderName,
         DateTimeOffset Time,
         string? Data,
+        string? BuyerName,
         bool IsUndone,
         bool Erased
     )
@@ -189,7 +195,11 @@ public sealed class CampaignOverviewStore(Tables tables)
             var name =
                 Data is null || Answer == ScanAnswer.Forged
                     ? null
-                    : Attendee.GetDisplayName(Certificate, ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data));
+                    : Attendee.GetDisplayName(
+                        Certificate,
+                        ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
+                        BuyerName
+                    );
             return new LatestScan(EventId, Certificate, name, Erased, Answer, ReaderName, Time, IsUndone);
         }
     }

@@ -58,6 +58,14 @@ internal sealed partial class MarkerScenario
         var lost = await AddTicketAsync(Concert, new { data = new { name = person.Mark("replacedname") } });
         await PostAsync($"/api/campaigns/{Concert}/certificates/{lost}/replace");
 
+        var booking = new
+        {
+            buyerName = person.Mark("buyername"),
+            buyerEmail = person.MarkEmail("buyeremail"),
+            tickets = new[] { new { id = Guid.NewGuid() } },
+        };
+        await PostAsync($"/api/campaigns/{Concert}/bookings", booking);
+
         string[] row =
         [
             person.Mark("importsurname"),

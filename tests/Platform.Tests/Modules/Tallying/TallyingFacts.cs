@@ -11,6 +11,9 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/attendance
             tally.read                GET    /api/campaigns/{slug}/attendance.csv
             tally.read                GET    /api/campaigns/{slug}/attendance.xlsx
+            tally.write               POST   /api/campaigns/{slug}/bookings
+            tally.read                GET    /api/campaigns/{slug}/bookings/{bookingId}
+            tally.desk                GET    /api/campaigns/{slug}/desk/bookings/{bookingId}
             tally.read                GET    /api/campaigns/{slug}/certificates
             tally.write               POST   /api/campaigns/{slug}/certificates
             tally.write               POST   /api/campaigns/{slug}/certificates/batch

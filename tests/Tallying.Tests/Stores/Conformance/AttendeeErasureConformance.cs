@@ -131,6 +131,35 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         Assert.Equal(0, await generations.GetAsync("gala", Cancellation));
     }
 
+    [Fact]
+    public async Task Buyer_OfACertificate_IsFoundAndCanBeErasedAfterItsRevocation()
+    {
+        var booking = new Booking(Guid.NewGuid(), "ORD7", "Jo Falk", "jo@example.org");
+        var booked = await AddCertificateAsync("expo", "Zoé") with { Revision = 2, Booking = booking };
+        await SaveAsync(booked);
+        await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation);
+        var bookings = Storage.GetService<BookingStore>();
+        var attendees = Storage.GetService<AttendanceStore>();
+        var byName = new AttendeeFilter(EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch)
+        {
+            SearchesNamesOnly = true,
+        };
+
+        Assert.Equal(booking, Assert.Single(await bookings.ListTicketsAsync("expo", booking.Id, Cancellation)).Booking);
+        Assert.Single(await attendees.FindByEmailOrReferenceAsync("expo", "ord7", limit: 5, Cancellation));
+        Assert.Single((await attendees.ListAsync("expo", new("falk"), byName, certificate: null, Cancellation)).Items);
+        Assert.Empty(
+            (await attendees.ListAsync("expo", new("example"), byName, certificate: null, Cancellation)).Items
+        );
+
+        var revoked = booked with { Revision = 3, Revoked = true };
+        await SaveAsync(revoked);
+        Assert.Single(await bookings.ListBuyerCopiesAsync("expo", booking.Id, Cancellation));
+        Assert.True(await SaveAsync(revoked with { Revision = 4, Booking = new(booking.Id) }));
+        Assert.False(await SaveAsync(revoked with { Revision = 5 }));
+        Assert.Empty(await bookings.ReadBuyerCopiesAsync(after: null, Cancellation));
+    }
+
     private static CertificateInfo ToErased(CertificateInfo certificate) =>
         certificate with
         {

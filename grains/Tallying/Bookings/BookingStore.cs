@@ -1,0 +1,83 @@
+namespace Actors.Tallying;
+
+/// <summary>Reads bookings from their certificates.</summary>
+public sealed class BookingStore(Tables tables)
+{
+    /// <summary>
+    /// The condition that <c>@contact</c> is the whole booking reference or buyer's address of the attendee <c>a</c>.
+    /// Its <see cref="NameKey"/> in <c>@contactKey</c> rules out most attendees without reading their certificates.
+    /// </summary>
+    internal const string HasContactSql = """
+        (replace(a.search_key, @contactKey, '') <> a.search_key AND EXISTS (
+          SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate
+            AND lower(@contact) IN (lower(c.booking_reference), lower(c.buyer_email))))
+        """;
+
+    private const int RowsPerRead = 1_000;
+
+    /// <summary>
+    /// Returns a booking's unrevoked tickets, named ones first. Of a booking that is too large, it returns one more
+    /// than <see cref="BookingRules.MaxTickets"/>.
+    /// </summary>
+    public async Task<ImmutableArray<Holder>> ListTicketsAsync(string campaign, Guid booking, CancellationToken cancellationToken)
+    {
+        var tickets = await tables.ListAsync(
+            $"""
+            SELECT {HolderStore.Columns} FROM tally_certificate c
+            WHERE c.campaign = @campaign AND c.booking = @booking AND NOT c.revoked LIMIT {BookingRules.MaxTickets + 1}
+            """,
+            new { campaign, booking },
+            (HolderRow row) => row.ToHolder(),
+            cancellationToken
+        );
+        return
+        [
+            .. tickets
+                .OrderBy(ticket => ticket.NameOrEmpty.Length == 0)
+                .ThenBy(ticket => NameKey.From(ticket.NameOrEmpty), StringComparer.Ordinal)
+                .ThenBy(ticket => ticket.Id),
+        ];
+    }
+
+    /// <summary>Returns the attendees whose buyer's name contains all words of a search, among the first candidates.</summary>
+    internal async Task<IEnumerable<Guid>> FindByBuyerNameAsync(string campaign, string search, CancellationToken cancellationToken)
+    {
+        var words = Array.ConvertAll(search.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries), NameKey.From);
+
+        // The inner query reads only an index. Its LIMIT keeps the planner from starting with the certificates.
+        var candidates = await tables.ListAsync<BuyerNameRow>(
+            $"""
+            SELECT c.certificate, c.buyer_name FROM tally_certificate c WHERE c.buyer_name IS NOT NULL AND c.certificate IN (
+              SELECT a.certificate FROM tally_attendee a
+              WHERE a.campaign = @campaign AND replace(a.search_key, @first, '') <> a.search_key
+                AND replace(a.search_key, @last, '') <> a.search_key LIMIT {RowsPerRead})
+            """,
+            new { campaign, first = words.FirstOrDefault(""), last = words.LastOrDefault("") },
+            cancellationToken
+        );
+        return candidates
+            .Where(row => Array.TrueForAll(words, word => NameKey.From(row.BuyerName).Contains(word, StringComparison.Ordinal)))
+            .Select(row => row.Certificate);
+    }
+
+    /// <summary>Returns the copies of a booking's buyer, including those on revoked tickets.</summary>
+    internal ValueTask<ImmutableArray<BuyerCopy>> ListBuyerCopiesAsync(string campaign, Guid booking, CancellationToken cancellationToken) =>
+        tables.ListAsync<BuyerCopy>(
+            $"{BuyerCopy.SelectSql} AND c.campaign = @campaign AND c.booking = @booking",
+            new { campaign, booking },
+            cancellationToken
+        );
+
+    /// <summary>Returns the next page of the buyers of all campaigns. The last page is empty.</summary>
+    internal ValueTask<ImmutableArray<BuyerCopy>> ReadBuyerCopiesAsync(BuyerCopy? after, CancellationToken cancellationToken) =>
+        tables.ListAsync<BuyerCopy>(
+            $"""
+            {BuyerCopy.SelectSql} AND (c.campaign, c.change) > (@campaign, @change)
+            ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
+            """,
+            new { campaign = after?.Campaign ?? "", change = after?.Change ?? 0 },
+            cancellationToken
+        );
+
+    private sealed record BuyerNameRow(Guid Certificate, string BuyerName);
+}

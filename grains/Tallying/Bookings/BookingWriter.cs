@@ -1,0 +1,115 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Carries out <see cref="SaveBooking"/>, for the API and for grains. The caller validates the texts.
+/// </summary>
+/// <remarks>
+/// A booking has no state apart from its tickets, so it needs no grain (ADR 89). After a failure, some tickets may be
+/// saved. The same command then completes the booking, without a second ticket, transfer or email.
+/// </remarks>
+public sealed class BookingWriter(
+    IGrainFactory grains,
+    BookingStore bookings,
+    HolderStore holders,
+    CodeMailStore mails,
+    CertificateSecrets secrets
+)
+{
+    public async Task<SaveBookingOutcome> SaveAsync(SaveBooking command, CancellationToken cancellationToken)
+    {
+        var campaign = command.Campaign;
+        if (await secrets.FindAsync(campaign) is not { } secret)
+        {
+            return new SaveBookingOutcome.TicketRejected(SaveCertificateStatus.UnknownCampaign);
+        }
+
+        if (
+            BookingRules.Create(secret, command.Reference, command.BuyerName ?? "", command.BuyerEmail ?? "")
+            is not { } given
+        )
+        {
+            return new SaveBookingOutcome.Unidentified();
+        }
+
+        var stored = await bookings.ListTicketsAsync(campaign, given.Id, cancellationToken);
+        var merged = BookingRules.Merge(secret, stored.FirstOrDefault()?.Booking, given)!;
+        var booking = given with
+        {
+            BuyerName = command.BuyerName ?? merged.BuyerName,
+            BuyerEmail = command.BuyerEmail ?? merged.BuyerEmail,
+        };
+        var edits = new List<BookedTicketEdit>();
+        foreach (var wanted in command.Tickets.Take(BookingRules.MaxTickets + 1))
+        {
+            var current = await FindCurrentAsync(campaign, wanted.Id, secret, cancellationToken);
+            edits.Add(new(wanted, current, booking, await holders.IsTransferredAsync(wanted.Id, cancellationToken)));
+        }
+
+        var unlisted = stored.ExceptBy(edits.ConvertAll(edit => edit.Id), ticket => ticket.Id);
+        edits.AddRange(
+            unlisted.Select(ticket => new BookedTicketEdit(new(ticket.Id), ticket, booking, WasTransferred: false))
+        );
+        if ((Validate(edits) ?? await ApplyAsync(campaign, edits)) is { } rejection)
+        {
+            return rejection;
+        }
+
+        var tickets = await bookings.ListTicketsAsync(campaign, booking.Id, cancellationToken);
+        var sent = command.Send
+            ? (await mails.RequestEmailsAsync(campaign, tickets, statesToResend: [], cancellationToken)).Tickets
+            : 0;
+        return new SaveBookingOutcome.Saved(booking, tickets, IsNew: stored.IsEmpty, sent);
+    }
+
+    private static SaveBookingOutcome? Validate(List<BookedTicketEdit> edits)
+    {
+        if (edits.Count is 0 or > BookingRules.MaxTickets || edits.DistinctBy(edit => edit.Id).Count() != edits.Count)
+        {
+            return new SaveBookingOutcome.InvalidTicketList();
+        }
+
+        return edits.Select(edit => edit.Validate()).FirstOrDefault(rejection => rejection is not null);
+    }
+
+    private async Task<SaveBookingOutcome?> ApplyAsync(string campaign, List<BookedTicketEdit> edits)
+    {
+        foreach (var edit in edits)
+        {
+            var save = edit.ToCommand(campaign);
+            CampaignHint.Set(edit.Id, campaign);
+            var outcome = edit.IsTransfer
+                ? await grains.GetAttendeeGrain(edit.Id).TransferAsync(save)
+                : await grains.GetCertificateGrain(edit.Id).SaveAsync(save);
+            if (outcome.Status != SaveCertificateStatus.Saved)
+            {
+                return new SaveBookingOutcome.TicketRejected(outcome.Status);
+            }
+        }
+
+        if (edits.Count > 1 && edits.Exists(edit => edit.Current is not null))
+        {
+            // A phone that already knows the booking would otherwise offer its former tickets for another minute.
+            grains.GetReaderDirectoryGrain(campaign).NotifyConfigurationAsync().Ignore();
+        }
+
+        return null;
+    }
+
+    private async Task<Holder?> FindCurrentAsync(
+        string campaign,
+        Guid id,
+        CertificateSecret secret,
+        CancellationToken cancellationToken
+    )
+    {
+        var ticket = await holders.FindAsync(campaign, id, cancellationToken);
+        if (ticket is not { Revoked: true })
+        {
+            return ticket;
+        }
+
+        // A ticket whose transfer was interrupted looks revoked until its replacement exists.
+        await grains.GetAttendeeGrain(id).ResumeAsync();
+        return await FindCurrentAsync(campaign, secret.GetReplacementId(id), secret, cancellationToken) ?? ticket;
+    }
+}

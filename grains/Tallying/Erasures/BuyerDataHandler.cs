@@ -1,0 +1,151 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying;
+
+/// <summary>Finds, exports and erases the buyer of a booking. The tickets stay valid, and stay together.</summary>
+/// <remarks>
+/// An ID is the campaign, the booking and a keyed hash of the buyer, because a revoked ticket can have a former buyer.
+/// </remarks>
+internal sealed class BuyerDataHandler(
+    BookingStore bookings,
+    CodeMailStore mails,
+    MessageQueueStore messages,
+    AttendanceIndex index,
+    CertificateSecrets secrets,
+    IGrainFactory grains
+) : IPersonalDataHandler
+{
+    private const int MaxErasuresPerCall = 100;
+
+    public string Kind => "buyer";
+
+    public LocalizableText Title { get; } = Translatable("Buyer");
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var match = new PersonMatch(query.Text);
+        var found = new Dictionary<string, PersonalRecord>(StringComparer.Ordinal);
+        var page = await bookings.ReadBuyerCopiesAsync(after: null, cancellationToken);
+        while (!page.IsEmpty && found.Count <= IPersonalDataHandler.MaxResults)
+        {
+            foreach (var copy in page.Where(buyer => match.IsMatch([buyer.Name, buyer.Email, buyer.Reference])))
+            {
+                if (await secrets.FindAsync(copy.Campaign) is { } secret)
+                {
+                    var id = GetId(copy.Campaign, copy.ToBooking(), secret);
+                    found[id] = ToRecord(id, copy);
+                }
+            }
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+            page = await bookings.ReadBuyerCopiesAsync(page[^1], cancellationToken);
+        }
+
+        return [.. found.Values.Take(IPersonalDataHandler.MaxResults + 1)];
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        var copies = await ListCopiesAsync(id, cancellationToken);
+        IReadOnlyList<PersonalDataField>[] items = [.. copies.Take(PersonalDataSection.MaxItems).Select(Describe)];
+        return items is [] ? null : [new("tickets", Translatable("Tickets"), items, IsTruncated: items.Length < copies.Count)];
+    }
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        var copies = await ListCopiesAsync(id, cancellationToken);
+        return new RecordTraces
+        {
+            MailIds = [.. copies.Where(copy => copy.WasSentToBuyer).Select(copy => copy.MailId!.Split('>')[0]).Distinct()],
+            MailRecipients = [.. copies.Select(copy => copy.Email).Where(email => email.Length > 0).Distinct()],
+        };
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        await EraseCopiesAsync(await ListCopiesAsync(id, cancellationToken), cancellationToken);
+        return await ListCopiesAsync(id, cancellationToken) is []
+            && (id.Split(':') is not [var campaign, _, _] || await index.TryCatchUpAsync(campaign, cancellationToken));
+    }
+
+    /// <summary>If a ticket's attendee is also its buyer, erases that buyer from the whole booking.</summary>
+    /// <returns>False if it must be called again.</returns>
+    public async Task<bool> EraseIfAttendeeAsync(CertificateInfo ticket, CancellationToken cancellationToken)
+    {
+        var owner = new TicketOwner(Attendee.FindName(ticket.Data) ?? "", new Attendee(ticket, []).Email ?? "", ticket.Booking);
+        if (!owner.IsBuyer || await secrets.FindAsync(ticket.Campaign) is not { } secret)
+        {
+            return true;
+        }
+
+        // The ticket keeps its own copy, by which a retry finds the others, until it is erased as a whole.
+        var copies = await ListCopiesAsync(GetId(ticket.Campaign, ticket.Booking!, secret), cancellationToken);
+        return await EraseCopiesAsync(copies.FindAll(copy => copy.Certificate != ticket.Id), cancellationToken);
+    }
+
+    private static string GetId(string campaign, Booking booking, CertificateSecret secret)
+    {
+        var buyer = secret.GetBookingId(BookingRules.GetBuyerKey(booking.BuyerName, booking.BuyerEmail) ?? "");
+        return $"{campaign}:{booking.Id:N}:{buyer:N}";
+    }
+
+    private static PersonalRecord ToRecord(string id, BuyerCopy copy)
+    {
+        string[] details = [copy.CampaignName, copy.Email, copy.Reference];
+        return new(
+            id,
+            copy.Name.Length > 0 ? copy.Name : copy.Email,
+            Array.FindAll(details, detail => detail.Length > 0),
+            copy.Email.Length > 0 ? [copy.Email] : []
+        );
+    }
+
+    /// <remarks>The attendees' names are left out, because they are other people's data.</remarks>
+    private static PersonalDataField[] Describe(BuyerCopy copy) =>
+        [
+            new("certificate", Translatable("Ticket"), copy.Certificate.ToString()),
+            new("campaign", Translatable("Event"), copy.CampaignName),
+            new("bookingReference", Translatable("Booking reference"), copy.Reference),
+            new("buyerName", Translatable("Buyer’s name"), copy.Name),
+            new("buyerEmail", Translatable("Buyer’s email"), copy.Email),
+        ];
+
+    /// <returns>Whether all of them are erased.</returns>
+    private async Task<bool> EraseCopiesAsync(List<BuyerCopy> copies, CancellationToken cancellationToken)
+    {
+        foreach (var copy in copies.Take(MaxErasuresPerCall))
+        {
+            // Start with the emails, which a retry cannot find once the certificate has no buyer.
+            if (copy.WasSentToBuyer)
+            {
+                await mails.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken);
+            }
+
+            if (copy.HasMessages)
+            {
+                await messages.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken);
+            }
+
+            await grains.GetCertificateGrain(copy.Certificate).EraseBuyerAsync(copy.Campaign).WaitAsync(cancellationToken);
+        }
+
+        return copies.Count <= MaxErasuresPerCall;
+    }
+
+    /// <remarks>In order of change, which an erasure must preserve because it orders a ticket's replacements.</remarks>
+    private async Task<List<BuyerCopy>> ListCopiesAsync(string id, CancellationToken cancellationToken)
+    {
+        if (
+            id.Split(':') is not [var campaign, var uuid, _]
+            || !Guid.TryParse(uuid, out var booking)
+            || await secrets.FindAsync(campaign) is not { } secret
+        )
+        {
+            return [];
+        }
+
+        var copies = await bookings.ListBuyerCopiesAsync(campaign, booking, cancellationToken);
+        return [.. copies.Where(copy => GetId(campaign, copy.ToBooking(), secret) == id).OrderBy(copy => copy.Change)];
+    }
+}

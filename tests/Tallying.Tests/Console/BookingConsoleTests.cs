@@ -1,0 +1,37 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class BookingConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Booking_JoinedByABlockedTicket_GetsAnAnswerForEachTicketAtTheDesk()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "booking");
+        await using var list = await host.OpenPageAsync("/console/campaigns/booking/people");
+        await list.ClickAsync("Add booking");
+        await list.FillAsync("Buyer’s name", "Jo Falk");
+        await list.FillAsync("Booking reference", "ORD7");
+        await list.FillAsync("Number of tickets", "2");
+        await list.FillAsync("Name on ticket 1", "Sam Wirt");
+        await list.SubmitAsync();
+
+        await using var ada = await host.OpenPageAsync($"/console/campaigns/booking/people/{campaign.CertificateId}");
+        await ada.ClickAsync("Add to a booking");
+        await ada.FillAsync("Booking reference", "ORD7");
+        await ada.FillAsync("Buyer’s name", "Bo Kern");
+        await ada.SubmitExpectingErrorAsync("Another booking has this reference");
+        await ada.FillAsync("Buyer’s name", "");
+        await ada.SubmitAsync();
+        ada.ShouldShow("Jo Falk");
+
+        await using var desk = await host.OpenPageAsync("/console/desk/booking");
+        await desk.FillAsync("Name, email or ticket number", "wirt");
+        await desk.SubmitAsync();
+        await desk.ClickAsync("Check in others of this booking (2)");
+        await ada.ClickAndConfirmAsync("Block", "Block the ticket of Ada Lovelace?");
+        await desk.SubmitAsync();
+
+        desk.ShouldShow("Ada Lovelace · Ticket blocked");
+        desk.ShouldShow("Jo Falk · Checked in");
+    }
+}
