@@ -147,7 +147,8 @@ export class AttendeeSearch {
   }
 }
 
-async function visitPages(
+/** Visits the pages in time slices, and lets scans go first. */
+export async function visitPages(
   snapshot: Snapshot,
   visit: (page: SnapshotPage) => unknown,
   isCancelled = () => false,
@@ -234,7 +235,7 @@ class Matches {
 
 const isFull = (rank: readonly StoredCertificate[]): boolean => rank.length > maxResults;
 
-function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
+export function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
   const getSortKey = ({ data, certificate }: StoredCertificate) =>
     `${splitNameIntoWords(splitNameFromData(data).name).join(' ')}\t${certificate}`;
   return certificates

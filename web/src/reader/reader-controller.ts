@@ -3,6 +3,7 @@ import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
+import { BookingSheet } from './booking-sheet';
 import { CameraView } from './camera-view';
 import { DirectionSwitch } from './direction-switch';
 import { OccupancyView } from './occupancy-view';
@@ -55,6 +56,7 @@ export class ReaderController {
   private readonly searchPanel: SearchPanel;
   private readonly directionSwitch: DirectionSwitch;
   private readonly recentScans: RecentScansView;
+  private readonly bookingSheet: BookingSheet;
   private readonly walkInForm: WalkInForm;
   /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
   private doorsView: DoorsView | null = null;
@@ -79,6 +81,9 @@ export class ReaderController {
     this.recentScans = new RecentScansView(session, this.sheets, (event) => void this.undo(event));
     this.searchPanel = new SearchPanel(session, (certificate) =>
       this.scanQueue.enqueueCertificate(certificate),
+    );
+    this.bookingSheet = new BookingSheet(session, this.sheets, this.resultView, (certificate) =>
+      this.scanQueue.enqueueCertificate(certificate, 'entry'),
     );
     this.walkInForm = new WalkInForm(session, (certificate, isFormFinished) => {
       if (isFormFinished) this.sheets.closeAll();
@@ -209,6 +214,7 @@ export class ReaderController {
   /** Redraws whatever may show a name that has been removed from this device. */
   private async dropRemovedNames(): Promise<void> {
     this.session.search.reset();
+    await this.bookingSheet.refresh();
     if (this.screens.current !== 'search') this.searchPanel.clear();
     this.searchPanel.refresh();
     if (!this.resultView.isKioskMode) void this.recentScans.reload();
@@ -282,6 +288,7 @@ export class ReaderController {
     await yieldToScans();
     this.session.notifyDatabaseChanged();
     this.reloadLists();
+    void this.bookingSheet.handleResult(result).catch(console.warn);
     // Metadata is for staff, and a kiosk faces the attendees.
     if (result.tone !== 'refused' && !this.resultView.isKioskMode)
       void this.showMetadata(result.certificate.certificate);
@@ -300,7 +307,9 @@ export class ReaderController {
   }
 
   private async undo(event: string): Promise<void> {
+    this.bookingSheet.stop();
     const isUndone = await this.session.undo(event);
+    void this.bookingSheet.refresh().catch(console.warn);
     this.reloadLists();
     if (!isUndone) return showUndoLimitNotice();
     notices.hide('undo-limit');

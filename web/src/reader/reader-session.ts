@@ -242,6 +242,14 @@ export class ReaderSession {
     return findCertificate(db, await loadSnapshot(db, this.reader), certificate);
   }
 
+  /** Returns a ticket after downloading the newest ones. Returns nothing while offline or during the first download. */
+  async downloadNewTicket(certificate: string): Promise<StoredCertificate | undefined> {
+    const db = await openDatabase();
+    if (this.isApiDown || isIncomplete(this.reader, await loadCursor(db, this.reader.uuid))) return undefined;
+    await syncCertificates(db, this.reader, { maxPages: 1 });
+    return this.findCertificate(certificate);
+  }
+
   /** Adds an attendee at the door. If the API cannot issue the ticket at once, a later sync requests it again. */
   async addWalkIn(details: WalkInDetails): Promise<StoredCertificate> {
     const db = await openDatabase();

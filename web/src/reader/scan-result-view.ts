@@ -27,6 +27,7 @@ import { formatAgo } from './time-format';
 const dismissAfterMs = 2_500;
 const offlineDismissAfterMs = 4_000;
 const metadataDismissAfterMs = 6_000;
+const bookingDismissAfterMs = 10_000;
 /** How long a warning or error stays on the screen in kiosk mode, where no operator can dismiss it. */
 const kioskDismissAfterMs = 5_000;
 /** The minimum time for which an accepted scan is displayed before the next result replaces it. */
@@ -158,11 +159,25 @@ export class ScanResultView {
     if (this.result?.certificate?.certificate !== certificate) return;
     const entries = Object.entries(metadata ?? {});
     if (metadata && entries.length === 0) return;
-    if (metadata && this.isAutoDismissing) this.dismissAfter(metadataDismissAfterMs);
+    if (metadata && this.isAutoDismissing && byId('answer-booking').hidden)
+      this.dismissAfter(metadataDismissAfterMs);
     byId('answer-metadata').replaceChildren(
       create('p', '', metadata ? L('Staff-only details') : L('Staff-only details are unavailable right now')),
       ...(metadata ? [create('dl', '', ...createDefinitionRows(entries))] : []),
     );
+  }
+
+  /** Adds the button for the rest of the booking, if the result is still on the screen. */
+  offerBooking(result: ScanResult, count: number, onChosen: () => void): void {
+    if (this.result !== result) return;
+    const button = byId('answer-booking');
+    setText(button, L('Check in others of this booking ({count})', { count }));
+    button.hidden = false;
+    button.onclick = () => {
+      this.dismiss();
+      onChosen();
+    };
+    if (this.isAutoDismissing) this.dismissAfter(bookingDismissAfterMs);
   }
 
   /** Marks the displayed result as older than the last scan, so that it is not taken for that scan's answer. */
@@ -197,6 +212,7 @@ export class ScanResultView {
 
   private renderButtons(result: ScanResult, reader: StoredReader): void {
     const isNote = result.tone === 'note';
+    byId('answer-booking').hidden = true;
     byId('answer-undo').hidden = this.isKioskMode || !isAcceptedScan(result);
     byId('answer-dismiss').hidden = isNote;
     setText(byId('answer-confirm'), reader.tally ? L('Confirm and check in') : L('Confirm note'));
@@ -242,7 +258,11 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
-function getTitle(result: ScanResult, { rules, zone, ticket }: RefusalContext, isThisDeviceOnly: boolean): string {
+function getTitle(
+  result: ScanResult,
+  { rules, zone, ticket }: RefusalContext,
+  isThisDeviceOnly: boolean,
+): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
   switch (result.tone) {
     case 'admitted':
@@ -256,7 +276,7 @@ function getTitle(result: ScanResult, { rules, zone, ticket }: RefusalContext, i
       if (getZoneFor(rules, zone, ticket).policy === 'limited') return P('scan result', 'No entries left');
       return P('scan result', 'Already checked in');
     case 'repeat':
-      return P('scan result', 'Just checked in');
+      return P('scan result', 'Scanned twice');
     case 'note':
       return P('scan result', 'Read the note');
     case 'refused':

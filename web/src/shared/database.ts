@@ -253,6 +253,8 @@ export interface CertificateAliases {
   readonly barcodes: readonly string[];
   /** For a revoked certificate, the UUID that its replacement has or would have. */
   readonly replacedBy?: string | undefined;
+  /** The opaque ID that the tickets of one booking share. */
+  readonly booking?: string | undefined;
 }
 
 /** The first section of a snapshot. See `snapshot/format.ts`. */
@@ -323,7 +325,7 @@ interface ActorsSchema extends DBSchema {
   certificates: {
     key: string;
     value: StoredCertificate;
-    indexes: { campaign: string; barcodes: string };
+    indexes: { campaign: string; barcodes: string; booking: string };
   };
   /** The header of each reader's current snapshot, by the reader's UUID. */
   snapshotHeaders: { key: string; value: SnapshotHeader };
@@ -372,6 +374,7 @@ function createStores(db: ActorsDb): void {
   const certificates = db.createObjectStore('certificates', { keyPath: 'certificate' });
   certificates.createIndex('campaign', 'campaign');
   certificates.createIndex('barcodes', 'aliases.barcodes', { multiEntry: true });
+  certificates.createIndex('booking', 'aliases.booking');
 
   db.createObjectStore('phones', { keyPath: 'phone' }).createIndex('campaign', 'campaign');
   db.createObjectStore('readers', { keyPath: 'uuid' });

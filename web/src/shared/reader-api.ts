@@ -587,6 +587,7 @@ function parseFeedEntry(value: JsonObject): CertificateRecord[] {
     revision: asNumber(value.revision),
     barcodes: asStringList(value.barcodes),
     replacedBy: asString(value.replacedBy) || undefined,
+    booking: asString(value.booking) || undefined,
   };
   return [{ ...certificate, aliases }];
 }

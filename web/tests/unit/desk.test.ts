@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AttendeeSearch } from '../../src/reader/attendee-search';
+import { findOthersInBooking, isAwaited } from '../../src/reader/booking-lookup';
 import { hashBarcode } from '../../src/shared/barcode-hash';
 import { downloadSnapshot } from '../../src/shared/snapshot/download';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
@@ -7,7 +8,7 @@ import { updateCursor } from '../../src/shared/tally/cursors';
 import { listRecentScans } from '../../src/shared/tally/recent-scans';
 import { recordReplies } from '../../src/shared/tally/scan-log';
 import { loadReviewItems } from '../../src/shared/tally/review-items';
-import { recordUndo } from '../../src/shared/tally/scans';
+import { previewEntries, recordUndo } from '../../src/shared/tally/scans';
 import { recordWalkIn } from '../../src/shared/tally/walk-ins';
 import { scanOf, south } from '../kit/readers';
 import { createScanner, lookupKey, type Scanner } from '../kit/scanner';
@@ -41,6 +42,48 @@ async function change(...tickets: SnapshotTicket[]): Promise<void> {
   await updateCursor(scanner.db, scanner.session.reader.uuid, { feedPosition: undefined });
   await syncCertificates(scanner.db, scanner.session.reader);
 }
+
+describe('a booking', () => {
+  const booking = crypto.randomUUID();
+  const book = (name: string, more: object = {}) => createTicket(name, { booking, ...more });
+
+  async function findOthersOf(name: string) {
+    const found = await new AttendeeSearch(scanner.session).find(name);
+    return findOthersInBooking(scanner.db, scanner.session.reader, found!.attendees[0]!.certificate);
+  }
+
+  it('follows the changes since the snapshot', async () => {
+    const [moved, lost] = [book('Moved'), book('Lost')];
+    await download(book('Jo'), book('Sam'), moved, lost, createTicket('Stranger', { note: booking }));
+    await change({ ...moved, booking: undefined }, { ...lost, revoked: true }, book('Ali'));
+
+    expect((await findOthersOf('jo')).map(({ data }) => data?.name)).toEqual(['Ali', 'Sam']);
+    expect(await findOthersOf('lost')).toEqual([]);
+    expect(await findOthersOf('moved')).toEqual([]);
+  });
+
+  it('awaits only the tickets that the rules would admit', async () => {
+    await download(
+      book('Jo'),
+      book('A'),
+      book('B', { blocked: true }),
+      book('C', { validityEnd: 1 }),
+      book('D'),
+    );
+    const others = await findOthersOf('jo');
+    await scanner.evaluator.evaluateCertificate(others[0]!);
+
+    const previews = await previewEntries(scanner.db, scanner.session.reader, others);
+
+    expect(previews.map((other) => isAwaited(other, Date.now() / 1000))).toEqual([false, false, false, true]);
+  });
+
+  it('is not offered if it has more than 100 tickets', async () => {
+    await download(book('Jo'), ...Array.from({ length: 100 }, () => book('Pupil')));
+
+    expect(await findOthersOf('jo')).toEqual([]);
+  });
+});
 
 describe('the search', () => {
   const find = async (text: string) => (await new AttendeeSearch(scanner.session).find(text))!;

@@ -47,6 +47,7 @@ export class Snapshot {
       revision: state.revision ?? 0,
       barcodes: parseBarcodes(getParallelLine(page.tickets, offset, page.keys)),
       replacedBy: asString(ticket.replacedBy) || undefined,
+      booking: asString(ticket.booking) || undefined,
     };
     return { certificate, campaign: this.campaign, ...state, aliases };
   }

@@ -1,0 +1,46 @@
+import { isRefusal } from '../shared/admission/answers';
+import type { ActorsDb, StoredCertificate, StoredReader } from '../shared/database';
+import { getCertificateAt } from '../shared/snapshot/snapshot';
+import { loadSnapshot } from '../shared/snapshot/storage';
+import { findCertificate } from '../shared/tally/certificates';
+import type { EntryPreview } from '../shared/tally/scans';
+import { sortByName, visitPages } from './attendee-search';
+
+/** A larger booking does not arrive together. The same limit is in `BookingRules.cs`. */
+const maxTickets = 100;
+/** Leaves room for revoked tickets, which are recognised only once they are read. */
+const maxCandidates = 3 * maxTickets;
+/** Where nobody is checked out, a pass stays inside. After this long, its holder is taken to be on a new visit. */
+const visitSeconds = 4 * 3600;
+
+/** Returns the other unrevoked tickets of a ticket's booking, from the data on this device. */
+export async function findOthersInBooking(
+  db: ActorsDb,
+  reader: StoredReader,
+  scanned: StoredCertificate,
+): Promise<StoredCertificate[]> {
+  const booking = scanned.aliases?.booking;
+  if (booking === undefined || scanned.revoked) return [];
+  const snapshot = await loadSnapshot(db, reader);
+  const ids = new Set(await db.getAllKeysFromIndex('certificates', 'booking', booking, maxCandidates + 1));
+  await visitPages(snapshot, (page) => {
+    let at = page.tickets.indexOf(booking);
+    while (at !== -1 && ids.size <= maxCandidates) {
+      ids.add(getCertificateAt(page, page.tickets, at));
+      at = page.tickets.indexOf(booking, at + 1);
+    }
+  });
+  if (ids.size > maxCandidates) return [];
+
+  ids.delete(scanned.certificate);
+  const candidates = await Promise.all([...ids].map((id) => findCertificate(db, snapshot, id)));
+  // A ticket may have left the booking since the snapshot.
+  const others = candidates
+    .filter((ticket) => ticket !== undefined)
+    .filter(({ aliases, revoked }) => aliases?.booking === booking && !revoked);
+  return others.length < maxTickets ? sortByName(others) : [];
+}
+
+/** Returns whether a ticket could enter now and has not just done so. */
+export const isAwaited = ({ answer, isInside, lastEntryAt }: EntryPreview, now: number): boolean =>
+  !isRefusal(answer) && !(isInside && now - (lastEntryAt ?? 0) < visitSeconds);
