@@ -19,7 +19,11 @@ public sealed class BookingStore(Tables tables)
     /// Returns a booking's unrevoked tickets, named ones first. Of a booking that is too large, it returns one more
     /// than <see cref="BookingRules.MaxTickets"/>.
     /// </summary>
-    public async Task<ImmutableArray<Holder>> ListTicketsAsync(string campaign, Guid booking, CancellationToken cancellationToken)
+    public async Task<ImmutableArray<Holder>> ListTicketsAsync(
+        string campaign,
+        Guid booking,
+        CancellationToken cancellationToken
+    )
     {
         var tickets = await tables.ListAsync(
             $"""
@@ -39,29 +43,47 @@ public sealed class BookingStore(Tables tables)
         ];
     }
 
-    /// <summary>Returns the attendees whose buyer's name contains all words of a search, among the first candidates.</summary>
-    internal async Task<IEnumerable<Guid>> FindByBuyerNameAsync(string campaign, string search, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns the attendees whose buyer's name contains all words of a search, among the first candidates.
+    /// </summary>
+    internal async Task<IEnumerable<Guid>> FindByBuyerNameAsync(
+        string campaign,
+        string search,
+        CancellationToken cancellationToken
+    )
     {
         var words = Array.ConvertAll(search.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries), NameKey.From);
 
         // The inner query reads only an index. Its LIMIT keeps the planner from starting with the certificates.
         var candidates = await tables.ListAsync<BuyerNameRow>(
             $"""
-            SELECT c.certificate, c.buyer_name FROM tally_certificate c WHERE c.buyer_name IS NOT NULL AND c.certificate IN (
+            SELECT c.certificate, c.buyer_name FROM tally_certificate c
+            WHERE c.buyer_name IS NOT NULL AND c.certificate IN (
               SELECT a.certificate FROM tally_attendee a
               WHERE a.campaign = @campaign AND replace(a.search_key, @first, '') <> a.search_key
                 AND replace(a.search_key, @last, '') <> a.search_key LIMIT {RowsPerRead})
             """,
-            new { campaign, first = words.FirstOrDefault(""), last = words.LastOrDefault("") },
+            new
+            {
+                campaign,
+                first = words.FirstOrDefault(""),
+                last = words.LastOrDefault(""),
+            },
             cancellationToken
         );
         return candidates
-            .Where(row => Array.TrueForAll(words, word => NameKey.From(row.BuyerName).Contains(word, StringComparison.Ordinal)))
+            .Where(row =>
+                Array.TrueForAll(words, word => NameKey.From(row.BuyerName).Contains(word, StringComparison.Ordinal))
+            )
             .Select(row => row.Certificate);
     }
 
     /// <summary>Returns the copies of a booking's buyer, including those on revoked tickets.</summary>
-    internal ValueTask<ImmutableArray<BuyerCopy>> ListBuyerCopiesAsync(string campaign, Guid booking, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<BuyerCopy>> ListBuyerCopiesAsync(
+        string campaign,
+        Guid booking,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync<BuyerCopy>(
             $"{BuyerCopy.SelectSql} AND c.campaign = @campaign AND c.booking = @booking",
             new { campaign, booking },
@@ -69,7 +91,10 @@ public sealed class BookingStore(Tables tables)
         );
 
     /// <summary>Returns the next page of the buyers of all campaigns. The last page is empty.</summary>
-    internal ValueTask<ImmutableArray<BuyerCopy>> ReadBuyerCopiesAsync(BuyerCopy? after, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<BuyerCopy>> ReadBuyerCopiesAsync(
+        BuyerCopy? after,
+        CancellationToken cancellationToken
+    ) =>
         tables.ListAsync<BuyerCopy>(
             $"""
             {BuyerCopy.SelectSql} AND (c.campaign, c.change) > (@campaign, @change)
@@ -78,6 +103,52 @@ public sealed class BookingStore(Tables tables)
             new { campaign = after?.Campaign ?? "", change = after?.Change ?? 0 },
             cancellationToken
         );
+
+    /// <summary>
+    /// Returns the tickets that undoing an import would put back into a booking, with their old values.
+    /// </summary>
+    internal ValueTask<ImmutableArray<CertificateInfo>> ListFormerTicketsAsync(
+        Guid booking,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            "SELECT before_import FROM tally_certificate WHERE import_id IS NOT NULL AND before_import LIKE @pattern",
+            new { pattern = $"%{booking}%" },
+            (string json) => ColumnTypes.FromJson<TicketBeforeImport>(json).Usage.Ticket,
+            cancellationToken
+        );
+
+    /// <summary>Removes the buyer from the values that undoing an import would restore.</summary>
+    internal async Task EraseFormerBuyerAsync(Guid certificate, CancellationToken cancellationToken)
+    {
+        var stored = await tables.FindAsync<string>(
+            """
+            SELECT before_import FROM tally_certificate WHERE certificate = @certificate AND before_import IS NOT NULL
+            """,
+            new { certificate },
+            cancellationToken
+        );
+        if (ColumnTypes.FromJsonOrNull<TicketBeforeImport>(stored) is not { Usage.Ticket.Booking: { } booking } before)
+        {
+            return;
+        }
+
+        var ticket = before.Usage.Ticket with { Booking = new(booking.Id, booking.Reference) };
+        var erased = ColumnTypes.ToJson(before with { Usage = before.Usage with { Ticket = ticket } });
+        await tables.WriteAsync(
+            """
+            UPDATE tally_certificate SET before_import = @erased
+            WHERE certificate = @certificate AND before_import = @stored
+            """,
+            new
+            {
+                certificate,
+                stored,
+                erased,
+            },
+            cancellationToken
+        );
+    }
 
     private sealed record BuyerNameRow(Guid Certificate, string BuyerName);
 }

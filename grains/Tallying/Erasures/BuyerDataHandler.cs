@@ -49,7 +49,9 @@ internal sealed class BuyerDataHandler(
     {
         var copies = await ListCopiesAsync(id, cancellationToken);
         IReadOnlyList<PersonalDataField>[] items = [.. copies.Take(PersonalDataSection.MaxItems).Select(Describe)];
-        return items is [] ? null : [new("tickets", Translatable("Tickets"), items, IsTruncated: items.Length < copies.Count)];
+        return items is []
+            ? null
+            : [new("tickets", Translatable("Tickets"), items, IsTruncated: items.Length < copies.Count)];
     }
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
@@ -57,13 +59,17 @@ internal sealed class BuyerDataHandler(
         var copies = await ListCopiesAsync(id, cancellationToken);
         return new RecordTraces
         {
-            MailIds = [.. copies.Where(copy => copy.WasSentToBuyer).Select(copy => copy.MailId!.Split('>')[0]).Distinct()],
+            MailIds =
+            [
+                .. copies.Where(copy => copy.WasSentToBuyer).Select(copy => copy.MailId!.Split('>')[0]).Distinct(),
+            ],
             MailRecipients = [.. copies.Select(copy => copy.Email).Where(email => email.Length > 0).Distinct()],
         };
     }
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
+        await EraseFromOldValuesAsync(id, cancellationToken);
         await EraseCopiesAsync(await ListCopiesAsync(id, cancellationToken), cancellationToken);
         return await ListCopiesAsync(id, cancellationToken) is []
             && (id.Split(':') is not [var campaign, _, _] || await index.TryCatchUpAsync(campaign, cancellationToken));
@@ -73,14 +79,21 @@ internal sealed class BuyerDataHandler(
     /// <returns>False if it must be called again.</returns>
     public async Task<bool> EraseIfAttendeeAsync(CertificateInfo ticket, CancellationToken cancellationToken)
     {
-        var owner = new TicketOwner(Attendee.FindName(ticket.Data) ?? "", new Attendee(ticket, []).Email ?? "", ticket.Booking);
+        var owner = new TicketOwner(
+            Attendee.FindName(ticket.Data) ?? "",
+            new Attendee(ticket, []).Email ?? "",
+            ticket.Booking
+        );
         if (!owner.IsBuyer || await secrets.FindAsync(ticket.Campaign) is not { } secret)
         {
             return true;
         }
 
+        var id = GetId(ticket.Campaign, ticket.Booking!, secret);
+        await EraseFromOldValuesAsync(id, cancellationToken);
+
         // The ticket keeps its own copy, by which a retry finds the others, until it is erased as a whole.
-        var copies = await ListCopiesAsync(GetId(ticket.Campaign, ticket.Booking!, secret), cancellationToken);
+        var copies = await ListCopiesAsync(id, cancellationToken);
         return await EraseCopiesAsync(copies.FindAll(copy => copy.Certificate != ticket.Id), cancellationToken);
     }
 
@@ -111,6 +124,27 @@ internal sealed class BuyerDataHandler(
             new("buyerEmail", Translatable("Buyer’s email"), copy.Email),
         ];
 
+    /// <summary>
+    /// Covers the tickets that an import gave another buyer, so that its undo does not bring this one back.
+    /// </summary>
+    private async Task EraseFromOldValuesAsync(string id, CancellationToken cancellationToken)
+    {
+        if (
+            id.Split(':') is not [var campaign, var uuid, _]
+            || !Guid.TryParse(uuid, out var booking)
+            || await secrets.FindAsync(campaign) is not { } secret
+        )
+        {
+            return;
+        }
+
+        var former = await bookings.ListFormerTicketsAsync(booking, cancellationToken);
+        foreach (var ticket in former.Where(old => old.Booking is { } copy && GetId(old.Campaign, copy, secret) == id))
+        {
+            await bookings.EraseFormerBuyerAsync(ticket.Id, cancellationToken);
+        }
+    }
+
     /// <returns>Whether all of them are erased.</returns>
     private async Task<bool> EraseCopiesAsync(List<BuyerCopy> copies, CancellationToken cancellationToken)
     {
@@ -127,7 +161,11 @@ internal sealed class BuyerDataHandler(
                 await messages.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken);
             }
 
-            await grains.GetCertificateGrain(copy.Certificate).EraseBuyerAsync(copy.Campaign).WaitAsync(cancellationToken);
+            await bookings.EraseFormerBuyerAsync(copy.Certificate, cancellationToken);
+            await grains
+                .GetCertificateGrain(copy.Certificate)
+                .EraseBuyerAsync(copy.Campaign)
+                .WaitAsync(cancellationToken);
         }
 
         return copies.Count <= MaxErasuresPerCall;

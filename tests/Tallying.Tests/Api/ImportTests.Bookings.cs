@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Tests.Api;
 
 public sealed partial class ImportTests
@@ -74,6 +76,35 @@ public sealed partial class ImportTests
     }
 
     [Fact]
+    public async Task Reimport_ThatGainsOrdersAndNumbers_DividesTheTicketsOfABuyer()
+    {
+        await ImportAsync("Buyer name,Ticket type\nJo Falk,Adult\nJo Falk,Adult");
+
+        Assert.Equal(
+            "2 updated",
+            await ImportAsync("Buyer name,Order code,Ticket number\nJo Falk,A1,T-1\nJo Falk,B2,T-2")
+        );
+    }
+
+    [Theory]
+    [InlineData("family.csv", "3 new", 1, "jo@example.org")]
+    [InlineData("unnamed-with-buyer.csv", "2 new", 2, "piet@example.org")]
+    [InlineData("tito.csv", "2 new, 1 cancelled", 1, "p@example.org")]
+    public async Task Import_TicketWithoutAnAddress_GoesToItsBuyer(
+        string file,
+        string summary,
+        int bookings,
+        string buyer
+    )
+    {
+        Assert.Equal(summary, await ImportSampleAsync(file, "suggestions=true"));
+
+        var tickets = await ListAttendeesAsync();
+        Assert.Equal(bookings, tickets.DistinctBy(ticket => ticket.Booking!.Id).Count());
+        Assert.Equal(buyer, Assert.Single(tickets, ticket => ticket.Email.Length == 0).Recipient);
+    }
+
+    [Fact]
     public async Task Import_OnlyTheSecondOrderOfAnAttendee_AddsATicket()
     {
         await ImportAsync(OrderHeader + "A1,Jo Falk,jo@example.org,,");
@@ -94,5 +125,24 @@ public sealed partial class ImportTests
         Assert.Equal("bo@example.org", Assert.Single(await ListAttendeesAsync()).Recipient);
     }
 
-    private async Task<Guid[]> ListTicketIdsAsync() => [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
+    [Fact]
+    public async Task Erasure_OfAnImportedBuyer_CoversTheUndoJournalAndSurvivesTheNextImport()
+    {
+        const string First = "Order code,Name,Buyer email\nA1,,erased.buyer@example.org";
+        var second = First.Replace(",,", ",Sam Wirt,", StringComparison.Ordinal);
+        await ImportAsync(First);
+        await ImportAsync(second);
+        var handlers = api.Services.GetServices<IPersonalDataHandler>().ToDictionary(handler => handler.Kind);
+        var query = new PersonQuery("erased.buyer@example.org");
+        var buyer = Assert.Single(await handlers["buyer"].FindAsync(query, Cancellation));
+
+        await Poll.UntilAsync(() => handlers["buyer"].EraseAsync(buyer.Id, Cancellation), Cancellation);
+
+        Assert.Empty(await handlers["attendee"].FindAsync(query, Cancellation));
+        await ImportAsync(second);
+        Assert.Equal("", Assert.Single(await ListAttendeesAsync()).Recipient);
+    }
+
+    private async Task<Guid[]> ListTicketIdsAsync() =>
+        [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }

@@ -20,6 +20,31 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task Booking_SavedTwiceWithoutAMessage_SendsItsBuyerOneEmail()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        var tickets = new[] { new { id = Guid.NewGuid() }, new { id = Guid.NewGuid() } };
+        var booking = new
+        {
+            buyerEmail = "jo@example.org",
+            tickets,
+            send = true,
+        };
+
+        foreach (var expected in (int[])[2, 0])
+        {
+            using var response = await campaign.StaffClient.PostAsJsonAsync(
+                GetCampaignPath(campaign, "bookings"),
+                booking,
+                Cancellation
+            );
+            Assert.Equal(expected, (int)(await response.ReadJsonAsync())["sentTickets"]!);
+        }
+
+        Assert.Equal(["jo@example.org"], await ReadRecipientsAsync(shared.Smtp, 1));
+    }
+
+    [Fact]
     public async Task Mailing_WithUnusualAddresses_DeliversTheValidOnesAndReportsTheRest()
     {
         string[] deliverable =
