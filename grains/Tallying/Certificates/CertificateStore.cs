@@ -3,7 +3,14 @@ namespace Actors.Tallying;
 /// <summary>Stores certificates, batching concurrent reads and writes. Only its own grain changes one.</summary>
 public class CertificateStore : IDisposable
 {
-    private static readonly string s_columns = Tables.GetColumnNames(CertificateRow.OverwrittenColumnDefinitions);
+    /// <summary>The columns that an update sets. SQLite would rewrite the indexes of unchanged keys.</summary>
+    private static readonly string s_columns = string.Join(
+        ", ",
+        Tables
+            .GetColumnNames(CertificateRow.OverwrittenColumnDefinitions)
+            .Split(", ")
+            .Except(["certificate", "campaign", "code"])
+    );
 
     /// <summary>
     /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
@@ -57,7 +64,9 @@ public class CertificateStore : IDisposable
                 "change",
                 $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, import_baseline text",
                 "ON CONFLICT (certificate) DO NOTHING",
-                rows.ConvertAll<object?[]>(row => [.. CertificateRow.ToColumnValues(row.Certificate, row.ShortCode), row.ImportBaseline]),
+                rows.ConvertAll<object?[]>(row =>
+                    [.. CertificateRow.ToColumnValues(row.Certificate, row.ShortCode), row.ImportBaseline]
+                ),
                 BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null))
             )
         );
@@ -67,7 +76,10 @@ public class CertificateStore : IDisposable
     }
 
     /// <summary>Returns those of the UUIDs that belong to a certificate of any campaign.</summary>
-    internal ValueTask<ImmutableArray<Guid>> ListExistingAsync(IEnumerable<Guid> ids, CancellationToken cancellationToken) =>
+    internal ValueTask<ImmutableArray<Guid>> ListExistingAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
         _tables.ListAsync<Guid>(
             $"""
             SELECT certificate FROM {_tables.JsonRowsSql("@ids", "wanted uuid")}
