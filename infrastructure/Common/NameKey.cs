@@ -16,8 +16,14 @@ public static class NameKey
     public static string From(string text)
     {
         var key = new StringBuilder(text.Length);
-        foreach (var letter in text.EnumerateRunes().Where(Rune.IsLetterOrDigit).Select(Rune.ToUpperInvariant))
+        foreach (var character in text.EnumerateRunes())
         {
+            if (!Rune.IsLetterOrDigit(character))
+            {
+                continue;
+            }
+
+            var letter = Rune.ToUpperInvariant(character);
             if (letter.IsAscii)
             {
                 key.Append((char)letter.Value);

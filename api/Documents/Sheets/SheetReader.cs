@@ -300,7 +300,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     private static string TrimInvisibleCharacters(string text) => text.Trim().Trim('\u200B', '\uFEFF').Trim();
 
     private static string NormalizeCellText(string cell) =>
-        cell.Length == 0 ? cell : WhiteSpaceRegex().Replace(cell, " ").Trim();
+        cell.AsSpan().ContainsAnyExceptInRange('!', '~') ? WhiteSpaceRegex().Replace(cell, " ").Trim() : cell;
 
     /// <summary>Throws <see cref="SheetError.TooLarge"/> unless the condition holds.</summary>
     /// <exception cref="SheetException">A limit is exceeded.</exception>

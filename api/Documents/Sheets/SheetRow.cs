@@ -12,7 +12,7 @@ public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
     /// <summary>Whether a cell was cut off at <see cref="SheetReader.MaxCellLength"/>.</summary>
     public bool HasOversizedCell { get; init; }
 
-    public int FilledCount => Cells.Count(cell => cell.Length > 0);
+    public int FilledCount => Cells.Length - Cells.AsSpan().Count("");
 
     public bool HasEmail => Cells.Any(cell => cell.Contains('@', StringComparison.Ordinal));
 

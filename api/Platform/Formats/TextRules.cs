@@ -37,11 +37,12 @@ public static class TextRules
     public static bool HasVisibleCharacter(string text) => text.EnumerateRunes().Any(IsVisible);
 
     /// <summary>Returns whether the text is free of control characters.</summary>
-    public static bool IsSingleLine(string text) => !text.Any(char.IsControl);
+    public static bool IsSingleLine(string text) =>
+        !text.AsSpan().ContainsAnyInRange('\0', '\u001F') && !text.AsSpan().ContainsAnyInRange('\u007F', '\u009F');
 
     /// <summary>Returns whether the text is free of control characters other than line breaks and tabs.</summary>
     public static bool IsMultilineText(string text) =>
-        !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
+        IsSingleLine(text) || !text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'));
 
     private static bool IsVisible(Rune character)
     {

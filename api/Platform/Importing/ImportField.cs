@@ -8,6 +8,8 @@ namespace Actors.Api.Importing;
 /// </param>
 public sealed record ImportField(string Name, LocalizableText Label, string Headers, bool IsDate = false)
 {
+    private readonly int _hashCode = Name.GetHashCode(StringComparison.Ordinal);
+
     /// <summary>The field's header in the attendance export, if it differs from <see cref="Label"/>.</summary>
     public LocalizableText? ExportHeader { get; init; }
 
@@ -27,7 +29,7 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;
 
     /// <summary>Hashes only the name, because a field is looked up for every cell and its headers are long.</summary>
-    public override int GetHashCode() => Name.GetHashCode(StringComparison.Ordinal);
+    public override int GetHashCode() => _hashCode;
 
     /// <summary>
     /// Returns the headers that are recognised as this field, best match first: <see cref="Headers"/>, and then the

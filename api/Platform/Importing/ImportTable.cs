@@ -123,7 +123,8 @@ public sealed partial record ImportTable(
         };
 
     /// <summary>Returns whether a cell holds a number such as 1.2E+15, which a spreadsheet has rounded.</summary>
-    public static bool IsRounded(string cell) => ScientificNotationRegex().IsMatch(cell);
+    public static bool IsRounded(string cell) =>
+        cell is [>= '0' and <= '9', ..] && ScientificNotationRegex().IsMatch(cell);
 
     public string GetCell(SheetRow row, ImportField field) =>
         field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
@@ -182,6 +183,12 @@ public sealed partial record ImportTable(
     /// <param name="isEnd">Whether a date without a time means the end of that day.</param>
     public bool TryReadTime(string text, TimeZoneInfo zone, bool isEnd, out DateTimeOffset? time)
     {
+        if (text.Length == 0)
+        {
+            time = null;
+            return true;
+        }
+
         if (Dates is not DateOrder.Unknown && YearLastDateRegex().Match(text) is { Success: true, Groups: var parts })
         {
             var (month, day) =

@@ -65,5 +65,5 @@ internal static class OddRowFinder
     public static bool FollowsEmptyRow(IReadOnlyList<SheetRow> rows, int index) =>
         index > 0 && rows[index].Line > rows[index - 1].Line + 1;
 
-    private static bool HasDigit(string cell) => cell.Any(char.IsAsciiDigit);
+    private static bool HasDigit(string cell) => cell.AsSpan().ContainsAnyInRange('0', '9');
 }

@@ -13,16 +13,20 @@ internal abstract class ValidityBody : IValidatableObject
     [JsonConverter(typeof(EndTimeConverter)), AlternativeNames("validityEnd")]
     public DateTimeOffset? ValidityEnd { get; set; }
 
-    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        ListErrors().Select(error => error.ToValidationResult());
+
+    /// <summary>Validates without reflection, and therefore without attributes.</summary>
+    public IEnumerable<LocalizableText> ListErrors()
     {
         foreach (var error in GetErrors())
         {
-            yield return error.ToValidationResult();
+            yield return error;
         }
 
         if (ValidityStart >= ValidityEnd)
         {
-            yield return Translatable("'validity_end' must be after 'validity_start'.").ToValidationResult();
+            yield return Translatable("'validity_end' must be after 'validity_start'.");
         }
     }
 

@@ -66,13 +66,17 @@ internal sealed class AttendeeMatcher
     )
     {
         var matcher = new AttendeeMatcher(rows, [.. known.Where(holder => !walkIns.Contains(holder.Id))], secret);
-        matcher.MatchByBarcode(allRows);
-        matcher.MatchByLastImport(baselines);
-        matcher.MatchByInterruptedImport(baselines);
-        matcher.MatchByNumberAndName(baselines);
-        matcher.SeparateNamesakes(baselines, questions);
-        matcher.MatchByNameInLastImport(baselines);
-        matcher.MatchErasedBeforeBooking();
+        if (known.Count > 0)
+        {
+            matcher.MatchByBarcode(allRows);
+            matcher.MatchByLastImport(baselines);
+            matcher.MatchByInterruptedImport(baselines);
+            matcher.MatchByNumberAndName(baselines);
+            matcher.SeparateNamesakes(baselines, questions);
+            matcher.MatchByNameInLastImport(baselines);
+            matcher.MatchErasedBeforeBooking();
+        }
+
         matcher.DeriveRemainingIds();
     }
 

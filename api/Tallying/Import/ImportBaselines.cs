@@ -82,7 +82,7 @@ internal sealed class ImportBaselines
                 baseline[value.Key] = Hash(value.Key, value.InFile);
             }
 
-            var json = JsonSerializer.Serialize(new SortedDictionary<string, string>(baseline, StringComparer.Ordinal));
+            var json = JsonSerializer.Serialize(new SortedList<string, string>(baseline, StringComparer.Ordinal));
             if (json != _stored.GetValueOrDefault(row.CertificateId))
             {
                 changes[row.CertificateId] = json;

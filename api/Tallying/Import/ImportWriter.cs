@@ -85,7 +85,7 @@ internal sealed class ImportWriter(
         foreach (var row in rows.Where(ChangesItsTicket))
         {
             var body = row.ToCertificateBody();
-            if (RequestBodies.GetValidationError(body) is { } error)
+            if (body.ListErrors().FirstOrDefault() is { } error)
             {
                 row.Result = row.Result.RejectIfProblem(new(Problem.Invalid.Code, error));
                 continue;
@@ -141,7 +141,7 @@ internal sealed class ImportWriter(
     private async Task TransferAsync(Caller caller, string slug, PersonRow row)
     {
         var body = row.ToCertificateBody();
-        if (RequestBodies.GetValidationError(body) is { } error)
+        if (body.ListErrors().FirstOrDefault() is { } error)
         {
             row.Result = row.Result.RejectIfProblem(new(Problem.Invalid.Code, error));
             return;

@@ -63,7 +63,9 @@ internal sealed partial class PersonRow
             new(Attendee.CompanyField, company),
             new(Attendee.LatinNameField, ReadText(row, AttendeeFields.LatinName)),
         ];
-        var extraFields = ReadExtraFields(row).ExceptBy(standardFields.Select(entry => entry.Key), entry => entry.Key);
+        var extraFields = table.MetadataColumns.IsEmpty
+            ? []
+            : ReadExtraFields(row).ExceptBy(standardFields.Select(entry => entry.Key), entry => entry.Key);
         _metadata = [.. standardFields.Where(entry => entry.Value.Length > 0), .. extraFields];
         Type = context.Types.Match(typeLabel);
         var details = ImportRow.JoinDetails(
@@ -332,8 +334,8 @@ internal sealed partial class PersonRow
             );
 
         // The parts follow the name. While the name stays the same, staff may have divided it differently.
-        var lacksParts = TakesName && PersonName.From(data, metadata).Surname.Length == 0 && _name.Surname.Length > 0;
-        if (!keepsName || lacksParts)
+        var hasParts = TakesName && _name.Surname.Length > 0;
+        if (!keepsName || (hasParts && PersonName.From(data, metadata).Surname.Length == 0))
         {
             metadata = Holder.SetField(metadata, Attendee.GivenNameField, _name.Given);
             metadata = Holder.SetField(metadata, Attendee.SurnameField, _name.Surname);
@@ -511,7 +513,10 @@ internal sealed partial class PersonRow
             return new("too_long", Translatable("The name is longer than {max} characters.", TextRules.MaxNameLength));
         }
 
-        if (name.Split(' ').Any(word => SpreadsheetErrorRegex().IsMatch(word)))
+        if (
+            name.Contains('#', StringComparison.Ordinal)
+            && name.Split(' ').Any(word => SpreadsheetErrorRegex().IsMatch(word))
+        )
         {
             return new("name_missing", Translatable("A spreadsheet has replaced the name with an error."));
         }

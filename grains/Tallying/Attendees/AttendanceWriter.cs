@@ -176,7 +176,9 @@ internal sealed class AttendanceWriter(Tables tables)
 
     private string SelectIds(string parameter) => $"SELECT wanted FROM {tables.JsonRowsSql(parameter, "wanted uuid")}";
 
-    private static string ToIdsJson(IEnumerable<Guid> ids) => ColumnTypes.ToJson(ids.Select(wanted => new { wanted }));
+    /// <remarks>The database builds its list for <c>IN</c> faster from sorted values.</remarks>
+    private static string ToIdsJson(IEnumerable<Guid> ids) =>
+        ColumnTypes.ToJson(ids.Order().Select(wanted => new { wanted }));
 
     private static Guid GetCertificateId(AttendeeChange change) => change.Attendee.Certificate.Id;
 

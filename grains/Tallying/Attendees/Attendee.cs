@@ -131,9 +131,20 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
             name
         );
 
-    private static string? FindField(ImmutableArray<TextPair> pairs, params string[] keys) =>
-        keys.Select(key =>
-                pairs.FirstOrDefault(pair => key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase))?.Value
-            )
-            .FirstOrDefault(value => value is not null);
+    /// <summary>Returns the value of the first key that a field has. An import calls this often for each row.</summary>
+    private static string? FindField(ImmutableArray<TextPair> pairs, params ReadOnlySpan<string> keys)
+    {
+        foreach (var key in keys)
+        {
+            foreach (var pair in pairs)
+            {
+                if (key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase))
+                {
+                    return pair.Value;
+                }
+            }
+        }
+
+        return null;
+    }
 }

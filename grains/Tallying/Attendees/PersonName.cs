@@ -94,17 +94,29 @@ public sealed record PersonName(string Given, string Surname, string Full)
         return letters.Length > 0 && (letters == Compact(given + surname) || letters == Compact(surname + given));
     }
 
-    private static string Compact(string text) =>
-        string.Concat(text.Where(character => !char.IsWhiteSpace(character) && character != ','));
+    private static string Compact(string text) => string.Concat(text.Replace(',', ' ').Split());
 
     /// <summary>Returns whether a text begins in hiragana, Han characters or hangul.</summary>
     /// <remarks>Katakana is left out, because it spells foreign names, which keep their own order.</remarks>
     private static bool IsSurnameFirst(string text) =>
         text is [(>= '\u3041' and <= '\u309F') or (>= '\u3400' and <= '\u9FFF') or (>= '\uAC00' and <= '\uD7A3'), ..];
 
-    private static string Find(ImmutableArray<TextPair> fields, string[] keys) =>
-        keys.SelectMany(key => fields.Where(pair => key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase)))
-            .Select(pair => pair.Value.Trim())
-            .FirstOrDefault(value => value.Length > 0)
-        ?? "";
+    private static string Find(ImmutableArray<TextPair> fields, ReadOnlySpan<string> keys)
+    {
+        foreach (var key in keys)
+        {
+            foreach (var pair in fields)
+            {
+                if (
+                    key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase)
+                    && !string.IsNullOrWhiteSpace(pair.Value)
+                )
+                {
+                    return pair.Value.Trim();
+                }
+            }
+        }
+
+        return "";
+    }
 }

@@ -14,6 +14,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     private const int ImportHashBytes = 9;
     private const int ReceiptSignatureBytes = 16;
 
+    private readonly KeyedHasher _hasher = new(secret);
     private byte[]? _lookupKey;
 
     private byte[] LookupKey => _lookupKey ??= Hash("lookup", Guid.Empty)[..LookupKeyBytes];
@@ -45,8 +46,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// Derives a certificate UUID from the text that identifies an imported attendee. The UUID does not reveal that
     /// text.
     /// </summary>
-    public Guid GetAttendeeId(string person) =>
-        HashedUuid.Create(HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"person:{person}")));
+    public Guid GetAttendeeId(string person) => HashedUuid.Create(_hasher.Hash($"person:{person}"));
 
     /// <summary>Derives an ID from a booking's reference or buyer. Readers cannot test guesses against it.</summary>
     public Guid GetBookingId(string key) => GetAttendeeId($"booking:{key}");
@@ -54,14 +54,14 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
     /// <summary>Hashes a value from an import file. Readers cannot test guesses against the result.</summary>
     public string HashImportedValue(string value)
     {
-        var hash = HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"import:{value}"));
+        var hash = _hasher.Hash($"import:{value}");
         return Base64Url.EncodeToString(hash.AsSpan(0, ImportHashBytes));
     }
 
     /// <summary>Returns the base64url signature of a statement that an event is in the scan log.</summary>
     public string SignReceipt(string statement)
     {
-        var hash = HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"receipt:{statement}"));
+        var hash = _hasher.Hash($"receipt:{statement}");
         return Base64Url.EncodeToString(hash.AsSpan(0, ReceiptSignatureBytes));
     }
 
@@ -90,6 +90,5 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         return new(Base64Url.EncodeToString(hash.AsSpan(0, BarcodeHashBytes)), Barcodes.IsGuessable(barcode));
     }
 
-    private byte[] Hash(string purpose, Guid certificate) =>
-        HMACSHA256.HashData(secret.AsSpan(), Encoding.UTF8.GetBytes($"{purpose}:{certificate:D}"));
+    private byte[] Hash(string purpose, Guid certificate) => _hasher.Hash($"{purpose}:{certificate:D}");
 }
