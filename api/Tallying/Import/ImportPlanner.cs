@@ -47,11 +47,11 @@ internal sealed class ImportPlanner(
         var needsRules = table.Columns.Any(pair =>
             pair.Value > 0 && (pair.Key.IsDate || pair.Key == AttendeeFields.Type)
         );
-        var rules = needsRules
-            ? (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent()
-            : EntryRules.CreateDefault(organisation.TimeZone);
+        var history = needsRules
+            ? await grains.GetEntryRulesGrain(slug).GetAsync()
+            : new(Revision: 0, [EntryRules.CreateDefault(organisation.TimeZone)], HighestLimit: 1);
         var questions = new QuestionList(table);
-        var context = CreateContext(table, questions, rules, known, secret);
+        var context = CreateContext(table, questions, history, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
         BookingColumns.ShareBuyers(rows);
         var people = RepeatedRows.WithoutDuplicates(RepeatedRows.WithoutRepetitions(rows, questions, known, baselines));
@@ -70,7 +70,7 @@ internal sealed class ImportPlanner(
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
             .ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
-        var differences = new ImportDifferences(context, rules, mayShowTickets);
+        var differences = new ImportDifferences(context, history.GetCurrent(), mayShowTickets);
         foreach (var row in matched)
         {
             row.Result = PersonRowOutcomes.DecideOutcome(row, table.RevokeCancelled);
@@ -126,7 +126,7 @@ internal sealed class ImportPlanner(
     private static ImportContext CreateContext(
         ImportTable table,
         QuestionList questions,
-        EntryRules rules,
+        EntryRulesHistory history,
         IReadOnlyList<Holder> known,
         CertificateSecret secret
     )
@@ -142,9 +142,9 @@ internal sealed class ImportPlanner(
             .Rows.Where(row => typeColumn != barcodeColumn && screening.GetStatus(row) is RowStatus.Valid)
             .Where(row => !detector.ContainsBarcode(row[typeColumn], row[barcodeColumn]))
             .Select(row => row[typeColumn]);
-        var types = new TicketTypeMatcher(rules);
+        var types = new TicketTypeMatcher(history);
         types.Ask(questions, typeColumn, labels);
-        return new(table, TimeZones.Find(rules.Event.TimeZone), screening, types, detector, secret)
+        return new(table, TimeZones.Find(history.GetCurrent().Event.TimeZone), screening, types, detector, secret)
         {
             Names = new NameColumns(table, questions, known),
         };

@@ -3,7 +3,7 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>Asks which ticket type each label in an import file means, and finds the types that are missing.</summary>
-internal sealed class TicketTypeMatcher(EntryRules rules)
+internal sealed class TicketTypeMatcher(EntryRulesHistory history)
 {
     private const string Create = "create";
     private const string NoType = "none";
@@ -12,19 +12,22 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
     /// <summary>The number of labels that are asked about. Further ones get a type of their name.</summary>
     private const int MaxQuestions = EntryRules.MaxTypes;
 
-    private readonly TypeDays _typeDays = new(rules);
+    private readonly EntryRules _rules = history.GetCurrent();
+    private readonly TypeDays _typeDays = new(history.GetCurrent());
     private readonly Dictionary<string, TicketType?> _typesByLabel = new(StringComparer.Ordinal);
     private readonly HashSet<string> _labelsWithoutTicket = new(StringComparer.Ordinal);
 
     /// <param name="labels">The label of each row.</param>
     public void Ask(QuestionList questions, int column, IEnumerable<string> labels)
     {
-        var existing = rules
+        var existing = _rules
             .Types.Select(type => new ImportChoice(ExistingPrefix + type.Id, Verbatim(type.Name ?? type.Id)))
             .ToList();
         foreach (var (label, count) in labels.Where(text => text.Length > 0).CountBy(text => text).Take(MaxQuestions))
         {
-            var match = RuleIds.FindType(rules, label);
+            var (first, last) = RuleIds.TraceName(history, label);
+            var renamed = first == last ? null : first;
+            var match = renamed ?? RuleIds.FindType(_rules, label) ?? last;
             var shown = ColumnText.Truncate(label);
             List<ImportChoice> choices =
             [
@@ -41,13 +44,12 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
             var defaultAnswer = match is null ? Create : ExistingPrefix + match.Id;
             var isRefusal = match is null && StatusWords.ReadValue(label) > RowStatus.Valid;
             var id = QuestionList.CreateId("type", label);
-            var text = Translatable("Type for “{value}”", shown);
             var answer = questions.Ask(
-                new ImportQuestion(id, Translatable("Ticket types"), text, count, choices)
+                new ImportQuestion(id, Translatable("Ticket types"), DescribeQuestion(shown, renamed), count, choices)
                 {
                     Column = column,
                     Value = shown,
-                    Answer = isRefusal ? null : defaultAnswer,
+                    Answer = isRefusal || renamed is not null ? null : defaultAnswer,
                     Suggestion = isRefusal ? StatusChoices.Invalid : null,
                 }
             );
@@ -68,7 +70,7 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
 
         if (!_typesByLabel.TryGetValue(label, out var type))
         {
-            type = RuleIds.FindType(rules, label) ?? CreateType(label);
+            type = RuleIds.FindType(_rules, label) ?? CreateType(label);
             _typesByLabel.Add(label, type);
         }
 
@@ -77,9 +79,15 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
 
     /// <summary>Returns the types that the campaign lacks, as far as it has room for them.</summary>
     public TicketType[] GetTypesToAdd(IEnumerable<TicketType> types) =>
-        [.. types.DistinctBy(type => type.Id).Where(IsMissing).Take(EntryRules.MaxTypes - rules.Types.Length)];
+        [.. types.DistinctBy(type => type.Id).Where(IsMissing).Take(EntryRules.MaxTypes - _rules.Types.Length)];
 
-    public bool IsMissing(TicketType type) => rules.FindType(type.Id) is null;
+    public bool IsMissing(TicketType type) => _rules.FindType(type.Id) is null;
+
+    /// <param name="renamed">The type that had this name before another took it. A file can mean either.</param>
+    private static LocalizableText DescribeQuestion(string label, TicketType? renamed) =>
+        renamed is null
+            ? Translatable("Type for “{value}”", label)
+            : Translatable("Type for “{value}”, the former name of “{type}”", label, renamed.Name ?? renamed.Id);
 
     private TicketType CreateType(string label) =>
         _typeDays.Complete(new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null));
@@ -99,7 +107,7 @@ internal sealed class TicketTypeMatcher(EntryRules rules)
         if (answer != Create)
         {
             var isExisting = answer.StartsWith(ExistingPrefix, StringComparison.Ordinal);
-            _typesByLabel[label] = isExisting ? rules.FindType(answer[ExistingPrefix.Length..]) : null;
+            _typesByLabel[label] = isExisting ? _rules.FindType(answer[ExistingPrefix.Length..]) : null;
         }
     }
 }

@@ -53,12 +53,26 @@ internal static class RuleIds
     }
 
     /// <summary>Returns the ticket type that a label means, by its ID or name, or null if there is none.</summary>
-    public static TicketType? FindType(EntryRules rules, string label)
+    public static TicketType? FindType(EntryRules rules, string label) =>
+        rules.FindType(label) ?? FindTypeNamed(rules, label) ?? rules.FindType(FromName(label));
+
+    /// <summary>Returns the first and the last of the current ticket types that have had a name, or nulls.</summary>
+    /// <remarks>They differ after a move has renamed "Friday" to "Saturday", and "Thursday" to "Friday".</remarks>
+    public static (TicketType? First, TicketType? Last) TraceName(EntryRulesHistory history, string name)
     {
-        var normalized = Normalize(label);
-        return rules.FindType(label)
-            ?? rules.Types.FirstOrDefault(type => Normalize(type.Name ?? type.Id) == normalized)
-            ?? rules.FindType(FromName(label));
+        var types = history
+            .Versions.Select(version => FindTypeNamed(version, name)?.Id)
+            .Prepend(FromName(name))
+            .Select(history.GetCurrent().FindType)
+            .OfType<TicketType>()
+            .ToList();
+        return (types.FirstOrDefault(), types.LastOrDefault());
+    }
+
+    private static TicketType? FindTypeNamed(EntryRules rules, string name)
+    {
+        var normalized = Normalize(name);
+        return rules.Types.FirstOrDefault(type => Normalize(type.Name ?? type.Id) == normalized);
     }
 
     private static string Normalize(string name) =>
