@@ -21,16 +21,23 @@ internal sealed class DateShift
     }
 
     /// <summary>Returns the change that gives a new campaign the moved rules.</summary>
-    public EntryRulesChange CreateChange(EntryRules rules) =>
-        new(
-            Zones: [.. rules.Zones.Select(zone => zone with { Windows = Move(zone.Windows) })],
-            Types: [.. rules.Types.Select(type => type with { Windows = Move(type.Windows) })],
-            Event: rules.Event with
+    public EntryRulesChange CreateChange(EntryRules rules)
+    {
+        var moved = rules with
+        {
+            Types = [.. rules.Types.Select(type => type with { Windows = Move(type.Windows) })],
+            Event = rules.Event with
             {
                 StartDate = _startDate ?? rules.Event.StartDate,
                 EndDate = rules.Event.EndDate?.AddDays(_days),
-            }
+            },
+        };
+        return new(
+            Zones: [.. rules.Zones.Select(zone => zone with { Windows = Move(zone.Windows) })],
+            Types: [.. DayTypeNames.Update(rules, moved)],
+            Event: moved.Event
         );
+    }
 
     /// <summary>Moves a time. One that is extreme enough to mean "no limit" stays as it is.</summary>
     public DateTimeOffset Move(DateTimeOffset time)

@@ -126,6 +126,16 @@ public sealed class MovedRulesTests
         Assert.Equal(reader, ReaderRules.Move(reader, timeline, now: At(19)));
     }
 
+    [Fact]
+    public void Copy_ToOtherWeekdays_RenamesLikeAMove()
+    {
+        Start(Days(17, 19), new TicketType("last", "Vendredi 19 mars", Windows: [Day(19)]));
+
+        var copy = new DateShift(Current, new DateOnly(2027, 3, 25)).CreateChange(Current);
+
+        Assert.Equal("Samedi 27 mars", Assert.Single(copy.Types!).Name);
+    }
+
     private void Start(EventDetails details, params TicketType[] types) =>
         _history = new(Revision: 1, [CreateRules(details, types)], HighestLimit: 1);
 
