@@ -73,7 +73,7 @@ public static class PassPeriods
 
     /// <summary>Returns the last day before an exclusive end.</summary>
     public static DateOnly GetLastDay(DateTimeOffset end, EntryRules rules) =>
-        EventDays.GetDate(end.AddTicks(-1), rules.Event);
+        EventDays.FindDayStartingAt(end, rules)?.AddDays(-1) ?? EventDays.GetDate(end.AddTicks(-1), rules.Event);
 
     /// <summary>Returns the exclusive end of a day.</summary>
     public static DateTimeOffset GetEndOf(DateOnly day, EntryRules rules) =>

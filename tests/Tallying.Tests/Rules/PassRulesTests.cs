@@ -84,6 +84,17 @@ public sealed class PassRulesTests
         Assert.Equal(PassStatus.NotLonger, Apply(new(PassAction.Extend, Renews: true, ValidityEnd: _now.AddDays(1))));
     }
 
+    [Theory]
+    [InlineData(0, 20)]
+    [InlineData(4, 20)]
+    [InlineData(12, 21)]
+    public void GetLastDay_WhenDaysEndAtFour_CountsTheNightForTheDayBefore(int hour, int day)
+    {
+        var rules = Schedules.CreateRules(s_rules.Event);
+
+        Assert.Equal(day, PassPeriods.GetLastDay(Schedules.At(21, hour), rules).Day);
+    }
+
     private void Save(string type)
     {
         var command = PassPeriods.ApplyTo(new("pool", [], [], null, null, Ticket: new(type)), _card, s_rules, _now);
