@@ -15,7 +15,9 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
     private static partial Regex CardName { get; }
 
     [GeneratedRegex(
-        "season|saison|annu[ae]l|abonn|unlimited|illimit",
+        @"(?<!\b(?:low|high|off|peak|basse|haute|hors|neben|haupt|hoch)[ -]?)(?:season|saison)|abonn|unlimited|illimit"
+            + "|annu[ae]l|yearly|quarterly|monthly|(?:month|year) pass|membership|mensuel|trimestriel"
+            + "|(?:jahres|monats|dauer)karte",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
         matchTimeoutMilliseconds: 1_000
     )]

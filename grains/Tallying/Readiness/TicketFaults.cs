@@ -9,7 +9,7 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
     private readonly EntryRules _rules = forecast.Rules;
     private readonly EventCalendar _calendar = forecast.Calendar;
     private readonly DateOnly[] _remainingDays = forecast.Calendar.GetRemainingDays(forecast.Now);
-    private readonly Dictionary<string, DateOnly[]> _namedDays = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, DateOnly[]?> _namedDays = new(StringComparer.Ordinal);
     private readonly bool _hasDayTickets = forecast.Tickets.Any(tickets =>
         forecast.Rules.FindType(tickets.Type)?.Windows is not null
     );
@@ -64,8 +64,13 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
         }
 
         var named = GetNamedDays(type?.Name ?? tickets.Type ?? "");
-        var contradictsName = hasChosenDays ? !days.Intersect(named).Any() : days.Except(named).Any();
-        if (named.Length > 0 && contradictsName)
+        var contradictsName = named switch
+        {
+            null => false,
+            [] => !hasChosenDays && days.Length > 1,
+            _ => hasChosenDays ? !days.Intersect(named).Any() : days.Except(named).Any(),
+        };
+        if (contradictsName)
         {
             return TicketFault.TypeNamedLikeDay;
         }
@@ -95,11 +100,13 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
             var terms => terms.Max,
         };
 
-    private DateOnly[] GetNamedDays(string name)
+    /// <summary>Returns null if a name has no day, and no days if the event lacks its weekday.</summary>
+    private DateOnly[]? GetNamedDays(string name)
     {
         if (!_namedDays.TryGetValue(name, out var days))
         {
-            days = DayNames.Find(name, _calendar.Days);
+            var found = DayNames.Find(name, _calendar.Days);
+            days = found.Length > 0 || DayNames.HasWeekday(name) ? found : null;
             _namedDays.Add(name, days);
         }
 

@@ -65,6 +65,15 @@ public static partial class DayNames
     /// <summary>Returns whether a name has the form "Day 2".</summary>
     public static bool IsNumbered(string name) => DayNumberRegex().IsMatch(Normalize(name));
 
+    /// <summary>Returns whether a name has a weekday in full, whichever days the event has.</summary>
+    public static bool HasWeekday(string name)
+    {
+        const int MaxAbbreviationLength = 4;
+        var text = Normalize(name);
+        var words = WordRegex().Matches(text).Where(word => word.Length > MaxAbbreviationLength);
+        return !DoubtRegex().IsMatch(text) && words.Any(word => IndexOf(s_weekdays, word.Value) >= 0);
+    }
+
     private static string Normalize(string name) =>
         WordRegex()
             .Replace(name.Replace('–', '-').Replace('_', ' '), word =>

@@ -67,6 +67,8 @@ public sealed class ReadinessCheckTests
 
     [Theory]
     [InlineData("jeudi", "type_named_like_day 7")]
+    [InlineData("saturday", "type_named_like_day 7")]
+    [InlineData("sun-deck", "type_unknown 7")]
     [InlineData("frist", "type_unknown 7")]
     [InlineData(null, "type_missing 7")]
     public void Run_TicketsThatEscapeTheDays_AreReported(string? type, string expected)
@@ -170,6 +172,22 @@ public sealed class ReadinessCheckTests
         _tickets = [Tickets("card", 90), Tickets("season", 9), Tickets("month", 2)];
 
         Assert.Equal(["type_named_like_pass 9", "pass_without_end 2"], Summarise());
+    }
+
+    [Theory]
+    [InlineData("Monthly pass", true)]
+    [InlineData("Pass mensuel", true)]
+    [InlineData("Jahreskarte", true)]
+    [InlineData("Adult, low season", false)]
+    [InlineData("Entrée haute saison", false)]
+    public void Run_TypeThatEntersAPoolOnce_IsReportedIfNamedLikeAPass(string name, bool isReported)
+    {
+        _event = new("UTC");
+        _main = _main with { Policy = EntryPolicy.Once };
+        _types = [new("type", name)];
+        _tickets = [Tickets("type", 9)];
+
+        Assert.Equal(isReported ? "type_named_like_pass 9" : null, Summarise().SingleOrDefault());
     }
 
     [Fact]
