@@ -217,6 +217,25 @@ describe('a card', () => {
   });
 });
 
+describe('the old code of a ticket that has moved with its event', () => {
+  it.each([
+    { printed: -1, moved: 0, result: { tone: 'admitted' } },
+    { printed: 1, moved: 0, result: { tone: 'admitted' } },
+    { printed: 0, moved: 1, result: { tone: 'refused', reason: 'early' } },
+    { printed: 0, moved: -1, result: { tone: 'refused', reason: 'expired' } },
+  ])('has the new dates offline (day $printed to day $moved)', async ({ printed, moved, result }) => {
+    const startOf = (day: number) => Math.floor(Date.now() / 1000) + (day - 0.5) * 86_400;
+    const validity = { validityStart: startOf(moved), validityEnd: startOf(moved + 1) };
+    door.feed.push({ certificate, version: 300, revision: 2, ...validity });
+    await sync();
+    await syncCertificates(db, session.reader);
+    session.isApiDown = true;
+
+    const claims = { certificate, issuedAt: 100, notBefore: startOf(printed), expires: startOf(printed + 1) };
+    expect(await scan(await issuer.sign(claims))).toMatchObject(result);
+  });
+});
+
 describe('an offline scan', () => {
   beforeEach(() => void (session.isApiDown = true));
 
