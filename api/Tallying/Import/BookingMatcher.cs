@@ -72,15 +72,19 @@ internal sealed class BookingMatcher(
             ticket => (ticket.Booking!.Id, NameKey.From(ticket.NameOrEmpty), ticket.Type)
         );
 
-        // A new name takes a nameless ticket, preferably one of its type.
+        // A new name takes a nameless ticket, preferably one that was sent to its address, or one of its type.
         var valid = booked.FindAll(row => row.IsValidInShop);
-        var nameless = candidates.FindAll(ticket => ticket.NameOrEmpty.Length == 0);
+        var nameless = candidates
+            .Where(ticket => ticket.NameOrEmpty.Length == 0)
+            .OrderBy(ticket => ticket.Email.Length > 0)
+            .ToList();
         Pair(
             booked.Where(row => row.Key.Name.Length > 0),
             row => (row.Booking!.Id, row.Key.Name),
             candidates,
             ticket => (ticket.Booking!.Id, NameKey.From(ticket.NameOrEmpty))
         );
+        MatchByOwnAddress(valid, nameless);
         Pair(valid, row => (row.Booking!.Id, row.Type?.Id), nameless, ticket => (ticket.Booking!.Id, ticket.Type));
         Pair(valid, row => row.Booking!.Id, nameless, ticket => ticket.Booking!.Id);
 
@@ -90,6 +94,23 @@ internal sealed class BookingMatcher(
             row => row.Booking!.Id,
             candidates,
             ticket => ticket.Booking!.Id
+        );
+    }
+
+    private void MatchByOwnAddress(List<PersonRow> booked, List<Holder> candidates)
+    {
+        var addressed = candidates.FindAll(ticket => ticket.Email.Length > 0);
+        Pair(
+            booked,
+            row => (row.Booking!.Id, row.Key.Email, row.Type?.Id),
+            addressed,
+            ticket => (ticket.Booking!.Id, PersonKey.From(ticket).Email, ticket.Type)
+        );
+        Pair(
+            booked,
+            row => (row.Booking!.Id, row.Key.Email),
+            addressed,
+            ticket => (ticket.Booking!.Id, PersonKey.From(ticket).Email)
         );
     }
 

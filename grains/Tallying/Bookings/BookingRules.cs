@@ -36,8 +36,7 @@ public static class BookingRules
             return current;
         }
 
-        var isOtherBooking = current is { Reference: not "" } && given.Reference.Length > 0 && given.Id != current.Id;
-        var kept = current is null || isOtherBooking ? Booking.None : current;
+        var kept = current is null || IsOtherBooking(current, given) ? Booking.None : current;
         var keptName = Differ(kept.BuyerEmail, given.BuyerEmail) ? "" : kept.BuyerName;
         return Create(
             secret,
@@ -49,7 +48,7 @@ public static class BookingRules
 
     /// <summary>
     /// Extends <see cref="HolderChangeRules"/> to bookings. A buyer who says whom a nameless ticket is for keeps that
-    /// ticket, because its code may already have been passed on.
+    /// ticket, because its code may already have been passed on. That does not apply to one addressed to another guest.
     /// </summary>
     public static HolderChange Classify(TicketOwner current, TicketOwner next)
     {
@@ -61,10 +60,16 @@ public static class BookingRules
         }
 
         var namesTicket = current.Name.Length == 0 && (next.Name.Length > 0 || current.Email.Length == 0);
-        return hasBooking && namesTicket && !isOtherBuyer
+        var leavesGuest = Differ(current.Email, current.Booking?.BuyerEmail ?? "") && Differ(current.Email, next.Email);
+        return hasBooking && namesTicket && !isOtherBuyer && !leavesGuest
             ? HolderChange.None
             : HolderChangeRules.Classify(current.Name, current.Recipient, next.Name, next.Recipient);
     }
+
+    private static bool IsOtherBooking(Booking current, Booking given) =>
+        current.Reference.Length > 0
+            ? given.Reference.Length > 0 && given.Id != current.Id
+            : HolderChangeRules.Classify(current.BuyerName, "", given.BuyerName, "") >= HolderChange.LikelyTransfer;
 
     private static string GetReferenceKey(string reference) =>
         $"reference:{PersonKey.NormalizeNumber(reference).ToUpperInvariant()}";

@@ -143,6 +143,19 @@ public sealed partial class ImportTests
         Assert.Equal("", Assert.Single(await ListAttendeesAsync()).Recipient);
     }
 
+    [Theory]
+    [InlineData("A1,Ali Dane,ali@example.org,,\nA1,Sam Wirt,sam@example.org,,")]
+    [InlineData("A1,Sam Wirt,sam@example.org,,\nA1,Ali Dane,ali@example.org,,")]
+    public async Task Reimport_ThatNamesTicketsWithAddresses_LeavesEachCodeWithItsAddress(string rows)
+    {
+        await ImportAsync(OrderHeader + "A1,,ali@example.org,,\nA1,,sam@example.org,,");
+        var addresses = (await ListAttendeesAsync()).ToDictionary(ticket => ticket.Id, ticket => ticket.Email);
+
+        Assert.Equal("2 updated", await ImportAsync(OrderHeader + rows));
+
+        Assert.All(await ListAttendeesAsync(), ticket => Assert.Equal(addresses[ticket.Id], ticket.Email));
+    }
+
     private async Task<Guid[]> ListTicketIdsAsync() =>
         [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }

@@ -21,6 +21,15 @@ public sealed class BookingRulesTests
         Assert.Equal(Parse(expected), BookingRules.Merge(s_secret, Parse("A|Jo|jo@x"), Parse(given)));
 
     [Theory]
+    [InlineData("|Bo Kern|", "")]
+    [InlineData("B|Bo Kern|", "")]
+    [InlineData("|Jo Falck|", "jo@x")]
+    public void Merge_BuyerWithoutAnAddress_NeverInheritsThatOfAnotherBuyer(string given, string expected) =>
+        Assert.Equal(expected, BookingRules.Merge(s_secret, Parse("|Jo Falk|jo@x"), Parse(given))!.BuyerEmail);
+
+    [Theory]
+    [InlineData("|sam@x|jo@x", "Ali Dane|ali@x|jo@x", HolderChange.LikelyTransfer)]
+    [InlineData("|sam@x|jo@x", "Sam Wirt||jo@x", HolderChange.None)]
     [InlineData("||jo@x", "Ali Dane|ali@x|jo@x", HolderChange.None)]
     [InlineData("|jo@x|", "Ali Dane|ali@x|", HolderChange.None)]
     [InlineData("Ali Dane|ali@x|jo@x", "||jo@x", HolderChange.None)]
