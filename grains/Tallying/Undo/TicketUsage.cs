@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>A certificate, and what has happened to it.</summary>
 /// <param name="Passages">The number of its entries and exits that have not been undone.</param>
-/// <param name="MailId">Its latest ticket email, if that has been sent or is on its way.</param>
+/// <param name="MailId">Its latest ticket email, if that is on its way or any has reached its address.</param>
 /// <param name="Baseline">See <see cref="ImportBaselineStore"/>.</param>
 /// <param name="BeforeImport">What it was before the last import that changed it, until that expires.</param>
 public sealed record TicketUsage(

@@ -17,7 +17,8 @@ public sealed class TicketUsageStore(Tables tables)
             SELECT {CertificateRow.Columns}, import_baseline, before_import,
               (SELECT count(*) FROM tally_event e WHERE e.certificate = wanted AND e.passage IS NOT NULL) AS passages,
               (SELECT m.mail FROM tally_code_mail m WHERE m.certificate = wanted
-                AND m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})) AS mail_id,
+                AND (m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})
+                  OR m.sent_times IS NOT NULL)) AS mail_id,
               EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced
             FROM {WantedSql} CROSS JOIN tally_certificate WHERE certificate = wanted
             """,

@@ -74,6 +74,7 @@ public static class UndoRules
         var isImported = before.IsResult(newHolder.Ticket);
         if (
             isImported
+            && next?.Ticket.Booking == former.Booking
             && next?.Ticket.HasContent(new(former.Data, former.Metadata, former.ValidityStart, former.ValidityEnd))
                 is true
         )

@@ -63,6 +63,29 @@ public sealed class UndoRulesTests
         Assert.Equal(UndoOutcome.Unchanged, UndoRules.DecideChanged(now, replacement: null, secondReplacement: null));
     }
 
+    [Theory]
+    [InlineData("jo@x", UndoOutcome.Reissued)]
+    [InlineData("bo@x", UndoOutcome.Edited)]
+    public void DecideChanged_NamelessTicketReplacedAgain_IsBackOnlyWithItsFormerBuyer(
+        string buyer,
+        UndoOutcome expected
+    )
+    {
+        var found = new TicketUsage(BoughtBy("jo@x"));
+        var transferred = new TicketUsage(BoughtBy("bo@x") with { Revoked = true, Revision = 2 });
+        var before = TicketBeforeImport.Create(ImportAction.Transfer, found, transferred.Ticket);
+
+        var outcome = UndoRules.DecideChanged(found with { BeforeImport = before }, transferred, new(BoughtBy(buyer)));
+
+        Assert.Equal(expected, outcome);
+
+        static CertificateInfo BoughtBy(string email) =>
+            s_former with
+            {
+                Booking = new(s_former.Id, BuyerEmail: email),
+            };
+    }
+
     [Fact]
     public void DecideAdded_MailedTicket_IsKept() =>
         Assert.Equal(UndoOutcome.Mailed, UndoRules.DecideAdded(new(s_former, MailId: "mail")));

@@ -259,6 +259,20 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
         Assert.Equal(1, (await CountAsync(_july)).Outdated);
     }
 
+    [Fact]
+    public async Task Usage_SentTicketWhoseSecondEmailFailed_StillCountsAsMailed()
+    {
+        await SendOneTicketAsync();
+        await RequestMailsAsync(MailState.Sent);
+        var again = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        await Outbox.MarkFailedAsync(again, "Mailbox full", Cancellation);
+
+        var id = again.Tickets[0].Holder.Id;
+        var usages = await Storage.GetService<TicketUsageStore>().ReadAsync("expo", [id], Cancellation);
+
+        Assert.NotNull(usages[id].MailId);
+    }
+
     private static EntryRules CreateRules(DateOnly day) =>
         EntryRules.CreateDefault("UTC") with
         {
