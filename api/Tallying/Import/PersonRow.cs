@@ -223,6 +223,10 @@ internal sealed partial class PersonRow
     /// <summary>The name on the existing certificate, or an empty string.</summary>
     public string CurrentName => Attendee.FindName(WithoutBarcodes(ExistingCertificate?.Data ?? [])) ?? "";
 
+    /// <summary>For a pass, an empty end stands for the period of its type, and not for "no end".</summary>
+    private bool KeepsPeriod =>
+        _validityEnd is null && Type is { ValidFor: not null } && Type.Id == ExistingCertificate?.Type;
+
     public static string AddOccurrence(string identity, int occurrence) =>
         occurrence == 0 ? identity : $"{identity}\n{occurrence}";
 
@@ -288,7 +292,7 @@ internal sealed partial class PersonRow
             yield return new(ImportedValue.StartKey, label, $"{_validityStart:u}", $"{known?.ValidityStart:u}");
         }
 
-        if (_table.Columns[AttendeeFields.ValidityEnd] > 0)
+        if (_table.Columns[AttendeeFields.ValidityEnd] > 0 && !KeepsPeriod)
         {
             var label = AttendeeFields.ValidityEnd.Label;
             yield return new(ImportedValue.EndKey, label, $"{_validityEnd:u}", $"{known?.ValidityEnd:u}");
@@ -351,7 +355,10 @@ internal sealed partial class PersonRow
             ValidityStart = Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey)
                 ? _validityStart
                 : known?.ValidityStart,
-            ValidityEnd = Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) ? _validityEnd : known?.ValidityEnd,
+            ValidityEnd =
+                Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod
+                    ? _validityEnd
+                    : known?.ValidityEnd,
         };
     }
 

@@ -101,6 +101,24 @@ public sealed class PassTests(SharedApiFactory api)
         }
     }
 
+    [Fact]
+    public async Task Reimport_OfAPassWithoutItsEnd_DoesNotMakeItEndless()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/ticket-types/card", s_card);
+
+        Assert.Equal("""{"new":1}""", await ImportAsync("2099-01-31"));
+        Assert.Equal("""{"unchanged":1}""", await ImportAsync(""));
+
+        async Task<string> ImportAsync(string end)
+        {
+            using var file = new StringContent($"Name;Email;Ticket type;Valid until\nMax Roy;m@example.org;card;{end}");
+            var uri = $"/api/campaigns/{campaign.Slug}/import?columns=validityEnd:4".ToUri();
+            using var response = await campaign.StaffClient.PostAsync(uri, file, Cancellation);
+            return (await response.ReadJsonAsync())["counts"]!.ToJsonString();
+        }
+    }
+
     private static async Task<JsonNode> PostAsync(
         TallyCampaign campaign,
         string path,
