@@ -19,11 +19,11 @@ internal static class OutboxSql
     public const string IsBehindQueue =
         "m.state = 1 AND (q.id IS NULL OR q.state <> 1 OR q.last_error <> coalesce(m.error, ''))";
 
-    private const string EntryStart = "{\"key\":\"" + Attendee.EmailField + "\",\"value\":\"";
-
-    private const string HasOwnAddress =
+    public const string HasOwnAddress =
         $"(replace(c.metadata, '{EntryStart}', '') <> c.metadata "
         + $"AND replace(c.metadata, '{EntryStart}\"', '') = c.metadata)";
+
+    private const string EntryStart = "{\"key\":\"" + Attendee.EmailField + "\",\"value\":\"";
 
     /// <summary>Returns the column <c>entry</c>: the address as it is written in a certificate's metadata.</summary>
     public static string ToEntry(string address) => ColumnTypes.ToJson(new TextPair(Attendee.EmailField, address));

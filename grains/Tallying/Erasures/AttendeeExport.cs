@@ -21,9 +21,7 @@ internal static class AttendeeExport
         var oldValues = CreateSection(
             "oldValues",
             Translatable("Values before the last import"),
-            tickets.Select(ticket =>
-                DescribeFields([.. TicketBeforeImport.ParseFields(ticket.BeforeImport).DistinctBy(pair => pair.Key)])
-            )
+            tickets.Select(ticket => DescribeFields([.. ticket.ListOldValues().DistinctBy(pair => pair.Key)]))
         );
         PersonalDataSection[] imported = oldValues.Items.Count == 0 ? [] : [oldValues];
         return

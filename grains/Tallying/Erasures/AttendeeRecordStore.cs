@@ -13,6 +13,7 @@ public sealed class AttendeeRecordStore(Tables tables)
     private const int RowsPerRead = 1_000;
 
     /// <summary>Returns the UUIDs of the certificates that match. One that changes meanwhile can be repeated.</summary>
+    /// <remarks>A buyer's request must not export or revoke the tickets of the buyer's guests.</remarks>
     public async IAsyncEnumerable<Guid> SearchAsync(
         PersonMatch match,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -25,7 +26,9 @@ public sealed class AttendeeRecordStore(Tables tables)
             var page = await tables.ListAsync<SearchRow>(
                 $"""
                 SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
-                  (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate) AS address
+                  c.booking_reference, c.buyer_name, c.buyer_email,
+                  (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate
+                    AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
                 ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
                 """,
@@ -136,6 +139,9 @@ public sealed class AttendeeRecordStore(Tables tables)
         string Metadata,
         string? BeforeImport,
         string? Note,
+        string? BookingReference,
+        string? BuyerName,
+        string? BuyerEmail,
         string? Address
     )
     {
@@ -143,7 +149,9 @@ public sealed class AttendeeRecordStore(Tables tables)
             [
                 .. ParseValues(Data),
                 .. ParseValues(Metadata),
-                .. TicketBeforeImport.ParseFields(BeforeImport).Select(pair => pair.Value),
+                .. TicketBeforeImport
+                    .ParseFields(BeforeImport, [BookingReference, BuyerName, BuyerEmail])
+                    .Select(pair => pair.Value),
                 Note ?? "",
                 Address ?? "",
             ];

@@ -20,4 +20,7 @@ public sealed record AttendeeTicket : CertificateRow
     public required int? MailStatus { get; init; }
 
     public required string? MailError { get; init; }
+
+    internal ImmutableArray<TextPair> ListOldValues() =>
+        TicketBeforeImport.ParseFields(BeforeImport, [BookingReference, BuyerName, BuyerEmail]);
 }

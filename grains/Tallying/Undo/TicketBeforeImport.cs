@@ -13,7 +13,8 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
     }
 
     /// <summary>Returns the personal values in the column <c>before_import</c>, for a data request.</summary>
-    internal static ImmutableArray<TextPair> ParseFields(string? json)
+    /// <param name="currentBooking">Details that are left out, because the buyer's own record covers them.</param>
+    internal static ImmutableArray<TextPair> ParseFields(string? json, string?[] currentBooking)
     {
         if (ColumnTypes.FromJsonOrNull<TicketBeforeImport>(json)?.Usage.Ticket is not { } ticket)
         {
@@ -21,13 +22,15 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
         }
 
         var booking = ticket.Booking ?? Booking.None;
-        TextPair[] others =
+        TextPair[] details =
         [
-            new("note", ticket.Note ?? ""),
             new("bookingReference", booking.Reference),
             new("buyerName", booking.BuyerName),
             new("buyerEmail", booking.BuyerEmail),
         ];
+        var others = details
+            .Where(pair => Array.IndexOf(currentBooking, pair.Value) < 0)
+            .Prepend(new("note", ticket.Note ?? ""));
         return [.. ticket.Data.Concat(ticket.Metadata).Concat(others).Where(pair => pair.Value.Length > 0)];
     }
 

@@ -37,6 +37,7 @@ public abstract partial class CertificateStoreConformance<THarness>
             [_certificateId],
             await records.SearchAsync(new PersonMatch("Lovelace"), Cancellation).ToListAsync(Cancellation)
         );
+        Assert.Empty(await records.SearchAsync(new PersonMatch("Byron"), Cancellation).ToListAsync(Cancellation));
         var export = AttendeeExport.Create(
             await records.ReadChainAsync(_certificateId, Cancellation),
             rows: [],

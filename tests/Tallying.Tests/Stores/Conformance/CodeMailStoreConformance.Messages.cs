@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Tests.Stores;
 
 public abstract partial class CodeMailStoreConformance<THarness>
@@ -74,6 +76,24 @@ public abstract partial class CodeMailStoreConformance<THarness>
 
         Assert.False(await Queue.IsQueuedAsync("roy@example.org", Cancellation));
         Assert.Null(await Messages.FindAsync("expo", _message, Cancellation));
+    }
+
+    [Fact]
+    public async Task DataRequest_OfABuyer_FindsNoGuestButCoversEmailsToAnEarlierAddress()
+    {
+        var guest = await SaveCertificateAsync("Léo", "", buyer: "old@example.org");
+        await SaveCertificateAsync("Ada", "ada@example.org", buyer: "old@example.org");
+        await QueueAllAsync();
+        await AddMessageAsync();
+        var records = Storage.GetService<AttendeeRecordStore>();
+        var buyer = new PersonMatch("old@example.org");
+        Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
+
+        await SaveCertificateAsync("Léo", "", guest, buyer: "new@example.org");
+
+        var copies = await Storage.GetService<BookingStore>().ReadBuyerCopiesAsync(after: null, Cancellation);
+        Assert.Equal(guest, Assert.Single(copies, copy => copy.WasSentToBuyer).Certificate);
+        Assert.Equal(guest, Assert.Single(copies, copy => copy.HasMessages).Certificate);
     }
 
     private async Task<bool> AddMessageAsync(string? search = null)
