@@ -74,7 +74,12 @@ internal sealed class AttendeeMatcher
             matcher.MatchByNumberAndName(baselines);
             matcher.SeparateNamesakes(baselines, questions);
             matcher.MatchByNameInLastImport(baselines);
+        }
+
+        if (known.Any(holder => holder is { Erased: true, Deleted: false }))
+        {
             matcher.MatchErasedBeforeBooking();
+            matcher.MatchErasedAfterNaming();
         }
 
         matcher.DeriveRemainingIds();
@@ -322,11 +327,6 @@ internal sealed class AttendeeMatcher
     /// <summary>Keeps a file from restoring an erased attendee because it has gained booking references.</summary>
     private void MatchErasedBeforeBooking()
     {
-        if (!_known.Exists(candidate => candidate.Holder.Erased))
-        {
-            return;
-        }
-
         var booked = _rows.Where(row => !row.HasUniqueKey && BookingMatcher.HasReference(row.Booking));
         foreach (var (row, identity) in BookingMatcher.Number(booked, row => row.Key.Identity))
         {
@@ -341,6 +341,36 @@ internal sealed class AttendeeMatcher
             }
         }
     }
+
+    /// <summary>Keeps a file from restoring an erased attendee whose ticket was first imported nameless.</summary>
+    private void MatchErasedAfterNaming()
+    {
+        var booked = _rows.FindAll(row => row is { HasUniqueKey: false, Booking: not null } && IsUnmatched(row));
+        var ownIds = booked.ToDictionary(row => row, row => DeriveIds(row.Identity).First());
+        var reserved = ownIds.Values.ToHashSet();
+        var strangers = booked.FindAll(row => row.Key.Name.Length > 0 && !_holdersById.ContainsKey(ownIds[row]));
+        var groups = strangers
+            .GroupBy(row => row.GetNamelessIdentity(row.Key.Email), StringComparer.Ordinal)
+            .Concat(strangers.GroupBy(row => row.GetNamelessIdentity(row.Booking!.BuyerEmail), StringComparer.Ordinal));
+        foreach (var group in groups)
+        {
+            var erased = ListOccurrences(group.Key)
+                .Where(holder => holder.Erased && FindCurrent(holder) is { Erased: true, Revoked: true })
+                .Where(holder => !reserved.Contains(holder.Id) && !_rowsByCertificate.ContainsKey(holder.Id));
+            foreach (var (row, holder) in group.Where(IsUnmatched).Zip(erased))
+            {
+                Assign(row, holder);
+            }
+        }
+    }
+
+    /// <summary>Returns the certificates that were created for equal rows.</summary>
+    private IEnumerable<Holder> ListOccurrences(string identity) =>
+        Enumerable
+            .Range(0, int.MaxValue)
+            .Select(occurrence => DeriveIds(PersonRow.AddOccurrence(identity, occurrence)).First())
+            .TakeWhile(_holdersById.ContainsKey)
+            .Select(id => _holdersById[id]);
 
     private void MatchByName(List<PersonRow> namedRows, List<Candidate> candidates)
     {

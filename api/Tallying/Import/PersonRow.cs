@@ -122,7 +122,7 @@ internal sealed partial class PersonRow
     public string IdentityWithoutNumber =>
         Booking switch
         {
-            { } booking when Key.Name.Length == 0 => $"{booking.Id}\n{Key.Email}\n\n{Type?.Id}",
+            not null when Key.Name.Length == 0 => GetNamelessIdentity(Key.Email),
             { Reference: not "" } booking => $"{booking.Id}\n{Key.Email}\n{Key.Name}",
             _ => (Key with { TicketNumber = "" }).Identity,
         };
@@ -229,6 +229,9 @@ internal sealed partial class PersonRow
 
     public static string AddOccurrence(string identity, int occurrence) =>
         occurrence == 0 ? identity : $"{identity}\n{occurrence}";
+
+    /// <summary>Returns the identity of a nameless row with this row's booking and type.</summary>
+    public string GetNamelessIdentity(string email) => $"{Booking?.Id}\n{email.ToLowerInvariant()}\n\n{Type?.Id}";
 
     /// <summary>Returns the warnings about cells that are left out or may be damaged.</summary>
     public IEnumerable<ImportProblem> ListCellWarnings()

@@ -156,6 +156,21 @@ public sealed partial class ImportTests
         Assert.All(await ListAttendeesAsync(), ticket => Assert.Equal(addresses[ticket.Id], ticket.Email));
     }
 
+    [Fact]
+    public async Task Reimport_OfAnErasedAttendeeWhoseTicketWasNameless_IsRefused()
+    {
+        const string Named = OrderHeader + NamelessRow + "A1,Ali Dane,ali@example.org,Jo Falk,jo@example.org";
+        await ImportAsync(OrderHeader + NamelessRow + NamelessRow);
+        await ImportAsync(Named);
+        var ali = Assert.Single(await ListAttendeesAsync(), ticket => ticket.NameOrEmpty.Length > 0);
+        var eraser = api.Services.GetRequiredService<CertificateEraser>();
+        await eraser.EraseAsync(_campaign.Slug, ali.Id, revoke: true, Cancellation);
+
+        await ImportAsync(Named);
+
+        Assert.All(await ListAttendeesAsync(), ticket => Assert.Empty(ticket.NameOrEmpty));
+    }
+
     private async Task<Guid[]> ListTicketIdsAsync() =>
         [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }
