@@ -1,12 +1,9 @@
 namespace Actors.Tallying;
 
-/// <summary>Moves an event by whole days. Times of day stay the same in its time zone, even if the offset changes.</summary>
+/// <summary>Gives the copy of an event its dates. Unlike in a move, everything shifts by the same days.</summary>
 internal sealed class DateShift
 {
-    private const int MinYear = 1970;
-    private const int MaxYear = 2999;
-
-    private readonly TimeZoneInfo _timeZone;
+    private readonly ScheduleChange _change;
     private readonly DateOnly? _startDate;
     private readonly int _days;
 
@@ -14,9 +11,10 @@ internal sealed class DateShift
     /// <param name="startDate">The new first day, or null to move nothing.</param>
     public DateShift(EntryRules rules, DateOnly? startDate)
     {
-        _timeZone = TimeZones.Find(rules.Event.TimeZone);
+        _change = new ScheduleChange(rules, rules.Event);
         _startDate = startDate;
-        var formerStart = rules.Event.StartDate ?? rules.GetWindows().Min(window => (DateOnly?)GetDate(window.From));
+        var formerStart = rules.Event.StartDate
+            ?? rules.GetWindows().Min(window => (DateOnly?)EventDays.GetDate(window.From, rules.Event));
         _days = (startDate?.DayNumber - formerStart?.DayNumber) ?? 0;
     }
 
@@ -39,21 +37,8 @@ internal sealed class DateShift
         );
     }
 
-    /// <summary>Moves a time. One that is extreme enough to mean "no limit" stays as it is.</summary>
-    public DateTimeOffset Move(DateTimeOffset time)
-    {
-        if (_days == 0 || time.Year is < MinYear or > MaxYear)
-        {
-            return time;
-        }
-
-        var timeOfDay = TimeOnly.FromTimeSpan(TimeZoneInfo.ConvertTime(time, _timeZone).TimeOfDay);
-        return DayEnds.ToInstant(GetDate(time).AddDays(_days), timeOfDay, _timeZone);
-    }
+    public DateTimeOffset Move(DateTimeOffset time) => _change.AddDays(time, _days);
 
     private TimeWindow[]? Move(TimeWindow[]? windows) =>
-        windows?.Select(window => new TimeWindow(Move(window.From), Move(window.Until))).ToArray();
-
-    private DateOnly GetDate(DateTimeOffset time) =>
-        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, _timeZone).DateTime);
+        windows?.Select(window => _change.AddDays(window, _days)).ToArray();
 }

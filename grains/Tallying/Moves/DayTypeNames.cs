@@ -75,12 +75,7 @@ internal static class DayTypeNames
     }
 
     private static DateOnly[] ListDays(TimeWindow[] windows, EntryRules rules) =>
-        [
-            .. windows
-                .Select(window => DayNumberRange.Of(window, rules))
-                .SelectMany(days => new[] { days.First, days.Last })
-                .Select(DateOnly.FromDayNumber),
-        ];
+        [.. windows.Select(window => DayRange.Of(window, rules)).SelectMany(days => new[] { days.From, days.To })];
 
     /// <summary>Lists the ways to name a day, always in the same order. One that does not apply is empty.</summary>
     private static IEnumerable<string> ListNames(DateOnly day, EventDetails details)

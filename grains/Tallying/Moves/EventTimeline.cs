@@ -68,7 +68,7 @@ internal sealed class EventTimeline
     private int FindBasis(MovedItem item, DatedWindows value)
     {
         var inForce = GetIndexAt(value.SetAt);
-        if (DayNumberRange.IsOnEvent(value.Windows, _schedules[inForce]))
+        if (DayRange.IsOnEvent(value.Windows, _schedules[inForce]))
         {
             return inForce;
         }
@@ -83,7 +83,7 @@ internal sealed class EventTimeline
         var earlier = item == MovedItem.Certificate ? _schedules.FindLastIndex(inForce, Fits) : -1;
         return earlier >= 0 ? earlier : inForce;
 
-        bool Fits(EntryRules schedule) => DayNumberRange.IsOnEvent(value.Windows, schedule);
+        bool Fits(EntryRules schedule) => DayRange.IsOnEvent(value.Windows, schedule);
     }
 
     private TimeWindow[] Project(MovedItem item, TimeWindow[] windows, int source, int target)
@@ -91,9 +91,9 @@ internal sealed class EventTimeline
         while (source < target)
         {
             // Skip to the last schedule of the same length. Changing one date after the other is then a plain shift.
-            var length = DayNumberRange.Of(_schedules[source].Event)?.Count;
+            var length = DayRange.Of(_schedules[source].Event)?.Length;
             var sameLength = _schedules.FindLastIndex(target, schedule =>
-                DayNumberRange.Of(schedule.Event)?.Count == length
+                DayRange.Of(schedule.Event)?.Length == length
             );
             var next = Math.Max(source + 1, sameLength);
             windows = new ScheduleChange(_schedules[source], _schedules[next].Event).Move(item, windows);

@@ -17,7 +17,7 @@ public sealed class MovePlanner(TicketTimesStore tickets, CampaignStore campaign
         var moves = await PlanTicketsAsync(campaign, timeline, cancellationToken);
         var stranded = moves
             .CountBy(move => (Before: move.Before.ToWindow(), After: move.After.ToWindow()))
-            .Where(group => DayNumberRange.IsOnEvent([group.Key.Before], before))
+            .Where(group => DayRange.IsOnEvent([group.Key.Before], before))
             .Where(group => MovedRules.IsOutsideEvent([group.Key.After], after))
             .Sum(group => group.Value);
         var readers = await ListReadersAsync(campaign, timeline, cancellationToken);

@@ -31,12 +31,12 @@ public static class MovedRules
 
     /// <summary>Returns whether there are windows, but none of them on a day of the event.</summary>
     public static bool IsOutsideEvent(TimeWindow[]? windows, EntryRules rules) =>
-        windows is { Length: > 0 } && rules.Event.StartDate is not null && !DayNumberRange.IsOnEvent(windows, rules);
+        windows is { Length: > 0 } && rules.Event.StartDate is not null && !DayRange.IsOnEvent(windows, rules);
 
     /// <summary>Moves a time by as many days as the event's last day moves.</summary>
     public static DateTimeOffset MoveWithLastDay(DateTimeOffset time, EventDetails before, EventDetails after)
     {
-        var days = (DayNumberRange.Of(after)?.Last - DayNumberRange.Of(before)?.Last) ?? 0;
+        var days = (DayRange.Of(after)?.To.DayNumber - DayRange.Of(before)?.To.DayNumber) ?? 0;
         var local = TimeZones.Find(before.TimeZone).ToLocalTime(time);
         return TimeZones.Find(after.TimeZone).ToInstant(local.AddDays(days));
     }

@@ -13,16 +13,18 @@ internal sealed class ScheduleChange(EntryRules before, EventDetails after)
 
     public TimeWindow[] Move(MovedItem item, TimeWindow[] windows)
     {
-        if (DayNumberRange.Of(before.Event) is not { } former || DayNumberRange.Of(after) is not { } next)
+        if (DayRange.Of(before.Event) is not { } former || DayRange.Of(after) is not { } next)
         {
             return [.. windows.Select(window => Shift(window, startDays: 0, endDays: 0))];
         }
 
+        var firstDayShift = next.From.DayNumber - former.From.DayNumber;
+
         // If days are only added or only removed, Thursday stays Thursday.
-        var offset = former.Contains(next) || next.Contains(former) ? 0 : next.First - former.First;
+        var offset = former.Contains(next) || next.Contains(former) ? 0 : firstDayShift;
 
         // A ticket for a one-day event is a day ticket, and does not gain days.
-        var resizes = former.Count != next.Count && (former.Count > 1 || item is MovedItem.Zone or MovedItem.Reader);
+        var resizes = former.Length != next.Length && (former.Length > 1 || item is MovedItem.Zone or MovedItem.Reader);
         var isOwnValidity = item is MovedItem.Certificate or MovedItem.Reader;
         if (resizes && !isOwnValidity && RepeatDaily(windows, former, next, offset) is { } repeated)
         {
@@ -33,42 +35,47 @@ internal sealed class ScheduleChange(EntryRules before, EventDetails after)
 
         TimeWindow MoveWindow(TimeWindow window)
         {
-            var days = DayNumberRange.Of(window, before);
+            var days = DayRange.Of(window, before);
             var followsBothEnds = resizes && days.Contains(former);
-            var startDays = followsBothEnds ? next.First - former.First : offset;
-            var endDays = followsBothEnds ? next.Last - former.Last : offset;
+            var startDays = followsBothEnds ? firstDayShift : offset;
+            var endDays = followsBothEnds ? next.To.DayNumber - former.To.DayNumber : offset;
             if (!isOwnValidity)
             {
                 return Shift(window, startDays, endDays);
             }
 
             // A distant limit, such as the day of purchase or the end of a membership, stays unless it is in the way.
-            var near = new DayNumberRange(former.First - MarginDays, former.Last + MarginDays);
-            var keepsStart = !days.Overlaps(near) || (days.First < near.First && days.First <= next.First);
-            var keepsEnd = !days.Overlaps(near) || (days.Last > near.Last && days.Last >= next.Last);
+            var near = new DayRange(former.From.AddDays(-MarginDays), former.To.AddDays(MarginDays));
+            var keepsStart = !days.Overlaps(near) || (days.From < near.From && days.From <= next.From);
+            var keepsEnd = !days.Overlaps(near) || (days.To > near.To && days.To >= next.To);
             return Shift(window, keepsStart ? null : startDays, keepsEnd ? null : endDays);
         }
     }
+
+    public TimeWindow AddDays(TimeWindow window, int days) => Shift(window, days, days);
+
+    /// <summary>Moves a time. One that is extreme enough to mean "no limit" stays as it is.</summary>
+    public DateTimeOffset AddDays(DateTimeOffset time, int days) => Shift(time, days, TimeSpan.Zero);
 
     /// <summary>Returns the end as the time since the midnight before the start, which can exceed a day.</summary>
     private static TimeSpan? GetClosing(EventDetails details) =>
         details.EndTime?.ToTimeSpan() + TimeSpan.FromDays(details.EndTime <= details.StartTime ? 1 : 0);
 
     /// <summary>Gives each new day windows if each former day had its own. Otherwise returns null.</summary>
-    private TimeWindow[]? RepeatDaily(TimeWindow[] windows, DayNumberRange former, DayNumberRange next, int offset)
+    private TimeWindow[]? RepeatDaily(TimeWindow[] windows, DayRange former, DayRange next, int offset)
     {
-        var byDay = windows.ToLookup(window => DayNumberRange.Of(window, before));
-        var isDaily = byDay.Count == former.Count && byDay.All(day => day.Key.Count == 1 && former.Contains(day.Key));
-        if (!isDaily || next.Count > MaxRepeatedDays)
+        var byDay = windows.ToLookup(window => DayRange.Of(window, before));
+        var isDaily = byDay.Count == former.Length && byDay.All(day => day.Key.Length == 1 && former.Contains(day.Key));
+        if (!isDaily || next.Length > MaxRepeatedDays)
         {
             return null;
         }
 
         return
         [
-            .. from day in Enumerable.Range(next.First, next.Count)
-            let model = Math.Clamp(day - offset, former.First, former.Last)
-            from window in byDay[new DayNumberRange(model, model)]
+            .. from day in Enumerable.Range(next.From.DayNumber, next.Length)
+            let model = Math.Clamp(day - offset, former.From.DayNumber, former.To.DayNumber)
+            from window in byDay[new DayRange(DateOnly.FromDayNumber(model), DateOnly.FromDayNumber(model))]
             select Shift(window, day - model, day - model),
         ];
     }
@@ -112,7 +119,7 @@ internal sealed class ScheduleChange(EntryRules before, EventDetails after)
             return (TimeSpan.Zero, IsDayLimit(window.Until) ? TimeSpan.Zero : endShift);
         }
 
-        var lastDay = DateOnly.FromDayNumber(DayNumberRange.Of(window, before).Last).ToDateTime(TimeOnly.MinValue);
+        var lastDay = DayRange.Of(window, before).To.ToDateTime(TimeOnly.MinValue);
         var includesStart = _formerZone.ToLocalTime(window.From).TimeOfDay <= opening;
         var includesEnd = _formerZone.ToLocalTime(window.Until) - lastDay >= closing;
         return (includesStart, includesEnd) switch

@@ -27,7 +27,7 @@ public sealed class EventCalendar
         {
             Span = hours.GetWindow(_period);
             _firstDay = _period.FirstDay;
-            _lastDay = GetRange(Span).Last;
+            _lastDay = GetRange(Span).To;
         }
 
         Days = [.. EventDays.List(rules.Event).Where(day => day <= _lastDay)];
@@ -60,7 +60,7 @@ public sealed class EventCalendar
         }
 
         var ranges = windows.Where(Overlaps).Select(GetRange).ToList();
-        return [.. Days.Where(day => ranges.Exists(range => range.First <= day && day <= range.Last))];
+        return [.. Days.Where(day => ranges.Exists(range => range.From <= day && day <= range.To))];
     }
 
     /// <summary>
@@ -70,8 +70,8 @@ public sealed class EventCalendar
     public bool IsDisplaced(IReadOnlyCollection<TimeWindow> windows)
     {
         var ranges = windows.Select(GetRange).Distinct().ToList();
-        return ranges.Exists(range => range.First < _firstDay || range.Last > _lastDay)
-            && ranges.Sum(range => range.Last.DayNumber - range.First.DayNumber + 1L) <= Days.Length;
+        return ranges.Exists(range => range.From < _firstDay || range.To > _lastDay)
+            && ranges.Sum(range => (long)range.Length) <= Days.Length;
     }
 
     /// <summary>Returns the event's days from today on.</summary>
@@ -81,35 +81,17 @@ public sealed class EventCalendar
         return [.. Days.Where(day => day >= today)];
     }
 
-    private (DateOnly First, DateOnly Last) GetRange(TimeWindow window)
+    private DayRange GetRange(TimeWindow window)
     {
-        var first = EventDays.IsUnlimited(window.From) ? GetExtreme(window.From) : GetFirstDay(window.From);
-        var last = EventDays.IsUnlimited(window.Until) ? GetExtreme(window.Until) : GetLastDay(window.Until);
+        var first = DayRange.GetFirstDay(window.From, _rules);
+        var last = DayRange.GetLastDay(window.Until, _rules);
         if (first <= last)
         {
-            return (first, last);
+            return new(first, last);
         }
 
         // The period lies in the early hours of one date.
         var isMorning = TimeOnly.FromDateTime(_timeZone.ToLocalTime(window.From)) >= s_dawn;
-        return isMorning || first == _firstDay ? (first, first) : (last, last);
-    }
-
-    private static DateOnly GetExtreme(DateTimeOffset time) => DateOnly.FromDateTime(time.UtcDateTime);
-
-    private DateOnly GetFirstDay(DateTimeOffset from)
-    {
-        var local = _timeZone.ToLocalTime(from);
-        return TimeOnly.FromDateTime(local) == _rules.Zones[0].DayEnds
-            ? ZoneDays.GetDay(_rules, _rules.Zones[0], from)
-            : DateOnly.FromDateTime(local);
-    }
-
-    private DateOnly GetLastDay(DateTimeOffset until)
-    {
-        var local = _timeZone.ToLocalTime(until);
-        return TimeOnly.FromDateTime(local) == _rules.Zones[0].DayEnds
-            ? ZoneDays.GetDay(_rules, _rules.Zones[0], until.AddTicks(-1))
-            : DateOnly.FromDateTime(local.AddTicks(-1) - EventHours.NightEnds.ToTimeSpan());
+        return isMorning || first == _firstDay ? new(first, first) : new(last, last);
     }
 }
