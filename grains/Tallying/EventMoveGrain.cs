@@ -142,8 +142,9 @@ internal sealed partial class EventMoveGrain(
             );
         }
 
-        var moves = command.Certificates ? await planner.PlanTicketsAsync(Slug, timeline, cancellationToken) : [];
-        _batches = new(moves.Where(move => move.IsChange).Chunk(TicketsPerStep));
+        var moves = await planner.PlanTicketsAsync(Slug, timeline, cancellationToken);
+        var chosen = moves.Where(move => move.IsPast ? command.PastCertificates : command.Certificates);
+        _batches = new(chosen.Where(move => move.IsChange).Chunk(TicketsPerStep));
         _plannedRevision = history.Revision;
     }
 

@@ -33,10 +33,11 @@ internal sealed class EventMoveService(
             [.. texts.ListTypes()],
             [.. texts.ListZones()],
             command.Certificates ? counts.Certificates : 0,
+            counts.PastCertificates,
             command.Readers ? counts.Readers : 0,
             command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
             (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
-            [.. texts.ListWarnings(counts.Stranded)]
+            [.. texts.ListWarnings(counts.Stranded), .. texts.ListRevivals(counts, command)]
         );
     }
 
@@ -86,7 +87,8 @@ internal sealed class EventMoveService(
             request.TicketTypes,
             request.Zones,
             request.Certificates,
-            request.Readers
+            request.Readers,
+            PastCertificates: request.PastCertificates
         );
         if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
         {

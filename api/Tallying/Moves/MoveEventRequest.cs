@@ -9,6 +9,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Certificates">Whether the certificates' own validity moves.</param>
 /// <param name="Readers">Whether the validity of readers moves. An expired reader stays expired.</param>
 /// <param name="Anonymisation">Whether a postponed anonymisation moves with the last day.</param>
+/// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
 public sealed record MoveEventRequest(
     string? StartDate = null,
     string? EndDate = null,
@@ -19,7 +20,8 @@ public sealed record MoveEventRequest(
     bool Zones = true,
     bool Certificates = true,
     bool Readers = true,
-    bool Anonymisation = true
+    bool Anonymisation = true,
+    bool PastCertificates = false
 )
 {
     /// <summary>Returns a request to save a campaign with these dates and times.</summary>

@@ -76,5 +76,24 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
         }
     }
 
+    public IEnumerable<string> ListRevivals(MoveCounts counts, MoveEvent command)
+    {
+        if (command.Certificates && counts.Revived > 0)
+        {
+            yield return language.N(
+                "{count} expired ticket becomes valid again if it moves.",
+                "{count} expired tickets become valid again if they move.",
+                counts.Revived
+            );
+        }
+
+        if (counts.TookPlace && ListTypes().Any())
+        {
+            yield return language.L(
+                "Attendees checked in on the former dates. If a ticket type moves, its old tickets are valid again."
+            );
+        }
+    }
+
     private static bool Differ(TimeWindow[]? former, TimeWindow[]? moved) => !(former ?? []).SequenceEqual(moved ?? []);
 }

@@ -3,6 +3,7 @@ namespace Actors.Tallying;
 /// <summary>The command to give an event new dates and times. Each flag moves something with them.</summary>
 /// <param name="Schedule">The new dates, times and time zone. They may be the current ones.</param>
 /// <param name="PostponedUntil">The new end of a postponed anonymisation, or null to keep it.</param>
+/// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.move-event")]
 public sealed record MoveEvent(
     EventDetails Schedule,
@@ -10,5 +11,6 @@ public sealed record MoveEvent(
     bool Zones = true,
     bool Certificates = true,
     bool Readers = true,
-    DateTimeOffset? PostponedUntil = null
+    DateTimeOffset? PostponedUntil = null,
+    bool PastCertificates = false
 );

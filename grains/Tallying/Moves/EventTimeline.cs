@@ -31,6 +31,11 @@ internal sealed class EventTimeline
         }
     }
 
+    public EntryRules Latest => _schedules[^1];
+
+    public IEnumerable<DayRange> FormerDates =>
+        _schedules.SkipLast(1).Select(schedule => DayRange.Of(schedule.Event)).OfType<DayRange>().Distinct();
+
     /// <summary>Returns an item's windows for the latest schedule.</summary>
     /// <param name="history">The windows that the item has had, oldest first. There is at least one entry.</param>
     public TimeWindow[] Move(MovedItem item, IReadOnlyList<DatedWindows> history)

@@ -70,6 +70,9 @@ public abstract partial class AttendanceConformance<THarness>
         var range = new DayRange(Friday, Friday.AddMonths(2));
 
         Assert.Equal(range, await visits.FindRangeAsync("expo", Everybody, Cancellation));
+        var undone = new DayRange(Friday.AddMonths(3), Friday.AddMonths(3));
+        Assert.True(await visits.HasEntriesAsync("expo", Everybody.Rules, range, Cancellation));
+        Assert.False(await visits.HasEntriesAsync("expo", Everybody.Rules, undone, Cancellation));
         Assert.Equal((3, 5), await CountAsync(Everybody, range));
         Assert.Equal((2, 3), await CountAsync(Everybody, new DayRange(Friday, Friday)));
         Assert.Equal((1, 1), await CountAsync(Everybody with { ZoneId = Zone.MainId, Type = "vip" }, range));
