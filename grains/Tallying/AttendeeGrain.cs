@@ -237,15 +237,15 @@ internal sealed class AttendeeGrain(
                 Booking = change.Booking ?? old.Booking,
             };
 
-        // The replacement continues the balance and the period, so it must not start a period of its own.
-        ticket = ticket with { Pass = change.Pass ?? old.Pass ?? Pass.Empty };
+        var currentRules = (await rules.GetAsync(campaign)).GetCurrent();
+        content = PassPeriods.ApplyToReplacement(content with { Ticket = ticket }, old, currentRules, GetNow());
         CampaignHint.Set(replacementId, content.Campaign);
         var replacement = GrainFactory.GetCertificateGrain(replacementId);
-        var saved = await replacement.SaveAsync(content with { Ticket = ticket });
+        var saved = await replacement.SaveAsync(content);
         if (saved.Status == SaveCertificateStatus.BarcodeTaken)
         {
             // Another ticket took a barcode after the validation. The new holder must still get a ticket.
-            saved = await replacement.SaveAsync(content with { Ticket = ticket with { Barcodes = null } });
+            saved = await replacement.SaveAsync(content with { Ticket = content.Ticket! with { Barcodes = null } });
         }
 
         if (saved.Status != SaveCertificateStatus.Saved)

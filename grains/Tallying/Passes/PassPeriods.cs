@@ -5,6 +5,7 @@ public static class PassPeriods
 {
     /// <summary>
     /// Completes a save. A certificate that gets a type with a period also gets an end, unless the command states one.
+    /// That end follows a corrected start until the pass is renewed.
     /// A shop that sends its original dates again does not cancel a period or a renewal.
     /// </summary>
     public static SaveCertificate ApplyTo(
@@ -23,12 +24,15 @@ public static class PassPeriods
         var isNewType = type != (current?.Type ?? "");
         var pass = current?.Pass;
         var end = command.ValidityEnd;
+        var period = rules.FindType(type)?.ValidFor;
+        var isNewStart = pass is { End: not null, StatedEnd: null } && command.ValidityStart != current?.ValidityStart;
+        var restarts = isNewType || (isNewStart && period is not null);
         if (pass is { End: { } ownEnd })
         {
             // A caller that has read the current content and states another end means that end.
             var keepsEnd = end == ownEnd || (end == pass.StatedEnd && command.Expected is null);
             var isRenewed = pass.Extensions.Any(extension => !extension.IsUndone && extension.ValidityEnd == ownEnd);
-            if (keepsEnd && (isRenewed || !isNewType))
+            if (keepsEnd && (isRenewed || !restarts))
             {
                 return command with { ValidityEnd = ownEnd };
             }
@@ -37,7 +41,7 @@ public static class PassPeriods
             pass = pass with { End = null, StatedEnd = null };
         }
 
-        if (isNewType && end is null && rules.FindType(type)?.ValidFor is { } period)
+        if (restarts && end is null && period is not null)
         {
             pass = Start(pass, period, command.ValidityStart, rules, now);
             end = pass.End;
@@ -79,6 +83,19 @@ public static class PassPeriods
     public static DateTimeOffset GetEndOf(DateOnly day, EntryRules rules) =>
         DayEnds.ToInstant(day.AddDays(1), TimeOnly.MinValue, TimeZones.Find(rules.Event.TimeZone));
 
+    /// <summary>Completes the first save of a replacement, which continues the balance and the period.</summary>
+    internal static SaveCertificate ApplyToReplacement(
+        SaveCertificate command,
+        CertificateInfo replaced,
+        EntryRules rules,
+        DateTimeOffset now
+    )
+    {
+        var completed = ApplyTo(command, replaced, rules, now);
+        var ticket = completed.Ticket ?? new TicketChange();
+        return completed with { Ticket = ticket with { Pass = ticket.Pass ?? replaced.Pass ?? Pass.Empty } };
+    }
+
     /// <summary>Starts a period on the first day of validity or, if there is none, on the day of issue.</summary>
     internal static Pass Start(
         Pass? pass,
@@ -94,6 +111,10 @@ public static class PassPeriods
         return pass with { IssuedAt = issuedAt, End = GetEnd(EventDays.GetDate(start, rules.Event), period, rules) };
     }
 
-    private static DateTimeOffset GetEnd(DateOnly firstDay, PassPeriod period, EntryRules rules) =>
-        GetEndOf(firstDay.AddMonths(period.Months).AddDays(period.Days - 1), rules);
+    private static DateTimeOffset GetEnd(DateOnly firstDay, PassPeriod period, EntryRules rules)
+    {
+        // A month that is too short to have the first day's number is included whole.
+        var later = firstDay.AddMonths(period.Months);
+        return GetEndOf(later.Day < firstDay.Day ? later : later.AddDays(period.Days - 1), rules);
+    }
 }

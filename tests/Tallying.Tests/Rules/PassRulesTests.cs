@@ -34,6 +34,7 @@ public sealed class PassRulesTests
 
     [Theory]
     [InlineData(5, "2027-05-14T22:00:00Z")]
+    [InlineData(77, "2027-06-30T22:00:00Z")]
     [InlineData(61, "2027-06-14T22:00:00Z")]
     public void Renew_EarlyOrLate_AddsAWholePeriodThatARepeatedSaveKeeps(int daysLater, string end)
     {
@@ -93,6 +94,31 @@ public sealed class PassRulesTests
         var rules = Schedules.CreateRules(s_rules.Event);
 
         Assert.Equal(day, PassPeriods.GetLastDay(Schedules.At(21, hour), rules).Day);
+    }
+
+    [Theory]
+    [InlineData(false, "2027-04-19T22:00:00Z")]
+    [InlineData(true, "2027-05-14T22:00:00Z")]
+    public void Save_WithACorrectedStart_MovesTheEndUnlessRenewed(bool renews, string end)
+    {
+        Apply(new(PassAction.Extend, Guid.NewGuid(), Entries: 1, Renews: renews));
+        var command = new SaveCertificate("pool", [], [], Schedules.At(20), _card.ValidityEnd);
+
+        Assert.Equal(end, Times.Format(PassPeriods.ApplyTo(command, _card, s_rules, _now).ValidityEnd));
+    }
+
+    [Theory]
+    [InlineData("", "week", "2027-03-21T23:00:00Z")]
+    [InlineData("card", "week", "2027-03-21T23:00:00Z")]
+    [InlineData("card", "card", "2027-04-14T22:00:00Z")]
+    public void Transfer_WithAType_HasThePeriodOfThatType(string before, string after, string end)
+    {
+        Save(before);
+        var command = new SaveCertificate("pool", [], [], null, _card.ValidityEnd, Ticket: new(after));
+
+        var saved = PassPeriods.ApplyToReplacement(command, _card, s_rules, _now.AddDays(2));
+
+        Assert.Equal((end, end), (Times.Format(saved.ValidityEnd), Times.Format(saved.Ticket!.Pass!.End)));
     }
 
     private void Save(string type)
