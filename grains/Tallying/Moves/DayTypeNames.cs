@@ -33,12 +33,13 @@ internal static class DayTypeNames
             formerDays.Length == days.Length
                 ? formerDays.Zip(days)
                 : [(formerDays[0], days[0]), (formerDays[^1], days[^1])];
+        var name = former.Name ?? former.Id;
+        var week = DayNames.FindAbbreviations(name, formerDays[0], formerDays[^1]);
         var replacements = pairs
-            .SelectMany(pair => ListNames(pair.Item1, before.Event).Zip(ListNames(pair.Item2, after.Event)))
+            .SelectMany(pair => ListNames(pair.Item1, before.Event, week).Zip(ListNames(pair.Item2, after.Event, week)))
             .Where(names => names.First.Length > 0 && names.Second.Length > 0)
             .DistinctBy(names => names.First, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(names => names.First, names => names.Second, StringComparer.OrdinalIgnoreCase);
-        var name = former.Name ?? former.Id;
         var updated = Replace(name, replacements);
         return string.Equals(updated, name, StringComparison.OrdinalIgnoreCase) ? moved : moved with { Name = updated };
     }
@@ -78,21 +79,29 @@ internal static class DayTypeNames
         [.. windows.Select(window => DayRange.Of(window, rules)).SelectMany(days => new[] { days.From, days.To })];
 
     /// <summary>Lists the ways to name a day, always in the same order. One that does not apply is empty.</summary>
-    private static IEnumerable<string> ListNames(DateOnly day, EventDetails details)
+    private static IEnumerable<string> ListNames(DateOnly day, EventDetails details, string[]? abbreviations)
     {
         var number = Array.IndexOf(EventDays.List(details), day) + 1;
         yield return day.ToString("O", CultureInfo.InvariantCulture);
+        var shortDate = day.ToString("d MMM", CultureInfo.InvariantCulture);
+        yield return day.ToString("MMM d", CultureInfo.InvariantCulture);
         foreach (var language in Languages.All)
         {
-            var weekday = day.ToString("dddd", language.Culture);
+            string?[] weekdays = [day.ToString("dddd", language.Culture), abbreviations?[(int)day.DayOfWeek]];
             var date = EventDateTexts.FormatDayAndMonth(language, day);
             yield return language.FormatLongDate(day);
             yield return language.FormatDate(day);
-            yield return $"{weekday} {date}";
-            yield return $"{weekday} {EventDateTexts.FormatDay(language, day)}";
-            yield return weekday;
+            foreach (var weekday in weekdays.OfType<string>())
+            {
+                yield return $"{weekday} {date}";
+                yield return $"{weekday} {shortDate}";
+                yield return $"{weekday} {EventDateTexts.FormatDay(language, day)}";
+                yield return weekday;
+            }
+
             yield return $"{date} {day.Year}";
             yield return date;
+            yield return shortDate;
             yield return number > 0 ? language.L("Day {number}", number) : "";
         }
     }

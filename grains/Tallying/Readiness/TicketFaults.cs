@@ -35,11 +35,23 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
             return entrances.Count == 0 ? TicketFault.TypeNotAdmitted : TicketFault.EntranceNeverOpen;
         }
 
+        if (_rules.Event.StartDate is null && IsDayTicketWithoutDay(tickets, type))
+        {
+            return TicketFault.TypeNamedLikeDay;
+        }
+
         var fault = _calendar.IsOngoing ? TicketFault.None : FindInDays(tickets, type, validity, admissions);
         return fault == TicketFault.None && type is null ? FindInUndeclared(tickets) : fault;
     }
 
     private static bool IsLimited(TicketType type) => type is { Windows: not null } or { Policy: not null };
+
+    /// <summary>A card for a weekly class is named after its weekday too, but is not for one date.</summary>
+    private bool IsDayTicketWithoutDay(TicketClass tickets, TicketType? type) =>
+        type?.Windows is null
+        && !PassRules.IsPassType(type)
+        && EventDays.IsUnlimited(tickets.ValidUntil)
+        && GetNamedDays(type?.Name ?? tickets.Type ?? "") is not null;
 
     private TicketFault FindInDays(
         TicketClass tickets,
@@ -67,7 +79,7 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
         var contradictsName = named switch
         {
             null => false,
-            [] => !hasChosenDays && days.Length > 1,
+            [] => !hasChosenDays && (days.Length > 1 || _calendar.Days.Length == 1),
             _ => hasChosenDays ? !days.Intersect(named).Any() : days.Except(named).Any(),
         };
         if (contradictsName)

@@ -101,6 +101,10 @@ internal sealed class TicketReadiness(AdmissionForecast forecast, Language langu
                 language.L("Change their validity"),
                 $"people?finding={code}"
             ),
+            TicketFault.TypeNamedLikeDay when forecast.Calendar.Days.Length < 2 => new(
+                language.L("Set the dates and place"),
+                Remedy.SettingsPage
+            ),
             TicketFault.TypeNamedLikeDay => ChooseDays,
             TicketFault.TypeUnknown or TicketFault.TypeMissing => new(
                 language.L("Change their type"),

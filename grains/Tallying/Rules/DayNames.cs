@@ -21,6 +21,10 @@ public static partial class DayNames
     /// <summary>These count only beside another weekday, or as the whole name.</summary>
     private static readonly string[][] s_ambiguousWeekdays = ToTable("SO, MON MO, MAR DI, MER MI, JEU DO, FR, SA");
 
+    private static readonly string[][] s_abbreviatedWeeks = ToTable(
+        "Sun Mon Tue Wed Thu Fri Sat, Sun Mon Tues Wed Thurs Fri Sat, dim lun mar mer jeu ven sam, So Mo Di Mi Do Fr Sa"
+    );
+
     private static readonly string[][] s_months = ToTable(
         "JANUARY JANVIER JANUAR, FEBRUARY FEVRIER FEBRUAR, MARCH MARS MARZ, APRIL AVRIL, MAY MAI, JUNE JUIN JUNI, "
             + "JULY JUILLET JULI, AUGUST AOUT, SEPTEMBER SEPTEMBRE, OCTOBER OCTOBRE OKTOBER, NOVEMBER NOVEMBRE, "
@@ -65,13 +69,29 @@ public static partial class DayNames
     /// <summary>Returns whether a name has the form "Day 2".</summary>
     public static bool IsNumbered(string name) => DayNumberRegex().IsMatch(Normalize(name));
 
-    /// <summary>Returns whether a name has a weekday in full, whichever days the event has.</summary>
+    /// <summary>Returns whether a name has a weekday in full, or no other words than abbreviated ones.</summary>
     public static bool HasWeekday(string name)
     {
         const int MaxAbbreviationLength = 4;
         var text = Normalize(name);
-        var words = WordRegex().Matches(text).Where(word => word.Length > MaxAbbreviationLength);
-        return !DoubtRegex().IsMatch(text) && words.Any(word => IndexOf(s_weekdays, word.Value) >= 0);
+        var words = WordRegex().Matches(text);
+        var weekdays = words.Where(word => IndexOf(s_weekdays, word.Value) >= 0).ToList();
+        return !DoubtRegex().IsMatch(text)
+            && weekdays.Exists(word => word.Length > MaxAbbreviationLength || weekdays.Count == words.Count);
+    }
+
+    /// <summary>Returns the week's abbreviations, from Sunday, with which a name mentions both days, or null.</summary>
+    internal static string[]? FindAbbreviations(string name, DateOnly first, DateOnly last)
+    {
+        var words = WordRegex().Matches(Normalize(name));
+        return Array.Find(s_abbreviatedWeeks, week => Mentions(week, first) && Mentions(week, last));
+
+        // Two letters, as in "Tarif FR", are too often something else.
+        bool Mentions(string[] week, DateOnly day) =>
+            words.Any(word =>
+                word.Value.Equals(week[(int)day.DayOfWeek], StringComparison.OrdinalIgnoreCase)
+                && (word.Length > 2 || Find(name, [day]).Length > 0)
+            );
     }
 
     private static string Normalize(string name) =>

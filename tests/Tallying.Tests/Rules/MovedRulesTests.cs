@@ -12,6 +12,10 @@ public sealed class MovedRulesTests
     [InlineData("Friday pass", "Saturday pass")]
     [InlineData("Vendredi 19 mars", "Samedi 20 mars")]
     [InlineData("FRIDAY", "SATURDAY")]
+    [InlineData("Fri", "Sat")]
+    [InlineData("Fri 19 Mar", "Sat 20 Mar")]
+    [InlineData("Pass ven.", "Pass sam.")]
+    [InlineData("Tarif FR", "Tarif FR")]
     [InlineData("Day 3", "Day 3")]
     [InlineData("Fridays for Future", "Fridays for Future")]
     public void Move_ByOneDayAndRepeated_MovesAndRenamesOnce(string name, string expected)

@@ -78,6 +78,19 @@ public sealed class ReadinessCheckTests
         Assert.Equal([expected], Summarise());
     }
 
+    [Theory]
+    [InlineData(false, "type_named_like_day 12")]
+    [InlineData(true, "type_named_like_day 7")]
+    public void Run_WeekdayTypesWithoutSeveralDays_AsksForTheDates(bool hasFirstDay, string expected)
+    {
+        _event = hasFirstDay ? s_dates with { EndDate = null } : new("UTC");
+        _types = [new("wednesday"), new("thu"), new("sun-deck")];
+        _tickets = [Tickets("wednesday", 5), Tickets("thu", 7), Tickets("sun-deck", 1)];
+
+        Assert.Equal([expected], Summarise());
+        Assert.Equal(Remedy.SettingsPage, Run()[0].Remedy.Page);
+    }
+
     [Fact]
     public void Run_MainZoneThatDoesNotSuitTheTickets_CountsThoseConcerned()
     {
