@@ -46,7 +46,7 @@ public sealed class EventBadges(
 
     /// <summary>
     /// Returns the name of the ticket type, unless the attendee has a category of their own. A category that names
-    /// another ticket type is out of date, because an upgrade does not change the data in the QR code.
+    /// a ticket type or a day can be out of date, because an upgrade or a move does not change the QR code's data.
     /// </summary>
     private string GetCategory(Holder holder, TicketType? type)
     {
@@ -56,6 +56,7 @@ public sealed class EventBadges(
         }
 
         var hasOwnCategory = holder.Category.Length > 0 && RuleIds.FindType(rules, holder.Category) is null;
-        return hasOwnCategory ? holder.Category : type.Name ?? type.Id;
+        var mayHaveMoved = type.Windows is not null && DayNames.HasWeekday(holder.Category);
+        return hasOwnCategory && !mayHaveMoved ? holder.Category : type.Name ?? type.Id;
     }
 }

@@ -70,6 +70,16 @@ public sealed class EventBadgesTests
         Assert.Equal((name, dates, colour), (badge.Category, badge.Dates, badge.Colour));
     }
 
+    [Theory]
+    [InlineData("Monday pass", "start")]
+    [InlineData("Speaker", "Speaker")]
+    public void Describe_DayTicketWithACategory_ShowsItUnlessItNamesADay(string category, string expected)
+    {
+        var data = Holder.SetField([], Holder.CategoryField, category);
+
+        Assert.Equal(expected, _badges.Describe(Create("Ada", "King") with { Type = "start", Data = data }).Category);
+    }
+
     private static TimeWindow GetDay(int day) =>
         ZoneDays.GetPeriod(s_event, new Zone(Zone.MainId).DayEnds, new DateOnly(2027, 3, day));
 

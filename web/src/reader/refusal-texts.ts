@@ -46,18 +46,31 @@ export const getTypeName = (rules: Rules, type: string): string => rules.types.g
 
 /**
  * Returns whether a field of the QR code is a category that names a ticket type. The ticket's current type replaces
- * such a field on the screen, because the QR code does not change when the ticket is upgraded.
+ * such a field on the screen, because the QR code does not change when the ticket is upgraded or the event moves.
  */
 export function isReplacedByTicketType(
   [key, value]: readonly [string, string],
   { rules, ticket }: RefusalContext,
 ): boolean {
   if (key !== 'category' || !ticket?.type) return false;
-  const names = [...rules.types].flatMap(([id, { name }]) => [id, name ?? id]);
-  return [ticket.type, ...names].some((name) => normalizeName(name) === normalizeName(value));
+  const category = normalizeName(value);
+  if (rules.types.get(ticket.type)?.windows && WEEKDAY.test(category)) return true;
+
+  // A renamed type keeps the ID that was made from its first name, which can end in a hash.
+  const names = [...rules.types].flatMap(([id, { name }]) => [id.replace(/-[0-9a-f]{8}$/, ''), name ?? id]);
+  return [ticket.type, ...names].some((name) => normalizeName(name) === category);
 }
 
-const normalizeName = (name: string): string => name.trim().replace(/\s+/g, ' ').toLowerCase();
+const WEEKDAY =
+  /\b((mon|tues|wednes|thurs|fri|satur|sun)day|(lun|mar|mercre|jeu|vendre|same)di|dimanche|(mon|diens|donners|frei|sams|sonn)tag|mittwoch)\b/;
+
+const normalizeName = (name: string): string =>
+  name
+    .normalize('NFD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .replace(/[\s\p{P}\p{S}]+/gu, ' ')
+    .trim()
+    .toLowerCase();
 
 /** Explains a refusal in words that the operator can repeat to the visitor. */
 export function explainRefusal(reason: RejectionReason, context: RefusalContext): string {

@@ -104,6 +104,19 @@ describe('isReplacedByTicketType', () => {
     expect(isReplacedByTicketType([key, value], createContext())).toBe(expected);
   });
 
+  it.each([
+    ['fri-pass', 'Fri pass'],
+    ['16-aout-0a1b2c3d', '16 août'],
+    ['day-1', 'Vendredi'],
+  ])('replaces the former name of the moved type %s', (type, category) => {
+    const context = createContext();
+    const types = new Map(
+      [...context.rules.types.values()].map((known) => [type, { ...known, windows: [] }]),
+    );
+    const moved = { ...context, rules: { ...context.rules, types }, ticket: { ...context.ticket, type } };
+    expect(isReplacedByTicketType(['category', category], moved)).toBe(true);
+  });
+
   it('keeps the category of a ticket that has no type', () => {
     const context = createContext();
     const ticket = { ...context.ticket, type: null };
