@@ -10,6 +10,9 @@ internal sealed class AttendeeMatcher
     private const string OtherPerson = "separate";
     private const string SamePerson = "same";
 
+    /// <summary>Bounds the search for a free UUID if many bookings have a name such as "Guest".</summary>
+    private const int MaxIdsPerName = 10;
+
     private static readonly ImportProblem s_ambiguousMatch = new(
         "ambiguous",
         Translatable(
@@ -78,7 +81,7 @@ internal sealed class AttendeeMatcher
 
         if (known.Any(holder => holder is { Erased: true, Deleted: false }))
         {
-            matcher.MatchErasedBeforeBooking();
+            matcher.MatchErasedByName();
             matcher.MatchErasedAfterNaming();
         }
 
@@ -91,6 +94,9 @@ internal sealed class AttendeeMatcher
 
     /// <summary>Returns whether retention anonymised an ended ticket. An erasure on request also revokes it.</summary>
     private static bool HasLapsed(Holder holder) => holder is { Erased: true, Revoked: false };
+
+    private static bool IsNamedInBooking(PersonRow row) =>
+        row is { HasUniqueKey: false, Key.Name: not "" } && BookingMatcher.HasReference(row.Booking);
 
     private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
         row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
@@ -245,7 +251,7 @@ internal sealed class AttendeeMatcher
     {
         foreach (var row in _rows.Where(row => !row.HasUniqueKey && IsUnmatched(row)))
         {
-            var id = DeriveIds(row.Identity).First();
+            var id = DeriveIds(row).First();
             if (
                 _holdersById.GetValueOrDefault(id) is { Revoked: false, Erased: false } holder
                 && baselines.FindIdentity(id) is null
@@ -324,20 +330,28 @@ internal sealed class AttendeeMatcher
         MatchByName([.. named[false]], candidates);
     }
 
-    /// <summary>Keeps a file from restoring an erased attendee because it has gained booking references.</summary>
-    private void MatchErasedBeforeBooking()
+    /// <summary>Keeps a file from restoring an erased attendee, with or without booking references.</summary>
+    private void MatchErasedByName()
     {
-        var booked = _rows.Where(row => !row.HasUniqueKey && BookingMatcher.HasReference(row.Booking));
-        foreach (var (row, identity) in BookingMatcher.Number(booked, row => row.Key.Identity))
+        var groups = _rows
+            .Where(row => !row.HasUniqueKey && IsUnmatched(row))
+            .Where(row => row.Key.Name.Length > 0 || BookingMatcher.HasReference(row.Booking))
+            .ToLookup(row => row.Key.Identity, StringComparer.Ordinal);
+        foreach (var group in groups)
         {
-            if (
-                IsUnmatched(row)
-                && _holdersById.GetValueOrDefault(DeriveIds(identity).First()) is { Erased: true } holder
-                && !HasLapsed(FindCurrent(holder))
-                && !_rowsByCertificate.ContainsKey(holder.Id)
-            )
+            var erased = ListOccurrences(group.Key)
+                .Where(holder => holder.Erased && !HasLapsed(FindCurrent(holder)))
+                .Where(holder => !_rowsByCertificate.ContainsKey(holder.Id))
+                .ToList();
+            foreach (var (row, holder) in group.Zip(erased))
             {
                 Assign(row, holder);
+            }
+
+            // An erased ticket no longer tells its booking, so any of the further rows could be the erased one.
+            foreach (var row in group.Skip(erased.Count).Where(row => erased.Count > 0 && IsNamedInBooking(row)))
+            {
+                row.Result = row.Result.RejectIfProblem(PersonRowProblems.TicketErased);
             }
         }
     }
@@ -346,7 +360,7 @@ internal sealed class AttendeeMatcher
     private void MatchErasedAfterNaming()
     {
         var booked = _rows.FindAll(row => row is { HasUniqueKey: false, Booking: not null } && IsUnmatched(row));
-        var ownIds = booked.ToDictionary(row => row, row => DeriveIds(row.Identity).First());
+        var ownIds = booked.ToDictionary(row => row, row => DeriveIds(row).First());
         var reserved = ownIds.Values.ToHashSet();
         var strangers = booked.FindAll(row => row.Key.Name.Length > 0 && !_holdersById.ContainsKey(ownIds[row]));
         var groups = strangers
@@ -368,9 +382,10 @@ internal sealed class AttendeeMatcher
     private IEnumerable<Holder> ListOccurrences(string identity) =>
         Enumerable
             .Range(0, int.MaxValue)
-            .Select(occurrence => DeriveIds(PersonRow.AddOccurrence(identity, occurrence)).First())
-            .TakeWhile(_holdersById.ContainsKey)
-            .Select(id => _holdersById[id]);
+            .Select(occurrence => PersonRow.AddOccurrence(identity, occurrence))
+            .TakeWhile(numbered => _holdersById.ContainsKey(DeriveId(numbered, attempt: 0)))
+            .Select(numbered => _holdersById.GetValueOrDefault(DeriveIds(numbered).First()))
+            .OfType<Holder>();
 
     private void MatchByName(List<PersonRow> namedRows, List<Candidate> candidates)
     {
@@ -541,11 +556,11 @@ internal sealed class AttendeeMatcher
     /// </remarks>
     private void DeriveRemainingIds()
     {
-        foreach (var row in _rows.Where(IsUnmatched))
+        foreach (var row in _rows.Where(IsUnmatched).OrderBy(IsNamedInBooking))
         {
             // Skip a certificate that was created for this barcode but has been given another one since.
             // Skip a lapsed one too, so that a member who renews gets a new ticket.
-            row.CertificateId = DeriveIds(row.Identity)
+            row.CertificateId = DeriveIds(row)
                 .Where(id => row.Barcode is null || !HasBarcode(_holdersById.GetValueOrDefault(id)))
                 .Where(id => !_holdersById.TryGetValue(id, out var holder) || !HasLapsed(FindCurrent(holder)))
                 .First(id => _rowsByCertificate.TryAdd(id, row));
@@ -553,12 +568,25 @@ internal sealed class AttendeeMatcher
         }
     }
 
+    /// <summary>
+    /// Prefers UUIDs that do not depend on the booking reference. After an erasure, only the UUID recognises the
+    /// attendee, and the next file may lack that column.
+    /// </summary>
+    private IEnumerable<Guid> DeriveIds(PersonRow row) =>
+        Enumerable
+            .Range(0, IsNamedInBooking(row) ? MaxIdsPerName : 0)
+            .Select(occurrence => DeriveIds(PersonRow.AddOccurrence(row.Key.Identity, occurrence)).First())
+            .Where(id => !_holdersById.TryGetValue(id, out var holder) || holder.Booking?.Id == row.Booking?.Id)
+            .Concat(DeriveIds(row.Identity));
+
     /// <summary>Skips deleted certificates, so that their attendees get new codes and the old ones stay refused.</summary>
     private IEnumerable<Guid> DeriveIds(string identity) =>
         Enumerable
             .Range(0, int.MaxValue)
-            .Select(attempt => _secret.GetAttendeeId($"{attempt}:{identity}"))
+            .Select(attempt => DeriveId(identity, attempt))
             .Where(id => _holdersById.GetValueOrDefault(id) is not { Deleted: true });
+
+    private Guid DeriveId(string identity, int attempt) => _secret.GetAttendeeId($"{attempt}:{identity}");
 
     private void Assign(PersonRow row, Holder holder)
     {

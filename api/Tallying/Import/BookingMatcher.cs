@@ -18,7 +18,10 @@ internal sealed class BookingMatcher(
     public static bool HasReference(Booking? booking) => booking is { Reference: not "" };
 
     /// <summary>Returns the identities that the rows would have if they had no unique keys.</summary>
-    public static Dictionary<PersonRow, string> Number(IEnumerable<PersonRow> rows, Func<PersonRow, string> identify) =>
+    private static Dictionary<PersonRow, string> Number(
+        IEnumerable<PersonRow> rows,
+        Func<PersonRow, string> identify
+    ) =>
         rows.GroupBy(identify, StringComparer.Ordinal)
             .SelectMany(same => same.Select((row, index) => (row, PersonRow.AddOccurrence(same.Key, index))))
             .ToDictionary();

@@ -171,6 +171,22 @@ public sealed partial class ImportTests
         Assert.All(await ListAttendeesAsync(), ticket => Assert.Empty(ticket.NameOrEmpty));
     }
 
+    [Theory]
+    [InlineData("Name,Email\nAli Dane,ali@example.org")]
+    [InlineData(OrderHeader + "A1,Ali Dane,ali@example.org,,")]
+    [InlineData(OrderHeader + "B2,Ali Dane,ali@example.org,,\nA1,Ali Dane,ali@example.org,,")]
+    public async Task Reimport_OfAnErasedAttendeeWithOrWithoutTheOrder_IsRefused(string file)
+    {
+        await ImportAsync(OrderHeader + "A1,Ali Dane,ali@example.org,,");
+        var ali = Assert.Single(await ListTicketIdsAsync());
+        var eraser = api.Services.GetRequiredService<CertificateEraser>();
+        await eraser.EraseAsync(_campaign.Slug, ali, revoke: true, Cancellation);
+
+        await ImportAsync(file);
+
+        Assert.All(await ListAttendeesAsync(), ticket => Assert.Empty(ticket.NameOrEmpty));
+    }
+
     private async Task<Guid[]> ListTicketIdsAsync() =>
         [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }
