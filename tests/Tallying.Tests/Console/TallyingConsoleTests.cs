@@ -219,6 +219,34 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task NextSteps_OfAnEventWithDates_MarksOnlyThoseAsDone()
+    {
+        await host.PutAsync("/api/campaigns/first-steps", new { name = "First steps", startDate = "2037-01-05" });
+
+        await using var page = await host.OpenPageAsync("/console/campaigns/first-steps");
+
+        await page.WaitUntilAsync(() => page.ShowsText("Next steps"));
+        Assert.Equal(["Done"], page.GetTexts(".rows .tag.good"));
+    }
+
+    [Fact]
+    public async Task ImportPreview_AfterDeletingTheMissingAttendee_NoLongerCountsThem()
+    {
+        const string Campaign = "/api/campaigns/shorter-list";
+        await host.PutAsync(Campaign, new { name = "Shorter list" });
+        await host.PutAsync($"{Campaign}/certificates/{Guid.NewGuid()}", new { data = new { name = "Bob" } });
+        await using var page = await host.OpenPageAsync("/console/campaigns/shorter-list/import");
+        await page.ChooseFileAsync("list.csv", Encoding.UTF8.GetBytes("Name,Email\nAda King,ada@example.org"));
+        page.ShouldShow("1 attendee is not in this file.");
+
+        await page.TickRowAsync("Select Bob");
+        await page.ClickAsync("Delete");
+        await page.SubmitAsync();
+
+        Assert.False(page.ShowsText("1 attendee is not in this file."));
+    }
+
+    [Fact]
     public async Task Import_WithAnInvalidRow_PreviewsSavesAndEmailsTheValidRows()
     {
         await host.PutAsync("/api/campaigns/gala", new { name = "Gala" });
