@@ -90,6 +90,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AdmissionCheckService>();
         services.AddSingleton<ReadinessService>();
         services.AddSingleton<IReadinessSource, DoorReadiness>();
+        services.AddSingleton<EarlyEntryReadiness>();
+        services.AddSingleton<IReadinessSource, EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, PassReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();
         services.AddSingleton<IReadinessSource, MailReadiness>();

@@ -40,6 +40,10 @@ public static class TallyingGrainKeys
     public static IBulkScanGrain GetVoidGrain(this IGrainFactory grains, string slug, Guid readerId) =>
         grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"void:{slug}:{readerId:N}"));
 
+    /// <summary>Gets the grain that voids the scans from before the event.</summary>
+    public static IBulkScanGrain GetEarlyVoidGrain(this IGrainFactory grains, string slug) =>
+        grains.GetVoidGrain(slug, readerId: Guid.Empty);
+
     /// <summary>Gets the grain that checks everybody out of a zone, or out of all zones if it is null.</summary>
     public static IBulkScanGrain GetCheckOutGrain(this IGrainFactory grains, string slug, string? zone) =>
         grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));

@@ -215,7 +215,7 @@ internal sealed partial class BulkScanGrain(
     )
     {
         var cutoff = time.GetUtcNow() - await retention.GetScanLogPeriodAsync(cancellationToken);
-        var usable = rows.RemoveAll(row => intent.Command.Reader is not null && row.Scan.ReceivedAt <= cutoff);
+        var usable = rows.RemoveAll(row => intent.Command.IsVoid() && row.Scan.ReceivedAt <= cutoff);
         var written = 0;
         var failed = 0;
         await FanOut.RunAndCountAsync(
@@ -270,7 +270,7 @@ internal sealed partial class BulkScanGrain(
     {
         var command = intent.Command;
         var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"{command.Id}:{passage.EventId}"));
-        if (command.Reader is not null)
+        if (command.IsVoid())
         {
             var undo = Scan.CreateForStaff(id, command.Campaign, TallyEventType.Undo, GetNow());
             return undo with { RelatedEventId = passage.EventId };

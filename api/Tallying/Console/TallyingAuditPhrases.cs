@@ -149,6 +149,11 @@ internal static class TallyingAuditPhrases
             "GET /api/campaigns/*/latest-scans"
         ),
         new(Translatable("Undid a scan"), "UndoScan", "POST /api/campaigns/*/certificates/*/scans/*/undo"),
+        new(
+            Translatable("Voided the scans before the event"),
+            "VoidEarlyScans",
+            "POST /api/campaigns/*/early-scans/void"
+        ),
         new(Translatable("Voided a scanner’s scans"), "VoidScans", "POST /api/campaigns/*/readers/*/void"),
         new(
             Translatable("Viewed conflicts"),

@@ -5,6 +5,7 @@ internal sealed class EventMoveService(
     IGrainFactory grains,
     MovePlanner planner,
     CodeMailCounter mails,
+    EarlyEntryReadiness earlyEntries,
     PollCache cache,
     AuditTrail audit,
     TimeProvider time
@@ -27,6 +28,10 @@ internal sealed class EventMoveService(
         var moved = MovedRules.Create(history, command);
         var texts = new MoveTexts(history.GetCurrent(), moved, language);
         var counts = await planner.CountAsync(slug, history, command.Schedule, cancellationToken);
+        var lockedOut =
+            command.Schedule == history.GetCurrent().Event.GetSchedule()
+                ? []
+                : await earlyEntries.FindAsync(slug, moved, time.GetUtcNow(), language, cancellationToken);
         return new MovePreview(
             texts.DescribeEvent(history.GetCurrent()),
             texts.DescribeEvent(moved),
@@ -37,7 +42,11 @@ internal sealed class EventMoveService(
             command.Readers ? counts.Readers : 0,
             command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
             (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
-            [.. texts.ListWarnings(counts.Stranded), .. texts.ListRevivals(counts, command)]
+            [
+                .. texts.ListWarnings(counts.Stranded),
+                .. texts.ListRevivals(counts, command),
+                .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
+            ]
         );
     }
 

@@ -12,7 +12,7 @@ namespace Actors.Api.Tallying;
 /// <param name="OutdatedTickets">
 /// The number of emailed tickets whose times would be out of date, before the certificates' own validity moves.
 /// </param>
-/// <param name="Warnings">What would be left without a day of the event, or become valid again.</param>
+/// <param name="Warnings">What would be left without a day of the event, become valid again, or be refused.</param>
 public sealed record MovePreview(
     string Before,
     string After,

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Tallying;
 
-/// <summary>Endpoints that check everybody out and void a reader's scans.</summary>
+/// <summary>Endpoints that check everybody out and void scans.</summary>
 internal static class BulkScanEndpoints
 {
     private const string BackgroundDescription =
@@ -14,6 +14,29 @@ internal static class BulkScanEndpoints
         var campaign = app.MapGroup("/api/campaigns/{slug}").RequireCampaignScope(TallyScopes.Write);
         MapCheckOut(campaign.MapGroup("").WithTags("Campaigns"));
         MapVoid(campaign.MapGroup("readers/{readerId}").WithTags("Readers"));
+        MapEarlyVoid(
+            app.MapGroup("/api/campaigns/{slug}").RequireCampaignScope(TallyScopes.Admin).WithTags("Campaigns")
+        );
+    }
+
+    private static void MapEarlyVoid(RouteGroupBuilder campaign)
+    {
+        campaign
+            .MapPost("early-scans/void", async (Caller caller, BulkScanService bulk, string slug) =>
+            {
+                var progress = await bulk.VoidEarlyScansAsync(caller, slug);
+                return ToResult(progress, VoidProgress.From(progress), $"/api/campaigns/{slug}/early-scans/void");
+            })
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("voidEarlyScans")
+            .WithSummary("Undoes all entries and exits from before the event, such as those of a rehearsal.")
+            .WithDescription(BackgroundDescription);
+        campaign
+            .MapGet("early-scans/void", async (Caller caller, BulkScanService bulk, string slug) =>
+                VoidProgress.From(await bulk.GetEarlyVoidProgressAsync(caller, slug))
+            )
+            .WithName("getEarlyVoidProgress")
+            .WithSummary("Returns the progress of the latest request to void the scans from before the event.");
     }
 
     private static void MapCheckOut(RouteGroupBuilder campaign)

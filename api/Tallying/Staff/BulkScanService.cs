@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>Staff actions on many certificates: voiding a reader's scans, and checking everybody out.</summary>
+/// <summary>Staff actions on many certificates: voiding scans, and checking everybody out.</summary>
 /// <remarks>
 /// Each action waits up to <see cref="s_maxWait"/>. If the returned status is not
 /// <see cref="BulkScanStatus.Done"/>, the work continues in the background.
@@ -61,6 +61,32 @@ internal sealed class BulkScanService(
     {
         caller.EnsureScope(TallyScopes.Write, slug);
         return await GetProgressAsync(GetVoidGrain(slug, await readers.GetUuidAsync(slug, readerId)));
+    }
+
+    /// <summary>Undoes all entries and exits from before the event. See <see cref="EarlyEntry"/>.</summary>
+    public async Task<BulkScanProgress> VoidEarlyScansAsync(Caller caller, string slug)
+    {
+        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            await grains.GetCampaignOrThrowAsync(slug);
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+
+            // No scan comes before an event without dates.
+            var cutoff = EarlyEntry.GetCutoff(rules) ?? DateTimeOffset.UnixEpoch;
+            var started = grains.GetEarlyVoidGrain(slug);
+            await started.StartAsync(BulkScanCommand.CreateEarlyVoid(slug, cutoff));
+            return started;
+        });
+        return await WaitAsync(caller, grain);
+    }
+
+    /// <summary>Returns the progress of the latest <see cref="VoidEarlyScansAsync"/>.</summary>
+    public async Task<BulkScanProgress> GetEarlyVoidProgressAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Admin, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        return await GetProgressAsync(grains.GetEarlyVoidGrain(slug));
     }
 
     /// <summary>Records an exit for each attendee who is inside now.</summary>

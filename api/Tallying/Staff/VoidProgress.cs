@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying;
 
-/// <summary>The progress of voiding a reader's scans.</summary>
+/// <summary>The progress of voiding scans.</summary>
 /// <param name="Voided">The number of entries and exits that have been undone so far.</param>
 /// <param name="Failed">The number of scans and walk-ins that could not be processed yet. They are retried.</param>
 /// <param name="TooOld">The number of scans that still count, because they are older than the log's retention.</param>

@@ -11,7 +11,7 @@ internal sealed class BulkScanStore(Tables tables)
     public const int MaxPassagesPerPage = 500;
 
     /// <summary>
-    /// Returns the next passages that have not been undone: those of the reader, or the entries that no other passage
+    /// Returns the next passages that have not been undone: those to void, or the entries that no other passage
     /// follows.
     /// </summary>
     /// <remarks>
@@ -47,6 +47,7 @@ internal sealed class BulkScanStore(Tables tables)
                 requestedAt = intent.Progress.RequestedAt,
                 reader = command.Reader ?? Guid.Empty,
                 since = command.Since ?? DateTimeOffset.MinValue,
+                before = command.Before ?? DateTimeOffset.MinValue,
                 zone = command.Zone ?? "",
                 staff = Guid.Empty,
             },
@@ -67,6 +68,11 @@ internal sealed class BulkScanStore(Tables tables)
                 reader = @reader AND type IN ({PassageSql.Entry}, {PassageSql.Exit})
                   AND (time >= @since OR (received_at >= @since AND reader_time + clock_offset < not_before))
                 """;
+        }
+
+        if (command.Before is not null)
+        {
+            return $"type IN ({PassageSql.Entry}, {PassageSql.Exit}) AND time < @before";
         }
 
         var isInZone = command.Zone is null ? "" : "AND zone = @zone";

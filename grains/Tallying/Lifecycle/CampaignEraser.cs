@@ -23,7 +23,7 @@ internal sealed class CampaignEraser(
     {
         var grain = grains.GetCampaignGrain(campaign);
         var run = new Run(campaign, await grain.CloseAsync(requested), time.GetTimestamp());
-        await ClearCheckOutsAsync(campaign);
+        await ClearBulkScansAsync(campaign);
         await EraseKnownReadersAsync(run, cancellationToken);
         if (run.IsDeletion)
         {
@@ -122,8 +122,9 @@ internal sealed class CampaignEraser(
         return last is not null;
     }
 
-    private async Task ClearCheckOutsAsync(string campaign)
+    private async Task ClearBulkScansAsync(string campaign)
     {
+        await grains.GetEarlyVoidGrain(campaign).ClearAsync();
         await grains.GetCheckOutGrain(campaign, zone: null).ClearAsync();
         foreach (var zone in (await grains.GetEntryRulesGrain(campaign).GetAsync()).GetCurrent().Zones)
         {

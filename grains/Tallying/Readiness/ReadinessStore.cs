@@ -74,6 +74,46 @@ public sealed class ReadinessStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Selects the tickets against which an <see cref="EarlyEntry"/> still counts.</summary>
+    /// <remarks>It reads the attendee list, so let that catch up first.</remarks>
+    public async Task<TicketSelection> SelectUsedEarlyAsync(
+        string campaign,
+        EntryRules rules,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        if (EarlyEntry.GetCutoff(rules) is not { } cutoff)
+        {
+            return TicketSelection.Of([]);
+        }
+
+        var start = new EventCalendar(rules).Span.From;
+        var arrival = now > start ? now : start;
+        var entries = await tables.ListAsync<EarlyEntry>(
+            $"""
+            SELECT e.certificate, c.ticket_type, e.zone, e.time, s.inside_until
+            FROM tally_entry e JOIN tally_certificate c ON c.certificate = e.certificate
+              LEFT JOIN tally_stay s ON s.certificate = e.certificate AND s.zone = e.zone
+            WHERE e.campaign = @campaign AND e.zone IN {tables.JsonValuesSql("@zones")} AND e.time < @cutoff
+              AND e.valid_until > @arrival AND {HolderStore.CanBeIssuedSql}
+              AND NOT EXISTS (SELECT 1 FROM tally_entry later
+                WHERE later.certificate = e.certificate AND later.zone = e.zone AND later.time > e.time)
+            """,
+            new
+            {
+                campaign,
+                zones = ColumnTypes.ToJson(rules.Zones.Select(zone => zone.Id)),
+                cutoff,
+                arrival,
+            },
+            cancellationToken
+        );
+        var counting = entries.Where(entry => entry.CountsAt(arrival, rules));
+        var ids = counting.Select(entry => entry.Certificate).Distinct().ToList();
+        return new TicketSelection(ids.Count) { Ids = ids };
+    }
+
     /// <summary>Returns the condition that the attendee <c>a</c> is selected, and adds its parameters.</summary>
     internal static string CreateCondition(
         Tables tables,

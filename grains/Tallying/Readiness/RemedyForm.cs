@@ -8,4 +8,5 @@ public enum RemedyForm
     TicketType,
     TypeDays,
     CheckOut,
+    VoidEarlyScans,
 }

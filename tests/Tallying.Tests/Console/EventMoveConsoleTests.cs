@@ -22,6 +22,24 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Settings_PostponedAfterACheckIn_WarnsAndLetsTheAttendeeInAgain()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "called-off");
+        var admitted = await campaign.ScanAsync();
+        await using var page = await host.OpenPageAsync("/console/campaigns/called-off/settings");
+        await page.FillAsync("First day", "2037-01-06");
+
+        await page.SubmitAsync("Save");
+        page.ShouldShow("1 ticket was checked in before the event");
+        await page.SubmitAsync("Apply the new dates");
+        await page.WaitUntilAsync(() => page.ShowsText("Void the earlier scans"));
+        await page.ClickAndConfirmAsync("Void the earlier scans", "Void all check-ins");
+
+        Assert.Equal(1, (int)(await host.GetAsync("/api/campaigns/called-off/early-scans/void"))["voided"]!);
+        Assert.Equal(admitted, await campaign.ScanAsync());
+    }
+
+    [Fact]
     public async Task MovePage_AfterAPlainPut_MovesWhatWasLeftBehind()
     {
         await CreateAsync("left-behind");

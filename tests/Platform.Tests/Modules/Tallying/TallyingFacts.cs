@@ -40,6 +40,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/certificates/{certificateId}/scans/{eventId}/undo
             tally.write               GET    /api/campaigns/{slug}/check-out
             tally.write               POST   /api/campaigns/{slug}/check-out
+            tally.admin               GET    /api/campaigns/{slug}/early-scans/void
+            tally.admin               POST   /api/campaigns/{slug}/early-scans/void
             tally.write               GET    /api/campaigns/{slug}/codes.pdf
             tally.read                GET    /api/campaigns/{slug}/conflicts
             tally.read                GET    /api/campaigns/{slug}/latest-scans

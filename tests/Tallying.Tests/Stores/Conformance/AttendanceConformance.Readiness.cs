@@ -2,6 +2,36 @@ namespace Actors.Tallying.Tests.Stores;
 
 public abstract partial class AttendanceConformance<THarness>
 {
+    [Theory]
+    [InlineData(EntryPolicy.AfterExit, false, 1)]
+    [InlineData(EntryPolicy.AfterExit, true, 0)]
+    [InlineData(EntryPolicy.Once, true, 2)]
+    [InlineData(EntryPolicy.Limited, true, 2)]
+    [InlineData(EntryPolicy.Daily, false, 0)]
+    [InlineData(EntryPolicy.Unlimited, false, 0)]
+    public async Task SelectUsedEarly_AfterARehearsal_FollowsThePolicy(EntryPolicy policy, bool checksOut, int count)
+    {
+        var day = DateOnly.FromDateTime(Scans.Time.UtcDateTime).AddDays(7);
+        Scans.Rules = Scans.Rules with
+        {
+            Event = new("UTC", day, day, StartTime: new(19, 0)),
+            Zones = [new(Zone.MainId, Policy: policy, Max: 1, CheckOut: checksOut)],
+        };
+        await EnterAsync("Stayed");
+        await Scans.ExitAsync((await EnterAsync("Left")).Certificate);
+        await Scans.UndoAsync(await EnterAsync("Undone"));
+        await EnterAsync("Punctual", new DateTimeOffset(day, new(17, 0), TimeSpan.Zero));
+        Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
+        var readiness = Storage.GetService<ReadinessStore>();
+
+        var tickets = await readiness.SelectUsedEarlyAsync("expo", Scans.Rules, Scans.Time, Cancellation);
+
+        Assert.Equal(count, tickets.Count);
+
+        async Task<TallyRow> EnterAsync(string name, DateTimeOffset? at = null) =>
+            await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", name)), at);
+    }
+
     [Fact]
     public async Task ReadinessSelections_ListTheTicketsThatTheyCount()
     {

@@ -29,6 +29,19 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
     }
 
     [Fact]
+    public async Task ReadPage_ForAnEarlyVoid_ReturnsAllReadersPassagesBeforeTheTime()
+    {
+        var certificate = Guid.NewGuid();
+        var entry = await AppendAsync(certificate, CreateEntry(minute: 1) with { ReaderId = Guid.NewGuid() });
+        var exit = await AppendAsync(certificate, CreateExit(minute: 2));
+        await AppendAsync(certificate, CreateEntry(minute: 5));
+
+        var intent = await CreateIntentAsync(BulkScanCommand.CreateEarlyVoid(Campaign, At(5)));
+
+        Assert.Equal([entry, exit], await ReadAllAsync(intent));
+    }
+
+    [Fact]
     public async Task ReadPage_ForACheckOut_ReturnsTheEntriesThatNoPassageFollows()
     {
         var returned = Guid.NewGuid();
