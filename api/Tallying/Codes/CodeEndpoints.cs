@@ -35,7 +35,7 @@ internal static class CodeEndpoints
         campaign
             .MapPost("mailing/outdated", SendOutdatedAsync)
             .WithName("sendOutdatedTickets")
-            .WithSummary("Emails the tickets whose dates or times have changed since they were sent, with a notice.")
+            .WithSummary("Emails the tickets whose time or place has changed since they were sent, with a notice.")
             .WithDescription("The request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign

@@ -103,7 +103,7 @@ internal sealed class CodeService(
         );
 
     /// <summary>
-    /// Emails the tickets that were sent with other dates or times again, with a notice of the change. It is
+    /// Emails the tickets that were sent with another time or place again, with a notice of the change. It is
     /// idempotent, and fails if there are such tickets but no mail server.
     /// </summary>
     public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) =>

@@ -77,11 +77,12 @@ internal sealed class EventMoveService(
         await grains.GetCampaignOrThrowAsync(slug);
         if (await grains.GetEventMoveGrain(slug).IsRunningAsync())
         {
-            return new MoveProgress(IsRunning: true, OutdatedTickets: null);
+            return new MoveProgress(IsRunning: true, OutdatedTickets: null, TicketsWithoutAddress: null);
         }
 
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
-        return new MoveProgress(IsRunning: false, (await mails.CountAsync(slug, rules, cancellationToken)).Outdated);
+        var counts = await mails.CountAsync(slug, rules, cancellationToken);
+        return new MoveProgress(IsRunning: false, counts.Outdated, counts.WithoutAddress);
     }
 
     private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(string slug, MoveEventRequest request)

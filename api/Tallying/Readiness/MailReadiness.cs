@@ -57,8 +57,8 @@ internal sealed class MailReadiness(
             new(
                 "tickets_outdated",
                 language.N(
-                    "{count} ticket was sent with older dates.",
-                    "{count} tickets were sent with older dates.",
+                    "{count} ticket was sent with a former date, time or place.",
+                    "{count} tickets were sent with a former date, time or place.",
                     outdated.Count
                 ),
                 language.L("Their attendees have not been told of the change."),

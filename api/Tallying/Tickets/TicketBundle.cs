@@ -8,7 +8,7 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
     /// <summary>The buyer's name if the recipient is the buyer, or null.</summary>
     public string? BuyerName { get; init; }
 
-    /// <summary>Whether the recipient got any of the tickets with other dates or times before.</summary>
+    /// <summary>Whether the recipient got any of the tickets with another time or place before.</summary>
     public bool HasNewTimes { get; init; }
 
     /// <param name="holders">Tickets with the same valid address.</param>

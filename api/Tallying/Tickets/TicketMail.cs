@@ -51,9 +51,12 @@ internal sealed class TicketMail(
 
         if (bundle.HasNewTimes)
         {
-            var notice = language.L("The date or time has changed. Please check it below, and update your calendar.");
+            var notice = language.L(
+                "The date, time or place has changed. Please check it below, and update your calendar. "
+                    + "The QR codes that you already have still work."
+            );
             sections.Insert(0, new(notice, $"<p style=\"margin:0 0 12px\"><b>{Encode(notice)}</b></p>"));
-            mail = mail with { Subject = language.L("New date or time – {subject}", mail.Subject) };
+            mail = mail with { Subject = language.L("New date, time or place – {subject}", mail.Subject) };
         }
 
         mail = mail with
@@ -120,7 +123,8 @@ internal sealed class TicketMail(
             links.Insert(0, (language.L("Add to calendar"), first.Links.Calendar));
         }
 
-        var heading = first.FormatDates(language);
+        string[] facts = [first.EventName, first.FormatDates(language), first.Place];
+        var heading = string.Join(" · ", facts.Where(fact => fact.Length > 0));
         var lines = links.Select(link => hasLinks ? $"{link.Label}\n{link.Url}" : link.Label);
         var anchors = links.Select(link => hasLinks ? RenderLink(link) : Encode(link.Label));
         return new(

@@ -6,6 +6,6 @@ public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, 
 {
     public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
 
-    /// <summary>How many of the sent and queued tickets now have other dates or times than their email.</summary>
+    /// <summary>How many of the sent and queued tickets now have another time or place than their email.</summary>
     public int Outdated { get; init; }
 }

@@ -23,7 +23,7 @@ public sealed class TicketTimes
     /// <summary>Whether any period has a time of day.</summary>
     public bool HasTimes => Periods.Any(period => period.Start is not null);
 
-    /// <summary>16 hexadecimal digits that change when the periods do. They are stored, so keep the format.</summary>
+    /// <summary>A hash of the periods and the place. It is stored, so keep the format.</summary>
     public string Fingerprint
     {
         get
@@ -34,7 +34,8 @@ public sealed class TicketTimes
                     $"{period.FirstDay:O},{period.LastDay:O},{period.Start?.UtcTicks},{period.End?.UtcTicks}"
                 )
             );
-            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(';', bounds))), 0, 8);
+            var text = string.Join(';', bounds) + _rules.Event.Place;
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 8);
         }
     }
 

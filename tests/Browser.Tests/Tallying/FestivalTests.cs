@@ -129,7 +129,7 @@ public sealed class FestivalTests
         await Expect(desk.Field("Move the ticket types")).ToBeCheckedAsync();
         await CheckAppearanceAsync(desk, "move");
         await desk.SubmitDialogAsync();
-        await Expect(desk.MainContent).ToContainTextAsync("3 tickets were sent with the former dates.");
+        await Expect(desk.MainContent).ToContainTextAsync("3 tickets were sent with a former date, time or place.");
         await CheckAppearanceAsync(desk, "moved");
         await desk.ClickAsync("Tell the attendees");
     }

@@ -33,6 +33,7 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
         page.ShouldShow("1 ticket was checked in before the event");
         await page.SubmitAsync("Apply the new dates");
         await page.WaitUntilAsync(() => page.ShowsText("Void the earlier scans"));
+        await page.WaitUntilAsync(() => page.ShowsText("1 ticket has no email address."));
         await page.ClickAndConfirmAsync("Void the earlier scans", "Void all check-ins");
 
         Assert.Equal(1, (int)(await host.GetAsync("/api/campaigns/called-off/early-scans/void"))["voided"]!);

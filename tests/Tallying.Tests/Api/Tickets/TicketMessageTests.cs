@@ -128,12 +128,14 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         using var file = new StringContent($"Name;Email;Ticket number\n{string.Concat(rows)}");
         using var imported = await _campaign.StaffClient.PostAsync(GetPath("import").ToUri(), file, Cancellation);
         imported.EnsureSuccessStatusCode();
+        await _campaign.PutAsync("", new { name = "The fair", place = "Town hall" });
 
         var (_, queued) = await PostAsync("mailing", new TicketMessage("Tickets", "Hello {name}", "en"));
 
         var mail = await _smtp.WaitForNextMailAsync();
         Assert.Equal((count, 1), ((int)queued["count"]!, (int)queued["emails"]!));
         Assert.Equal(count, ((string)mail["text"]!).AsSpan().Count("/ticket/"));
+        Assert.Contains("Town hall", (string)mail["text"]!, StringComparison.Ordinal);
         Assert.Equal(images, ((string)mail["html"]!).AsSpan().Count("cid:qr-code"));
         var pdf = Assert.Single(mail["attachments"]!.AsArray(), part => (string?)part!["type"] == "application/pdf");
         Assert.InRange((int)pdf!["size"]!, count * 1_000, 60_000 + (count * 10_000));
@@ -178,8 +180,31 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.Equal(0, (int)(await PostAsync("mailing/outdated", new { })).Body["count"]!);
 
         var mail = await _smtp.WaitForNextMailAsync();
-        Assert.Equal("New date or time – Ticket", (string?)mail["subject"]);
+        Assert.Equal("New date, time or place – Ticket", (string?)mail["subject"]);
         Assert.Contains("Jul", (string)mail["text"]!, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Readiness_AfterABounceAndANewPlace_NamesWhoHasNotBeenTold()
+    {
+        var ada = await TestTicket.IssueAsync(_campaign, "Ada", "ada@example.org");
+        var bo = await TestTicket.IssueAsync(_campaign, "Bo", "nobody@example.org");
+        await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
+        await _smtp.WaitForNextMailAsync();
+        await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), body => (int)body["counts"]!["queued"]! == 0);
+
+        await _campaign.PutAsync("", new { name = "The fair", place = "Town hall" });
+
+        Assert.Equal(ada.Uuid, await FindAsync("tickets_outdated"));
+        Assert.Equal(bo.Uuid, await FindAsync("tickets_undelivered"));
+        await PostAsync("mailing/outdated", new { });
+        Assert.Matches("(?s)still work.*Town hall", (string?)(await _smtp.WaitForNextMailAsync())["text"]);
+
+        async Task<string?> FindAsync(string finding)
+        {
+            var list = await _campaign.GetAsync($"/certificates?finding={finding}");
+            return (string?)Assert.Single(list["items"]!.AsArray())!["id"];
+        }
     }
 
     [Fact]
