@@ -9,6 +9,8 @@ namespace Actors.Api.Tallying;
 /// <remarks>It omits the ticket's link and code, because calendars are often shared.</remarks>
 internal static class TicketCalendar
 {
+    private const int MaxDaysPerEntry = 7;
+
     /// <summary>Returns the file's content, or null if the ticket has no dates.</summary>
     /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
     public static string? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
@@ -22,13 +24,15 @@ internal static class TicketCalendar
         var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
         var calendar = new Calendar { Method = "PUBLISH", ProductId = "-//Actors//Tickets//EN" };
         calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
-        foreach (var (index, period) in times.Periods.Index())
+        var hours = new EventHours(ticket.Validity.Rules);
+        var entries = times.Periods.SelectMany(period => Split(period, ticket.EventName, hours, language));
+        foreach (var (index, (period, title)) in entries.Index())
         {
-            var entry = CreateEntry(period, new EventHours(ticket.Validity.Rules).GetWindow(period));
+            var entry = CreateEntry(period, hours.GetWindow(period));
             entry.Uid = index == 0 ? $"{ticket.PublicId}@actors" : $"{ticket.PublicId}-{index + 1}@actors";
             entry.DtStamp = ToUtc(now);
             entry.Sequence = sequence;
-            entry.Summary = ticket.EventName;
+            entry.Summary = title;
             entry.Description = description;
             if (ticket.Place.Length > 0)
             {
@@ -39,6 +43,28 @@ internal static class TicketCalendar
         }
 
         return new CalendarSerializer().SerializeToString(calendar);
+    }
+
+    /// <summary>Reduces a course or a pass to its first and last day, so that it does not fill the calendar.</summary>
+    internal static (TicketPeriod Period, string Title)[] Split(
+        TicketPeriod period,
+        string name,
+        EventHours hours,
+        Language language
+    )
+    {
+        if (period.LastDay.DayNumber - period.FirstDay.DayNumber < MaxDaysPerEntry)
+        {
+            return [(period, name)];
+        }
+
+        return
+        [
+            (GetDay(period.FirstDay), language.L("{name} (first day)", name)),
+            (GetDay(period.LastDay), language.L("{name} (last day)", name)),
+        ];
+
+        TicketPeriod GetDay(DateOnly day) => period.HasDailyHours ? hours.GetPeriod(day, day) : new(day, day);
     }
 
     private static CalendarEvent CreateEntry(TicketPeriod period, TimeWindow window)
