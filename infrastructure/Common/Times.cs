@@ -5,6 +5,10 @@ namespace Actors;
 /// <summary>Parses and formats times for the API. Scans use Unix seconds, and user input uses ISO 8601.</summary>
 public static partial class Times
 {
+    /// <summary>An HTML input pattern for what <see cref="TryParseTimeOfDay"/> reads, except 24:00.</summary>
+    public const string TimeOfDayPattern =
+        " *(([01]?[0-9]|2[0-3]) ?([:.hH] ?[0-5][0-9]|[hH])|(0?[1-9]|1[0-2])([:.][0-5][0-9])? ?[aApP][mM]) *";
+
     /// <summary>9999-12-31T23:59:59Z in Unix seconds.</summary>
     private const double MaxUnixSeconds = 253402300799;
     private const int MaxFractionDigits = 7;
@@ -20,7 +24,7 @@ public static partial class Times
         select day + hour + offset,
     ];
 
-    private static readonly string[] s_timeOfDayFormats = ["H:mm", "H'H'mm", "H'H'"];
+    private static readonly string[] s_timeOfDayFormats = ["H:mm", "H'H'mm", "H'H'", "h:mmtt", "htt"];
 
     /// <summary>
     /// Converts Unix seconds from a reader's clock. Out-of-range values are clamped rather than rejected, so that scans
@@ -144,15 +148,18 @@ public static partial class Times
         return true;
     }
 
-    /// <summary>Parses a time of day, such as 19:30 or 19h30. Both 00:00 and 24:00 are midnight.</summary>
+    /// <summary>Parses a time of day, such as 19:30, 19h30, 19.30 or 7pm. Both 00:00 and 24:00 are midnight.</summary>
     public static bool TryParseTimeOfDay(string text, out TimeOnly time) =>
         TimeOnly.TryParseExact(
-            EndOfDayRegex().Replace(text.Trim().ToUpperInvariant(), "${before}00${after}"),
+            EndOfDayRegex().Replace(NormaliseTimeOfDay(text), "${before}00${after}"),
             s_timeOfDayFormats,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out time
         );
+
+    private static string NormaliseTimeOfDay(string text) =>
+        text.Trim().Replace(" ", "", StringComparison.Ordinal).Replace('.', ':').ToUpperInvariant();
 
     [GeneratedRegex(
         @"(?<before>^|[T ])24(?<after>(:00(:00(\.0+)?)?|0000|H(00)?)(Z|[+-][\d:]+)?)$",

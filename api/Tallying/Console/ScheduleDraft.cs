@@ -15,11 +15,29 @@ public sealed record ScheduleDraft(
     /// <summary>Whether the event has several days. A night that ends on the next date is one.</summary>
     internal bool HasSeveralDays => EndDate?.DayNumber - StartDate?.DayNumber > (EndsNextMorning ? 1 : 0);
 
+    /// <summary>The saved distance from the first day to the last, or null once the last day is edited.</summary>
+    internal int? DaysToEnd { get; init; }
+
+    /// <summary>Whether the end time belongs to the day after the start time.</summary>
+    internal bool EndsNextDay =>
+        EndsNextMorning || (EndTime <= StartTime && EndTime > TimeOnly.MinValue && !HasSeveralDays);
+
     private bool EndsNextMorning =>
         EndTime <= StartTime && EndTime > TimeOnly.MinValue && EndTime <= EventHours.NightEnds;
 
     internal static ScheduleDraft From(EventDetails details) =>
-        new(details.StartDate, details.EndDate, details.StartTime, details.EndTime, details.TimeZone);
+        new(details.StartDate, details.EndDate, details.StartTime, details.EndTime, details.TimeZone)
+        {
+            DaysToEnd = details.EndDate?.DayNumber - details.StartDate?.DayNumber,
+        };
+
+    /// <summary>Changes the first day. The event keeps its length, unless its last day has been edited.</summary>
+    internal ScheduleDraft StartOn(DateOnly? date)
+    {
+        var canFollow = date is null || date.Value.DayNumber + DaysToEnd <= DateOnly.MaxValue.DayNumber;
+        var end = DaysToEnd is { } days && canFollow ? date?.AddDays(days) : EndDate;
+        return this with { StartDate = date, EndDate = end };
+    }
 
     internal MoveEventRequest ToRequest() =>
         new(

@@ -2,7 +2,8 @@ namespace Actors.Api.Tallying;
 
 /// <summary>
 /// New dates, times or a new time zone, in the same form as when saving a campaign, and what moves with them. Omitted
-/// values stay, so an empty request moves what an earlier change has left behind.
+/// values stay, so an empty request moves what an earlier change has left behind. A first day without a last day
+/// keeps the length of the event.
 /// </summary>
 /// <param name="TicketTypes">Whether the days of ticket types move, and the days in their names.</param>
 /// <param name="Zones">Whether the opening times of zones move.</param>
@@ -36,6 +37,16 @@ public sealed record MoveEventRequest(
         };
 
     /// <exception cref="ProblemException">A value is not valid.</exception>
-    internal EventDetails ParseSchedule(EventDetails current) =>
-        EntryRulesParser.ParseEventDetails(ApplyTo(new SaveCampaign(Name: "")), current).GetSchedule();
+    internal EventDetails ParseSchedule(EventDetails current)
+    {
+        var request = ApplyTo(new SaveCampaign(Name: ""));
+        if (EndDate is null && current.EndDate?.DayNumber - current.StartDate?.DayNumber is { } days)
+        {
+            var start = EntryRulesParser.ParseEventDetails(request, current with { EndDate = null }).StartDate;
+            var end = start?.AddDays(days).ToString(EntryRulesParser.DateFormat, CultureInfo.InvariantCulture);
+            request = request with { EndDate = end ?? "" };
+        }
+
+        return EntryRulesParser.ParseEventDetails(request, current).GetSchedule();
+    }
 }

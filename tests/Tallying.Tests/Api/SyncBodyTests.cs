@@ -178,6 +178,12 @@ public sealed class SyncBodyTests
     [InlineData("24:00", "00:00")]
     [InlineData("24h", "00:00")]
     [InlineData("9h24", "09:24")]
+    [InlineData("19 h 30", "19:30")]
+    [InlineData("4.30", "04:30")]
+    [InlineData("2pm", "14:00")]
+    [InlineData("4.30 PM", "16:30")]
+    [InlineData("12am", "00:00")]
+    [InlineData("4.3", null)]
     [InlineData("24:30", null)]
     public void TryParseTimeOfDay_UpToTheEndOfTheDay_IsRead(string text, string? expected) =>
         Assert.Equal(expected, Times.TryParseTimeOfDay(text, out var time) ? $"{time:HH:mm}" : null);
