@@ -23,9 +23,16 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
     )]
     private static partial Regex SeasonPassName { get; }
 
+    [GeneratedRegex(
+        @"\b(single|trial|taster|drop-in|essai|unit[eé]|unitaire|unique)\b|\b(einzel|probe|schnupper)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1_000
+    )]
+    private static partial Regex SingleTicketName { get; }
+
     public EntryRulesChange CreateChange()
     {
-        var types = rules.Types.Select(SuggestAllowance).ToList();
+        var types = rules.Types.Select(SuggestAllowance).Select(LimitSingleTicket).ToList();
         if (!types.Exists(type => type.Max == entries))
         {
             AddIfUnused(
@@ -74,5 +81,18 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
         }
 
         return SeasonPassName.IsMatch(name) ? type with { Policy = EntryPolicy.Unlimited } : type;
+    }
+
+    /// <summary>Keeps a single ticket from inheriting the entrance's entries, on which others may rely.</summary>
+    private TicketType LimitSingleTicket(TicketType type)
+    {
+        var inheritsMore =
+            type.Policy is null && rules.Zones[0].Policy is not (EntryPolicy.AfterExit or EntryPolicy.Once);
+        return inheritsMore && SingleTicketName.IsMatch(type.Name ?? type.Id)
+            ? type with
+            {
+                Policy = EntryPolicy.Once,
+            }
+            : type;
     }
 }

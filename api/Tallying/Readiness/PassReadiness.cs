@@ -10,7 +10,12 @@ internal sealed class PassReadiness : IReadinessSource
 
     public static IReadOnlyList<ReadinessFinding> Check(AdmissionForecast forecast, Language language)
     {
-        ReadinessFinding?[] findings = [CheckAllowances(forecast, language), CheckPeriods(forecast, language)];
+        ReadinessFinding?[] findings =
+        [
+            CheckAllowances(forecast, language),
+            CheckInherited(forecast, language),
+            CheckPeriods(forecast, language),
+        ];
         return [.. findings.OfType<ReadinessFinding>()];
     }
 
@@ -36,17 +41,53 @@ internal sealed class PassReadiness : IReadinessSource
                 "{count} passes have the wrong number of entries.",
                 tickets.Count
             ),
-            language.L(
-                "“{type}” has no allowance of its own. {rule}",
-                AdmissionTexts.GetTypeName(rules, first),
-                new RuleSentences(rules, language).DescribePolicy(rules.Zones[0])
-            ),
+            DescribeInheritance(rules, first, language),
             Remedy.EditType(language, first)
         )
         {
             Tickets = tickets,
         };
     }
+
+    /// <summary>Beside cards with their own allowance, the entrance's is probably left from earlier rules.</summary>
+    private static ReadinessFinding? CheckInherited(AdmissionForecast forecast, Language language)
+    {
+        var rules = forecast.Rules;
+        if (rules.Zones[0] is not { Policy: EntryPolicy.Limited, Max: > 1 } || !rules.Types.Any(type => type.Max > 1))
+        {
+            return null;
+        }
+
+        var types = rules.Types.Where(type => PassPreset.SuggestAllowance(type).Policy is null).ToList();
+        var tickets = TicketSelection.Of(
+            forecast.Tickets.Where(ticket => types.Exists(type => type.Id == ticket.Type))
+        );
+        if (tickets.Classes is not [{ Type: { } first }, ..])
+        {
+            return null;
+        }
+
+        return new(
+            "type_inherits_entries",
+            language.N(
+                "{count} ticket gets several entries without being a card.",
+                "{count} tickets get several entries without being cards.",
+                tickets.Count
+            ),
+            DescribeInheritance(rules, first, language),
+            Remedy.EditType(language, first)
+        )
+        {
+            Tickets = tickets,
+        };
+    }
+
+    private static string DescribeInheritance(EntryRules rules, string type, Language language) =>
+        language.L(
+            "“{type}” has no allowance of its own. {rule}",
+            AdmissionTexts.GetTypeName(rules, type),
+            new RuleSentences(rules, language).DescribePolicy(rules.Zones[0])
+        );
 
     private static bool ContradictsName(TicketType type, Zone main) =>
         type.Policy is null

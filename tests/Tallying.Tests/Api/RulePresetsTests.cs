@@ -118,6 +118,18 @@ public sealed class RulePresetsTests
         Assert.Single(rules.Types, type => type.Max == 10);
     }
 
+    [Theory]
+    [InlineData("Cours d'essai", EntryPolicy.Once)]
+    [InlineData("Single swim", EntryPolicy.Once)]
+    [InlineData("Trial, 3 sessions", EntryPolicy.Limited)]
+    [InlineData("Adult", null)]
+    public void Passes_AfterASeriesOfSessions_LetsSingleTicketsInOnce(string name, EntryPolicy? policy)
+    {
+        var series = Apply(s_weekend with { Types = [new TicketType("imported", name)] }, RulePresets.MultiEntry);
+
+        Assert.Equal(policy, Apply(series, RulePresets.Passes).Types[0].Policy);
+    }
+
     [Fact]
     public void DescribeZone_WithEveryRule_StatesEachOfThem()
     {

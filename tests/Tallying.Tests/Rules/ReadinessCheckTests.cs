@@ -177,6 +177,17 @@ public sealed class ReadinessCheckTests
     }
 
     [Fact]
+    public void Run_PlainTypeThatInheritsEntriesBesideCards_IsReported()
+    {
+        _event = new("UTC");
+        _main = _main with { Policy = EntryPolicy.Limited, Max = 10 };
+        _types = [new("card", Policy: EntryPolicy.Limited, Max: 5), new("guest")];
+        _tickets = [Tickets("card", 90), Tickets("guest", 2)];
+
+        Assert.Equal(["type_inherits_entries 2"], Summarise());
+    }
+
+    [Fact]
     public void Run_SeasonPassUnderTheLimitOfTheCards_IsReported()
     {
         _event = new("UTC");
