@@ -38,7 +38,7 @@ public static class ImportEndpoints
         // Without a header, the columns are only guessed. Do not mix those guesses with the caller's own mapping.
         var isMappedByCaller = table.HeaderLine == 0 && !string.IsNullOrEmpty(query.Columns);
         var detected = isMappedByCaller ? fields.ToImmutableDictionary(field => field, _ => 0) : table.Columns;
-        return table with
+        var configured = table with
         {
             Columns = detected.SetItems(Split(query.Columns).Select(ParseMapping)),
             MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
@@ -48,6 +48,7 @@ public static class ImportEndpoints
             RevokeCancelled = query.Revoke is true,
             OfflineGuessableBarcodes = string.IsNullOrEmpty(query.Guessable) ? null : query.Guessable == "offline",
         };
+        return configured.WithDetectedDateOrder();
 
         static string[] Split(string? list) => list?.Split(',', StringSplitOptions.RemoveEmptyEntries) ?? [];
 

@@ -24,6 +24,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>Whether the field's values are not stored, but say which rows are valid.</summary>
     public bool IsStatus { get; init; }
 
+    /// <summary>Whether a row that has this field needs no name.</summary>
+    public bool ReplacesName { get; init; }
+
     public FieldContent Content { get; init; }
 
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;

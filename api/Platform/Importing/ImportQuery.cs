@@ -21,8 +21,8 @@ public sealed class ImportQuery
     public string? Keep { get; set; }
 
     /// <summary>
-    /// How to read dates such as 03/04/2026: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, only dates that begin
-    /// with the year are accepted.
+    /// How to read dates such as 03/04/2026: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, they are accepted
+    /// only if a date such as 30/06/2026 shows the order.
     /// </summary>
     [RegularExpression("dayFirst|monthFirst")]
     public string? Dates { get; set; }

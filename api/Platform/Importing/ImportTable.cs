@@ -60,14 +60,35 @@ public sealed partial record ImportTable(
     private int MappedCount => Columns.Values.Count(column => column > 0);
 
     /// <summary>
-    /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none. To read such dates,
-    /// <see cref="Dates"/> must say whether the day or the month comes first.
+    /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none or if the file shows
+    /// the order. To read such dates, <see cref="Dates"/> must say whether the day or the month comes first.
     /// </summary>
     internal string? AmbiguousDateExample =>
+        WithDetectedDateOrder().Dates == Dates ? YearLastDates.FirstOrDefault()?.Value : null;
+
+    private IEnumerable<Match> YearLastDates =>
         Columns
             .Where(column => column.Key.IsDate && column.Value > 0)
             .SelectMany(column => Rows.Select(row => row[column.Value]))
-            .FirstOrDefault(text => YearLastDateRegex().IsMatch(text));
+            .Distinct(StringComparer.Ordinal)
+            .Select(text => YearLastDateRegex().Match(text))
+            .Where(date => date.Success);
+
+    /// <summary>Takes an unknown order from dates such as 30/06/2027, unless they contradict each other.</summary>
+    internal ImportTable WithDetectedDateOrder()
+    {
+        return (Dates, HasDayIn("first"), HasDayIn("second")) switch
+        {
+            (DateOrder.Unknown, true, false) => this with { Dates = DateOrder.DayFirst },
+            (DateOrder.Unknown, false, true) => this with { Dates = DateOrder.MonthFirst },
+            _ => this,
+        };
+
+        bool HasDayIn(string part) =>
+            YearLastDates.Any(date =>
+                int.TryParse(date.Groups[part].ValueSpan, CultureInfo.InvariantCulture, out var number) && number > 12
+            );
+    }
 
     /// <summary>
     /// Creates a table from one sheet of a file. By default, it chooses the sheet and header row that contain the most
@@ -286,11 +307,14 @@ public sealed partial record ImportTable(
     {
         var withNumberWord = NumberSynonymsRegex().Replace(ColumnText.Truncate(name), " no ");
         var withoutArticles = FrenchArticlesRegex().Replace(withNumberWord, "");
-        return EmailSynonymsRegex().Replace(NameKey.From(withoutArticles), "EMAIL");
+
+        // Only the accent tells this abbreviation from the name Mel.
+        var spelledOut = withoutArticles.Replace("mél", "mail", StringComparison.OrdinalIgnoreCase);
+        return EmailSynonymsRegex().Replace(NameKey.From(spelledOut), "EMAIL");
     }
 
     [GeneratedRegex(
-        "(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?",
+        "(ADRESSE)?(E?MAIL|COURRIEL|ELECTRONIQUE)(ADDRESS)?|ADRESSEMEL",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
     )]
     private static partial Regex EmailSynonymsRegex();

@@ -77,7 +77,10 @@ internal static class AttendeeFields
             + "e-mail des käufers, e-mail käufer*in, käufer e-mail, e-mail-adresse des käufers, e-mail besteller, "
             + "e-mail des bestellers, besteller e-mail, email comprador, email del comprador, correo del comprador, "
             + "email acquirente, e-mail koper, email, e-mail-adresse"
-    );
+    )
+    {
+        ReplacesName = true,
+    };
 
     /// <summary>The full name or, beside <see cref="BuyerGivenName"/>, the surname.</summary>
     public static readonly ImportField BuyerName = new(
@@ -91,7 +94,10 @@ internal static class AttendeeFields
             + "name besteller, bestellername, nachname besteller, besteller nachname, rechnungsadresse name, "
             + "name rechnungsadresse, nombre del comprador, nome acquirente, naam koper, buyer, purchaser, booked by, "
             + "ordered by, acheteur, payeur, käufer, käufer*in, besteller, besteller*in, comprador, acquirente"
-    );
+    )
+    {
+        ReplacesName = true,
+    };
 
     public static readonly ImportField BuyerGivenName = new(
         "buyerFirstName",
@@ -113,6 +119,7 @@ internal static class AttendeeFields
             + "bestelnummer, ordernummer, commande, bestellung"
     )
     {
+        ReplacesName = true,
         SharesColumn = true,
     };
 
@@ -141,7 +148,8 @@ internal static class AttendeeFields
         "type",
         Translatable("Ticket type"),
         "ticket type, type de billet, ticket name, product name, tarif, product, produit, produkt, ticketart, "
-            + "tickettyp, tipo de entrada, tipo di biglietto, category, catégorie, kategorie, categoría, категория"
+            + "tickettyp, tipo de entrada, tipo di biglietto, category, catégorie, kategorie, categoría, категория, "
+            + "formule, forfait, type de carte, type d’abonnement, pass type, membership type"
     )
     {
         SharesColumn = true,

@@ -241,6 +241,11 @@ internal sealed partial class PersonRow
             yield return s_emailInvalid;
         }
 
+        if (Key.Email.LastIndexOf('.') < Key.Email.LastIndexOf('@'))
+        {
+            yield return PersonRowProblems.EmailIncomplete;
+        }
+
         var bookingCell = _table.GetCell(Result.Source, AttendeeFields.BookingReference);
         if (ImportTable.IsRounded(bookingCell) || Array.Exists(_metadata, entry => ImportTable.IsRounded(entry.Value)))
         {

@@ -11,6 +11,11 @@ internal static class PersonRowProblems
         Translatable("The ticket is no longer valid in the file, so it is blocked here until you unblock it.")
     );
 
+    public static readonly ImportProblem EmailIncomplete = new(
+        "email_incomplete",
+        Translatable("The email address has no ending such as “.org”, so the ticket may not arrive.")
+    );
+
     public static readonly ImportProblem RepeatedRow = new(
         "row_repeated",
         Translatable("An earlier row has the same name and email address.")

@@ -13,8 +13,10 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
     private const int MaxQuestions = EntryRules.MaxTypes;
 
     private readonly EntryRules _rules = history.GetCurrent();
+    private readonly ILookup<string, TicketType> _typesByFoldedName = history.GetCurrent().Types.ToLookup(type => Fold(type.Name ?? type.Id), StringComparer.Ordinal);
     private readonly TypeDays _typeDays = new(history.GetCurrent());
     private readonly Dictionary<string, TicketType?> _typesByLabel = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TicketType> _newTypes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _labelsWithoutTicket = new(StringComparer.Ordinal);
 
     /// <param name="labels">The label of each row.</param>
@@ -27,7 +29,7 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
         {
             var (first, last) = RuleIds.TraceName(history, label);
             var renamed = first == last ? null : first;
-            var match = renamed ?? RuleIds.FindType(_rules, label) ?? last;
+            var match = renamed ?? RuleIds.FindType(_rules, label) ?? last ?? FindSimilar(label);
             var shown = ColumnText.Truncate(label);
             List<ImportChoice> choices =
             [
@@ -70,7 +72,7 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
 
         if (!_typesByLabel.TryGetValue(label, out var type))
         {
-            type = RuleIds.FindType(_rules, label) ?? CreateType(label);
+            type = RuleIds.FindType(_rules, label) ?? FindSimilar(label) ?? GetNewType(label);
             _typesByLabel.Add(label, type);
         }
 
@@ -88,6 +90,18 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
         renamed is null
             ? Translatable("Type for “{value}”", label)
             : Translatable("Type for “{value}”, the former name of “{type}”", label, renamed.Name ?? renamed.Id);
+
+    /// <summary>Ignores case and accents, but not signs, because "VIP+" is not "VIP".</summary>
+    private static string Fold(string label) => string.Concat(label.Select(sign => char.IsLetter(sign) ? NameKey.From($"{sign}") : $"{sign}"));
+
+    private TicketType? FindSimilar(string label) => _typesByFoldedName[Fold(label)].FirstOrDefault();
+
+    private TicketType GetNewType(string label)
+    {
+        var key = Fold(label);
+        _newTypes.TryAdd(key, CreateType(label));
+        return _newTypes[key];
+    }
 
     private TicketType CreateType(string label) =>
         _typeDays.Complete(new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null));

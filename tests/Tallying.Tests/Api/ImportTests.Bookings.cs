@@ -187,6 +187,10 @@ public sealed partial class ImportTests
         Assert.All(await ListAttendeesAsync(), ticket => Assert.Empty(ticket.NameOrEmpty));
     }
 
+    [Fact]
+    public async Task Import_AddressWithoutAnEnding_Warns() =>
+        Assert.Equal("1 new, line 2 email_incomplete", await ImportAsync("Booked by,Email\nTom,tom.li@example"));
+
     private async Task<Guid[]> ListTicketIdsAsync() =>
         [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }

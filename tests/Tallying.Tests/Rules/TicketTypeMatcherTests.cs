@@ -28,6 +28,18 @@ public sealed class TicketTypeMatcherTests
         Assert.Equal(answer, Assert.Single(questions.Questions).Answer);
     }
 
+    [Theory]
+    [InlineData("10 séances", "10 Seances", true)]
+    [InlineData("Étudiant", "etudiant", true)]
+    [InlineData("VIP", "VIP+", false)]
+    public void Match_OtherSpelling_IgnoresOnlyCaseAndAccents(string one, string other, bool isSame)
+    {
+        var rules = EntryRules.CreateDefault("UTC") with { Types = [new("student", "Étudiant")] };
+        var types = new TicketTypeMatcher(new(Revision: 1, [rules], HighestLimit: 1));
+
+        Assert.Equal(isSame, types.Match(one) == types.Match(other));
+    }
+
     private static EntryRulesHistory Move(EntryRulesHistory history, int start)
     {
         var moved = MovedRules.Create(history, new MoveEvent(Days(start, start + 1)));
