@@ -135,7 +135,7 @@ public static class ImportEndpoints
             warnings,
             result.GuessableBarcodes,
             [.. result.Questions.Select(question => QuestionResponse.From(question, language))],
-            table.Rows.Count,
+            result.Rows.Count,
             result.Id,
             [.. changes.Take(MaxReportedRows)],
             result.Missing?.Page(new ListQuery(Limit: MaxReportedRows))
@@ -157,7 +157,9 @@ public static class ImportEndpoints
 /// chooses where they are checked.
 /// </param>
 /// <param name="Questions">The questions that the file raises, both open and answered.</param>
-/// <param name="RowCount">The number of rows below the header that are not empty. The counts add up to it.</param>
+/// <param name="RowCount">
+/// The number of rows below the header that are not empty, each as often as its quantity. The counts add up to it.
+/// </param>
 /// <param name="Id">The ID for undoing the import. It is null in a preview, and if there is no route for that.</param>
 /// <param name="Changes">The first 1,000 values that are replaced.</param>
 /// <param name="Missing">The first 1,000 stored records that the file lacks, or null if they are not reported.</param>

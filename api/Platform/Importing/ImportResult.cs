@@ -44,9 +44,11 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
                     cancellationToken
                 );
                 var style = book.AddStyle(Workbook.TextStyle);
-                var rows = RejectedRows.Select(row =>
-                    (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. GetCells(row.Source)]
-                );
+                var rows = RejectedRows
+                    .DistinctBy(row => row.Source.Line)
+                    .Select(row =>
+                        (string[])[$"{row.Source.Line}", language.Translate(row.Problem!.Text), .. GetCells(row.Source)]
+                    );
                 string[] header = [language.L("Line"), language.L("Problem"), .. Table.Headers];
                 foreach (var row in rows.Prepend(header))
                 {

@@ -147,6 +147,14 @@ public sealed partial record ImportTable(
     public static bool IsRounded(string cell) =>
         cell is [>= '0' and <= '9', ..] && ScientificNotationRegex().IsMatch(cell);
 
+    /// <summary>Parses a whole number from 0 to a limit, such as "3" or "3,00". Returns null for other text.</summary>
+    public static int? ReadCount(string cell, int max) =>
+        cell.Split('.', ',') is ([_] or [_, "0" or "00"]) and [var digits, ..]
+        && int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var count)
+        && count <= max
+            ? count
+            : null;
+
     public string GetCell(SheetRow row, ImportField field) =>
         field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
 

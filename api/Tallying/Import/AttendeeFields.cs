@@ -187,6 +187,18 @@ internal static class AttendeeFields
         IsDate: true
     );
 
+    public static readonly ImportField Quantity = new(
+        "quantity",
+        Translatable("Number of tickets"),
+        "quantity, qty, ticket quantity, number of tickets, number of seats, number of places, number of people, "
+            + "party size, quantité, qté, nombre de billets, nombre de places, nombre de personnes, nb de billets, "
+            + "nb de places, nb de personnes, nbre de places, anzahl, anzahl tickets, anzahl karten, anzahl plätze, "
+            + "anzahl personen, menge, cantidad, quantità, aantal, ilość, seats, places"
+    )
+    {
+        SharesColumn = true,
+    };
+
     /// <summary>All fields, in the order in which they take columns. A row needs a name, barcode or booking.</summary>
     public static IReadOnlyList<ImportField> All { get; } =
     [
@@ -207,5 +219,6 @@ internal static class AttendeeFields
         Status,
         ValidityStart,
         ValidityEnd,
+        Quantity,
     ];
 }

@@ -71,6 +71,7 @@ internal sealed class AttendeeMatcher
         var matcher = new AttendeeMatcher(rows, [.. known.Where(holder => !walkIns.Contains(holder.Id))], secret);
         if (known.Count > 0)
         {
+            matcher.RenumberByType(baselines);
             matcher.MatchByBarcode(allRows);
             matcher.MatchByLastImport(baselines);
             matcher.MatchByInterruptedImport(baselines);
@@ -100,6 +101,17 @@ internal sealed class AttendeeMatcher
 
     private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
         row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
+
+    private void RenumberByType(ImportBaselines baselines)
+    {
+        var groups = _rows
+            .Where(row => !row.HasUniqueKey)
+            .GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal);
+        foreach (var (row, number) in groups.SelectMany(same => Occurrences.Number(same, baselines)))
+        {
+            row.Occurrence = number;
+        }
+    }
 
     private void MatchByBarcode(List<PersonRow> allRows)
     {

@@ -18,12 +18,13 @@ internal sealed class BookingMatcher(
     public static bool HasReference(Booking? booking) => booking is { Reference: not "" };
 
     /// <summary>Returns the identities that the rows would have if they had no unique keys.</summary>
-    private static Dictionary<PersonRow, string> Number(
-        IEnumerable<PersonRow> rows,
-        Func<PersonRow, string> identify
-    ) =>
-        rows.GroupBy(identify, StringComparer.Ordinal)
-            .SelectMany(same => same.Select((row, index) => (row, PersonRow.AddOccurrence(same.Key, index))))
+    private Dictionary<PersonRow, string> Number(IEnumerable<PersonRow> booked, Func<PersonRow, string> identify) =>
+        booked
+            .GroupBy(identify, StringComparer.Ordinal)
+            .SelectMany(
+                same => Occurrences.Number(same, baselines),
+                (same, pair) => (pair.Row, PersonRow.AddOccurrence(same.Key, pair.Number))
+            )
             .ToDictionary();
 
     public void Match()
@@ -148,7 +149,7 @@ internal sealed class BookingMatcher(
     private void MatchBaselines(List<PersonRow> booked, Func<PersonRow, string> identify, List<Holder> candidates)
     {
         var identities = Number(booked, identify);
-        Pair(
+        PairInOrder(
             booked,
             row => baselines.HashIdentity(identities[row]),
             candidates,
@@ -156,7 +157,27 @@ internal sealed class BookingMatcher(
         );
     }
 
+    /// <summary>Pairs rows and tickets that have the same key, beginning with valid ones of the same type.</summary>
     private void Pair<TKey>(
+        IEnumerable<PersonRow> wanted,
+        Func<PersonRow, TKey> getRowKey,
+        IEnumerable<Holder> candidates,
+        Func<Holder, TKey> getTicketKey
+    )
+        where TKey : notnull
+    {
+        var all = wanted.ToList();
+        var offered = candidates.ToList();
+        PairInOrder(
+            all.Where(row => row is { IsValidInShop: true, Type: not null }),
+            row => (getRowKey(row), row.Type?.Id),
+            offered.Where(ticket => !ticket.Revoked),
+            ticket => (getTicketKey(ticket), ticket.Type)
+        );
+        PairInOrder(all, getRowKey, offered, getTicketKey);
+    }
+
+    private void PairInOrder<TKey>(
         IEnumerable<PersonRow> wanted,
         Func<PersonRow, TKey> getRowKey,
         IEnumerable<Holder> candidates,

@@ -11,6 +11,7 @@ internal sealed class ImportBaselines
     private readonly CertificateSecret _secret;
     private readonly Dictionary<Guid, string> _stored;
     private readonly Dictionary<Guid, string> _inherited = [];
+    private ILookup<string?, string?>? _typesByIdentity;
 
     /// <param name="stored">The result of <see cref="ImportBaselineStore.ListAsync"/>.</param>
     public ImportBaselines(Dictionary<Guid, string> stored, IReadOnlyList<Holder> known, CertificateSecret secret)
@@ -40,6 +41,21 @@ internal sealed class ImportBaselines
 
     /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
     public string? FindIdentity(Guid certificate) => Read(certificate).GetValueOrDefault(IdentityKey);
+
+    public string HashType(PersonRow row) => Hash(ImportedValue.TypeKey, row.Type?.Id ?? "");
+
+    /// <summary>Returns the hashed ticket type with which an identity was last imported, or null.</summary>
+    public string? FindType(string identity)
+    {
+        _typesByIdentity ??= _stored
+            .Keys.Select(Read)
+            .ToLookup(
+                baseline => baseline.GetValueOrDefault(IdentityKey),
+                baseline => baseline.GetValueOrDefault(ImportedValue.TypeKey),
+                StringComparer.Ordinal
+            );
+        return _typesByIdentity[HashIdentity(identity)].FirstOrDefault();
+    }
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
     /// <remarks>A transfer takes all personal values from the file, so they are left out.</remarks>

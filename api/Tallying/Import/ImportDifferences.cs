@@ -45,7 +45,7 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
         }
 
         var matched = rows.Select(row => row.CertificateId).ToHashSet();
-        var unmatched = rows.FindAll(row => row.CertificateId == Guid.Empty);
+        var unmatched = rows.FindAll(row => row.CertificateId == Guid.Empty && row.Quantity is not 0);
         var mentions = unmatched
             .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
             .Where(key => key.Length > 0)

@@ -54,6 +54,7 @@ internal sealed class ImportPlanner(
         var context = CreateContext(table, questions, history, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
         BookingColumns.ShareBuyers(rows);
+        rows = new QuantityColumn(table, secret).Expand(rows, questions);
         var people = RepeatedRows.WithoutDuplicates(RepeatedRows.WithoutRepetitions(rows, questions, known, baselines));
         var walkIns = FindWalkIns(known, baselines, secret);
         AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);

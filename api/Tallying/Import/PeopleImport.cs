@@ -25,7 +25,7 @@ internal sealed class PeopleImport(
     )
     {
         caller.EnsureScope(TallyScopes.Write, slug);
-        using var lease = await limiter.AcquireAsync(caller, table.Rows.Count, cancellationToken);
+        using var lease = await limiter.AcquireAsync(caller, QuantityColumn.EstimateTickets(table), cancellationToken);
         var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
@@ -69,7 +69,11 @@ internal sealed class PeopleImport(
             $"{table.Rows.Count} rows",
             async () =>
             {
-                using var lease = await limiter.AcquireAsync(caller, table.Rows.Count, cancellationToken);
+                using var lease = await limiter.AcquireAsync(
+                    caller,
+                    QuantityColumn.EstimateTickets(table),
+                    cancellationToken
+                );
                 var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
                 plan.Questions.ThrowIfOpen();
 

@@ -136,7 +136,7 @@ internal sealed partial class PersonRow
     /// <summary>Whether the row has a barcode or a ticket number, which no other ticket can have.</summary>
     public bool HasUniqueKey => Barcode is not null || Key.TicketNumber.Length > 0;
 
-    /// <summary>The number of preceding rows that have this <see cref="IdentityWithoutNumber"/> and no unique key.</summary>
+    /// <summary>Tells apart the rows that have this <see cref="IdentityWithoutNumber"/> and no unique key.</summary>
     public int Occurrence { get; set; }
 
     /// <summary>The text that identifies the ticket. Rows with different barcodes are different tickets.</summary>
@@ -154,7 +154,7 @@ internal sealed partial class PersonRow
     }
 
     /// <summary>The keys of the <see cref="ListValues">values</see> that the ticket keeps despite the file.</summary>
-    public HashSet<string> KeptValues { get; } = [];
+    public HashSet<string> KeptValues { get; private set; } = [];
 
     /// <summary>Whether a cell outside the barcode column was left out because it contains a barcode.</summary>
     public bool HasOmittedCell { get; private set; }
@@ -194,10 +194,13 @@ internal sealed partial class PersonRow
         }
     }
 
+    /// <summary>The number of tickets that the row asks for, or null if no quantity applies.</summary>
+    public int? Quantity { get; set; }
+
     public RowStatus Status { get; }
 
     /// <summary>Whether the row stands for a ticket, valid or not.</summary>
-    public bool TakesPart => Status is not (RowStatus.Skipped or RowStatus.Undecided);
+    public bool TakesPart => Status is not (RowStatus.Skipped or RowStatus.Undecided) && Quantity is not 0;
 
     public bool IsValidInShop => Status is RowStatus.Valid;
 
@@ -232,6 +235,18 @@ internal sealed partial class PersonRow
 
     /// <summary>Returns the identity of a nameless row with this row's booking and type.</summary>
     public string GetNamelessIdentity(string email) => $"{Booking?.Id}\n{email.ToLowerInvariant()}\n\n{Type?.Id}";
+
+    /// <summary>Returns this row, and a copy for each further ticket of its quantity.</summary>
+    public IEnumerable<PersonRow> ListTickets()
+    {
+        yield return this;
+        for (var count = 1; count < Quantity; count++)
+        {
+            var copy = (PersonRow)MemberwiseClone();
+            copy.KeptValues = [];
+            yield return copy;
+        }
+    }
 
     /// <summary>Returns the warnings about cells that are left out or may be damaged.</summary>
     public IEnumerable<ImportProblem> ListCellWarnings()

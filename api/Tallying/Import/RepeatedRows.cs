@@ -27,7 +27,7 @@ internal static class RepeatedRows
             }
         }
 
-        var repeated = candidates.FindAll(row => row is { Occurrence: > 0, IsValidInShop: true, Key.Name: not "" });
+        var repeated = FindRepetitions(candidates);
         if (repeated.Count == 0)
         {
             return candidates;
@@ -90,6 +90,15 @@ internal static class RepeatedRows
 
         return [.. firsts.Values];
     }
+
+    /// <summary>A list with quantities needs a line for each ticket type, so that is no repetition.</summary>
+    private static List<PersonRow> FindRepetitions(List<PersonRow> rows) =>
+        [
+            .. rows.Where(row => row is { HasUniqueKey: false, IsValidInShop: true, Key.Name: not "" })
+                .GroupBy(row => (row.IdentityWithoutNumber, row.Quantity is null ? null : row.Type?.Id))
+                .SelectMany(same => same.Where(row => row.Result.Source.Line != same.First().Result.Source.Line))
+                .OrderBy(row => row.Result.Source.Line),
+        ];
 
     /// <summary>
     /// Returns whether a repeated row was never imported although its attendee has a ticket. Answers are not stored, so

@@ -19,7 +19,10 @@ internal sealed class ImportJournal(ImportJournalStore store, TicketUsageStore u
     {
         var secret = await secrets.FindAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var resumeKey = secret.HashImportedValue(
-            string.Join('\n', plan.Rows.SelectMany(row => row.Result.Source.Cells))
+            string.Join(
+                '\n',
+                plan.Rows.DistinctBy(row => row.Result.Source.Line).SelectMany(row => row.Result.Source.Cells)
+            )
         );
         if (
             await store.FindAsync(slug, CancellationToken.None) is { State: ImportState.Applied } last

@@ -191,6 +191,26 @@ public sealed partial class ImportTests
     public async Task Import_AddressWithoutAnEnding_Warns() =>
         Assert.Equal("1 new, line 2 email_incomplete", await ImportAsync("Booked by,Email\nTom,tom.li@example"));
 
+    [Theory]
+    [InlineData("Booked by;No. of seats;Ticket type")]
+    [InlineData("Nom;Nombre de places;Tarif")]
+    [InlineData("Bestellnummer;Anzahl;Ticketart")]
+    public async Task Reimport_WithOtherQuantities_KeepsEachTicketAndItsType(string header)
+    {
+        Assert.Equal("3 new", await ImportAsync($"{header}\nJo;2;Adult\nJo;1;Child"));
+        Assert.Equal("2 new, 3 unchanged", await ImportAsync($"{header}\nJo;3;Adult\nJo;2;Child"));
+        Assert.Equal("3 unchanged", await ImportAsync($"{header}\nJo;2;Child\nJo;1;Adult"));
+
+        Assert.NotNull(Assert.Single((await ListAttendeesAsync()).Select(ticket => ticket.Booking).Distinct()));
+    }
+
+    [Theory]
+    [InlineData("Name;Qty;Order code\nAda;2;A1\nBob;2;A1", "2 new")]
+    [InlineData("Name;Qty;Ticket number\nAda;2;T-1", "1 new, line 2 quantity_ignored")]
+    [InlineData("Name;Qty\nAda;2,00\nBob;0\nCy;1001", "2 new, 1 cancelled, 1 refused, line 4 quantity_invalid")]
+    public async Task Import_QuantityThatAsksForNoFurtherTickets_AddsNone(string file, string summary) =>
+        Assert.Equal(summary, await ImportAsync(file));
+
     private async Task<Guid[]> ListTicketIdsAsync() =>
         [.. (await ListAttendeesAsync()).Select(ticket => ticket.Id).Order()];
 }

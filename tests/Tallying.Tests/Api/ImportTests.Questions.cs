@@ -118,7 +118,8 @@ public sealed partial class ImportTests
     [InlineData("Name;Vorname\nSum;Ada\nLi;Bo", "totals", null)]
     [InlineData("Name;Email\nAda;a@example.org\nNAME;E-Mail\nBob;b@example.org", "totals", "skip")]
     [InlineData("Gala;2027\nAda King;a@example.org\nBob Li;b@example.org", "headerLine", null)]
-    [InlineData("Name;Quantity\nAda;3\nBob;1", "group-2", null)]
+    [InlineData("Name;Quantity\nAda;3\nBob;1", "group-2", "quantity")]
+    [InlineData("Buyer;Qty;Ticket type\nAda;2;Adult\nAda;2;Child", "group-2", null)]
     [InlineData("Name;Name\nAda;Bob", "group-2", null)]
     public async Task Preview_FileThatCouldAdmitLoseOrInventAnAttendee_Asks(string file, string id, string? suggestion)
     {
