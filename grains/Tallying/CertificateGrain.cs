@@ -160,7 +160,8 @@ internal sealed partial class CertificateGrain(
             return PassStatus.Withdrawn;
         }
 
-        var (status, next) = PassRules.Apply(certificate, command, await GetRulesAsync(campaign), GetNow());
+        var used = _cached.State.GetVisit(Zone.MainId).Entries;
+        var (status, next) = PassRules.Apply(certificate, command, await GetRulesAsync(campaign), GetNow(), used);
         if (status != PassStatus.Saved)
         {
             return status;

@@ -31,6 +31,9 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
     internal Booking? Booking { get; init; }
 
+    /// <summary>See <see cref="TicketChange.OpeningEntries"/>. It is not part of the JSON body.</summary>
+    internal int OpeningEntries { get; init; }
+
     /// <summary>Converts a valid body to a command, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
     public async ValueTask<SaveCertificate> ToCommandAsync(
@@ -46,7 +49,14 @@ internal sealed class CertificateBody : ValidityBody
             hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
         }
 
-        var change = new TicketChange(Type, Blocked, Note?.Trim(), hashes, Booking: Booking);
+        var change = new TicketChange(
+            Type,
+            Blocked,
+            Note?.Trim(),
+            hashes,
+            Booking: Booking,
+            OpeningEntries: OpeningEntries
+        );
         var ticket = change == new TicketChange() ? null : change;
         return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }

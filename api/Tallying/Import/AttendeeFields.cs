@@ -199,6 +199,16 @@ internal static class AttendeeFields
         SharesColumn = true,
     };
 
+    // "Balance" and "Solde" alone are left out, because they usually hold money.
+    public static readonly ImportField EntriesLeft = new(
+        "entriesLeft",
+        Translatable("Entries left"),
+        "entries left, entries remaining, remaining entries, sessions left, sessions remaining, remaining sessions, "
+            + "visits left, visits remaining, remaining visits, classes left, classes remaining, swims left, "
+            + "séances restantes, entrées restantes, cours restants, passages restants, solde de séances, "
+            + "solde d’entrées, verbleibende eintritte, restliche eintritte, resteintritte"
+    );
+
     /// <summary>All fields, in the order in which they take columns. A row needs a name, barcode or booking.</summary>
     public static IReadOnlyList<ImportField> All { get; } =
     [
@@ -220,5 +230,6 @@ internal static class AttendeeFields
         ValidityStart,
         ValidityEnd,
         Quantity,
+        EntriesLeft,
     ];
 }

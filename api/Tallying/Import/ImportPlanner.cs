@@ -45,7 +45,8 @@ internal sealed class ImportPlanner(
         var known = await holders.ListAsync(slug, since: null, cancellationToken);
         var baselines = new ImportBaselines(await baselineStore.ListAsync(slug, cancellationToken), known, secret);
         var needsRules = table.Columns.Any(pair =>
-            pair.Value > 0 && (pair.Key.IsDate || pair.Key == AttendeeFields.Type)
+            pair.Value > 0
+            && (pair.Key.IsDate || pair.Key == AttendeeFields.Type || pair.Key == AttendeeFields.EntriesLeft)
         );
         var history = needsRules
             ? await grains.GetEntryRulesGrain(slug).GetAsync()
@@ -88,6 +89,7 @@ internal sealed class ImportPlanner(
                     Warnings = row.Result.Warnings.AddRange(row.ListCellWarnings()),
                     Changes = [.. differences.ListChanges(row)],
                 };
+                BalanceColumn.Apply(row, table, history.GetCurrent());
             }
         }
 
@@ -143,7 +145,7 @@ internal sealed class ImportPlanner(
             .Rows.Where(row => typeColumn != barcodeColumn && screening.GetStatus(row) is RowStatus.Valid)
             .Where(row => !detector.ContainsBarcode(row[typeColumn], row[barcodeColumn]))
             .Select(row => row[typeColumn]);
-        var types = new TicketTypeMatcher(history);
+        var types = new TicketTypeMatcher(history, hasBalances: table.Columns[AttendeeFields.EntriesLeft] > 0);
         types.Ask(questions, typeColumn, labels);
         return new(table, TimeZones.Find(history.GetCurrent().Event.TimeZone), screening, types, detector, secret)
         {

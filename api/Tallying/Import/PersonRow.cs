@@ -197,6 +197,9 @@ internal sealed partial class PersonRow
     /// <summary>The number of tickets that the row asks for, or null if no quantity applies.</summary>
     public int? Quantity { get; set; }
 
+    /// <summary>The difference between the balance of a new card and the allowance of its type.</summary>
+    public int OpeningEntries { get; set; }
+
     public RowStatus Status { get; }
 
     /// <summary>Whether the row stands for a ticket, valid or not.</summary>
@@ -374,6 +377,7 @@ internal sealed partial class PersonRow
             Metadata = metadata,
             Type = KeptValues.Contains(ImportedValue.TypeKey) ? null : Type?.Id,
             Booking = MergeBooking(),
+            OpeningEntries = OpeningEntries,
             Barcodes = SetsBarcode ? [_barcodeText] : null,
             ValidityStart = Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey)
                 ? _validityStart

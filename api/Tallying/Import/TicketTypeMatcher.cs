@@ -3,7 +3,8 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>Asks which ticket type each label in an import file means, and finds the types that are missing.</summary>
-internal sealed class TicketTypeMatcher(EntryRulesHistory history)
+/// <param name="hasBalances">Whether the file has balances. A new card type then gets the entries in its name.</param>
+internal sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalances = false)
 {
     private const string Create = "create";
     private const string NoType = "none";
@@ -13,7 +14,9 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
     private const int MaxQuestions = EntryRules.MaxTypes;
 
     private readonly EntryRules _rules = history.GetCurrent();
-    private readonly ILookup<string, TicketType> _typesByFoldedName = history.GetCurrent().Types.ToLookup(type => Fold(type.Name ?? type.Id), StringComparer.Ordinal);
+    private readonly ILookup<string, TicketType> _typesByFoldedName = history
+        .GetCurrent()
+        .Types.ToLookup(type => Fold(type.Name ?? type.Id), StringComparer.Ordinal);
     private readonly TypeDays _typeDays = new(history.GetCurrent());
     private readonly Dictionary<string, TicketType?> _typesByLabel = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TicketType> _newTypes = new(StringComparer.Ordinal);
@@ -92,7 +95,8 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
             : Translatable("Type for “{value}”, the former name of “{type}”", label, renamed.Name ?? renamed.Id);
 
     /// <summary>Ignores case and accents, but not signs, because "VIP+" is not "VIP".</summary>
-    private static string Fold(string label) => string.Concat(label.Select(sign => char.IsLetter(sign) ? NameKey.From($"{sign}") : $"{sign}"));
+    private static string Fold(string label) =>
+        string.Concat(label.Select(sign => char.IsLetter(sign) ? NameKey.From($"{sign}") : $"{sign}"));
 
     private TicketType? FindSimilar(string label) => _typesByFoldedName[Fold(label)].FirstOrDefault();
 
@@ -103,8 +107,13 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history)
         return _newTypes[key];
     }
 
-    private TicketType CreateType(string label) =>
-        _typeDays.Complete(new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null));
+    private TicketType CreateType(string label)
+    {
+        var type = _typeDays.Complete(
+            new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null)
+        );
+        return hasBalances && PassPreset.SuggestAllowance(type) is { Max: not null } card ? card : type;
+    }
 
     private LocalizableText DescribeCreation(string label) =>
         CreateType(label).Windows is null

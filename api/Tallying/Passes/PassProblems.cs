@@ -35,6 +35,11 @@ internal static class PassProblems
                 409,
                 Translatable("This card cannot take more entries. Issue a new one.")
             ),
+            PassStatus.TooFewEntries => new(
+                "pass_balance_too_low",
+                409,
+                Translatable("This card does not have that many entries left.")
+            ),
             PassStatus.NotLonger => new(
                 "pass_not_longer",
                 409,

@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="Barcodes">The barcodes that replace the current ones, or an empty array to remove them.</param>
 /// <param name="Booking">The new booking, or <see cref="Booking.None"/> to leave the current one.</param>
 /// <param name="Pass">The new state of the pass. The end of validity is then saved exactly as stated.</param>
+/// <param name="OpeningEntries">The extra entries of a new certificate. An existing one ignores them.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,
@@ -13,7 +14,8 @@ public sealed record TicketChange(
     string? Note = null,
     BarcodeHash[]? Barcodes = null,
     Booking? Booking = null,
-    Pass? Pass = null
+    Pass? Pass = null,
+    int OpeningEntries = 0
 )
 {
     public const int MaxNoteLength = 200;

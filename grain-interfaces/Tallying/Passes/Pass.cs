@@ -2,7 +2,9 @@ namespace Actors.Tallying;
 
 /// <summary>What top-ups, renewals and the period of its type have added to a certificate.</summary>
 /// <param name="Extensions">The most recent top-ups and renewals, oldest first.</param>
-/// <param name="ExtraEntries">The entries of all top-ups. They add to a limited allowance in the main zone.</param>
+/// <param name="ExtraEntries">
+/// What top-ups, deductions and an imported balance add to a limited allowance in the main zone. It can be negative.
+/// </param>
 /// <param name="End">The end of validity that a period or a renewal has set, or null.</param>
 /// <param name="StatedEnd">The end that was saved, and that <paramref name="End"/> replaced.</param>
 /// <param name="IssuedAt">When the first period began. A corrected ticket type counts from the same time.</param>

@@ -27,4 +27,7 @@ public enum PassStatus
 
     /// <summary>The end of validity has changed since the renewal that is to be undone.</summary>
     Superseded,
+
+    /// <summary>The deduction exceeds the balance.</summary>
+    TooFewEntries,
 }

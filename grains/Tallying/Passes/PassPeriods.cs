@@ -22,7 +22,10 @@ public static class PassPeriods
 
         var type = command.Ticket?.Type ?? current?.Type ?? "";
         var isNewType = type != (current?.Type ?? "");
-        var pass = current?.Pass;
+        var pass =
+            current is null && command.Ticket is { OpeningEntries: not 0 and var opening }
+                ? new Pass([], opening)
+                : current?.Pass;
         var end = command.ValidityEnd;
         var period = rules.FindType(type)?.ValidFor;
         var isNewStart = pass is { End: not null, StatedEnd: null } && command.ValidityStart != current?.ValidityStart;

@@ -29,26 +29,34 @@ public static class PassRules
             && AdmissionRules.FindFault(visit, entry with { Terms = terms }) is null;
     }
 
-    /// <summary>Returns the highest allowance that a certificate can have had, counting undone top-ups.</summary>
+    /// <summary>Returns an upper bound of the allowances that a certificate has had.</summary>
     internal static int GetHighestLimit(EntryRulesHistory rules, Pass? pass) =>
         pass is null
             ? rules.HighestLimit
-            : rules.HighestLimit + pass.ExtraEntries + pass.Extensions.Sum(added => added.IsUndone ? added.Entries : 0);
+            : rules.HighestLimit
+                + Math.Max(0, pass.ExtraEntries)
+                + pass.Extensions.Sum(added => Math.Max(0, added.IsUndone ? added.Entries : -added.Entries));
 
     /// <summary>Returns the certificate after a command. If its end differs, it must be signed again.</summary>
     internal static (PassStatus Status, CertificateInfo Certificate) Apply(
         CertificateInfo certificate,
         PassCommand command,
         EntryRules rules,
-        DateTimeOffset now
+        DateTimeOffset now,
+        int entriesUsed
     )
     {
         var known = certificate.Pass?.Extensions.FirstOrDefault(extension => extension.Id == command.Id);
+        var balance = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Max - entriesUsed;
         return (command.Action, known) switch
         {
             (PassAction.ApplyPeriod, _) => ApplyPeriod(certificate, rules),
             (PassAction.Undo, null) => (PassStatus.UnknownExtension, certificate),
             (PassAction.Undo, { } extension) => Undo(certificate, extension),
+            (_, null) when command.Entries < 0 && balance + command.Entries < 0 => (
+                PassStatus.TooFewEntries,
+                certificate
+            ),
             (_, null) => Extend(certificate, command, rules, now),
             (_, { } extension) => (IsSame(extension, command) ? PassStatus.Unchanged : PassStatus.IdInUse, certificate),
         };
@@ -80,7 +88,7 @@ public static class PassRules
     {
         var pass = certificate.Pass ?? Pass.Empty;
         var policy = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Policy;
-        if (command.Entries > 0 && policy != EntryPolicy.Limited)
+        if (command.Entries != 0 && policy != EntryPolicy.Limited)
         {
             return (PassStatus.NotCounted, certificate);
         }

@@ -12,6 +12,19 @@ public sealed partial class ImportTests
         5,Ed,Roy,ed@example.org,Staff,Not Attending,910015
         """;
 
+    [Theory]
+    [InlineData("Nom;Formule;Séances restantes\nAda;Carte 10 séances", 0)]
+    [InlineData("Name;Ticket type;Entries left\nAda;5 visits", 12)]
+    public async Task Import_EntriesLeft_SetsOnlyTheBalanceOfANewCard(string file, int left)
+    {
+        Assert.Equal("1 new, 1 refused, line 3 balance_not_counted", await ImportAsync($"{file};{left}\nBob;Gold;3"));
+        Assert.Equal("1 unchanged, line 2 balance_kept", await ImportAsync($"{file};4"));
+
+        var pass = GetCampaignUri($"certificates/{Assert.Single(await ListTicketIdsAsync())}/pass");
+        using var response = await _campaign.StaffClient.GetAsync(pass, Cancellation);
+        Assert.Equal(left, (int?)(await response.ReadJsonAsync())["entriesLeft"]);
+    }
+
     [Fact]
     public async Task Import_WithATicketTypeColumn_CreatesTheMissingTypesExceptInAPreview()
     {

@@ -121,6 +121,31 @@ public sealed class PassRulesTests
         Assert.Equal((end, end), (Times.Format(saved.ValidityEnd), Times.Format(saved.Ticket!.Pass!.End)));
     }
 
+    [Fact]
+    public void Deduct_UpToTheBalance_CountsOnceAndCanBeUndone()
+    {
+        var deduction = new PassCommand(PassAction.Extend, Guid.NewGuid(), Entries: -7);
+
+        Assert.Equal(PassStatus.TooFewEntries, Apply(deduction with { Entries = -8 }));
+        Assert.Equal(PassStatus.Saved, Apply(deduction));
+        Assert.Equal(PassStatus.Unchanged, Apply(deduction));
+        Assert.Equal(3, s_rules.GetZoneFor(Zone.MainId, _card.GetCurrentTerms()).Max);
+
+        Apply(new(PassAction.Undo, deduction.Id));
+        Assert.Equal(0, _card.Pass!.ExtraEntries);
+    }
+
+    [Fact]
+    public void Save_WithAnOpeningBalance_AffectsOnlyANewCardAndKeepsItsPeriod()
+    {
+        var command = new SaveCertificate("pool", [], [], null, null, Ticket: new("card", OpeningEntries: -8));
+
+        var created = PassPeriods.ApplyTo(command, current: null, s_rules, _now);
+
+        Assert.Equal((-8, _card.ValidityEnd), (created.Ticket!.Pass!.ExtraEntries, created.ValidityEnd));
+        Assert.Null(PassPeriods.ApplyTo(command, _card, s_rules, _now).Ticket!.Pass);
+    }
+
     private void Save(string type)
     {
         var command = PassPeriods.ApplyTo(new("pool", [], [], null, null, Ticket: new(type)), _card, s_rules, _now);
@@ -129,7 +154,7 @@ public sealed class PassRulesTests
 
     private PassStatus Apply(PassCommand command)
     {
-        var result = PassRules.Apply(_card, command, s_rules, _now);
+        var result = PassRules.Apply(_card, command, s_rules, _now, entriesUsed: 3);
         _card = result.Certificate;
         return result.Status;
     }

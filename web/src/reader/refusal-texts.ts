@@ -126,7 +126,7 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
 export function explainDuplicate(enteredAt: number | null, context: RefusalContext): string {
   const { policy, max } = getZoneFor(context.rules, context.zone, context.ticket);
   if (policy === 'limited' && max !== null)
-    return N('{count} entry allowed, already used', 'All {count} entries used', max);
+    return max > 0 ? N('{count} entry allowed, already used', 'All {count} entries used', max) : '';
   if (policy === 'afterExit' || enteredAt === null) return '';
   const time = formatClock(enteredAt, context);
   switch (countDaysFromToday(enteredAt, context)) {

@@ -47,7 +47,7 @@ export interface Ticket {
   readonly type?: string | null;
   readonly revoked: boolean;
   readonly blocked?: boolean;
-  /** The entries that top-ups have added to a limited allowance in the main zone. */
+  /** The entries that top-ups have added to a limited allowance in the main zone, less deductions. */
   readonly extraEntries?: number;
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
