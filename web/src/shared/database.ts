@@ -5,6 +5,7 @@ import type { Terms } from './admission/terms';
 import type { SigningKey } from './certificate';
 import { DatabaseConnection, type DatabaseOpener, type DatabaseTrouble } from './database-connection';
 import { upgradeToVersion6 } from './migrations/version-6';
+import { upgradeToVersion7 } from './migrations/version-7';
 
 /** The earlier entry that makes a scan a duplicate. */
 export interface FirstScan {
@@ -348,7 +349,7 @@ export const databaseName = 'actors';
  * A change to the stored form needs a new version, with a conversion in `migrations`. It must not remove a store or an
  * index, because another tab or the service worker's cache may still have the previous page.
  */
-const databaseVersion = 6;
+const databaseVersion = 7;
 
 function createStores(db: ActorsDb): void {
   const tally = db.createObjectStore('pointage', { keyPath: 'event_uuid' });
@@ -389,8 +390,9 @@ const connection = new DatabaseConnection<ActorsSchema>(
   databaseName,
   databaseVersion,
   async (db, tx, oldVersion) => {
-    if (oldVersion === 0) createStores(db);
-    else await upgradeToVersion6(tx, oldVersion, () => createStores(db));
+    if (oldVersion === 0) return createStores(db);
+    if (oldVersion < 6) await upgradeToVersion6(tx, oldVersion, () => createStores(db));
+    upgradeToVersion7(tx);
   },
 );
 

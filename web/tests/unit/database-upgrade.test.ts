@@ -143,6 +143,14 @@ describe('a database of 1.0.0', () => {
   });
 });
 
+describe('a database of version 6', () => {
+  it('gets the index of bookings and keeps its scans', async () => {
+    const db = await upgrade(6, version5);
+    expect(await db.countFromIndex('certificates', 'booking')).toBe(0);
+    expect(await db.getAll('pointage')).toEqual(getValues('pointage'));
+  });
+});
+
 describe('data from before 1.0.0', () => {
   const base = { sent: 0, timestamp: 1, time: 1, reader: north, campaign: 'fete', own: true };
   const events = [

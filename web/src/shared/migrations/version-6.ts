@@ -37,7 +37,6 @@ export async function upgradeToVersion6(
   }
 
   for (const event of unsent.filter(lacksAnswer)) await tx.objectStore('pointage').put(withAnswer(event));
-  tx.objectStore('certificates').createIndex('booking', 'aliases.booking');
   await deleteUnconvertibleValues(tx);
   await markUndosOfUnknownTargets(tx);
   await removeLookupHashes(tx);
