@@ -1,3 +1,4 @@
+import { hashBarcode } from '../shared/barcode-hash';
 import {
   openDatabase,
   type ActorsDb,
@@ -6,15 +7,21 @@ import {
   type StoredReader,
 } from '../shared/database';
 import { NameQuery, splitNameIntoWords } from '../shared/names';
-import { searchCertificates } from '../shared/reader-api';
+import { searchCertificates, type FoundCertificates } from '../shared/reader-api';
 import { yieldThread, yieldToScans } from '../shared/scan-priority';
 import { createSearchWords, getWords } from '../shared/snapshot/format';
 import { getLineAt } from '../shared/snapshot/lines';
 import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
-import { mergeWithSnapshot, readStoredCertificates, rememberCertificate } from '../shared/tally/certificates';
+import {
+  findCertificateByBarcode,
+  mergeWithSnapshot,
+  readStoredCertificates,
+  rememberCertificate,
+} from '../shared/tally/certificates';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
 import { splitNameFromData } from './attendee-name';
+import type { BarcodeProblem } from './scan-result';
 
 export type FoundAttendee = EntryPreview;
 
@@ -83,19 +90,36 @@ export class AttendeeSearch {
    * @returns Null if there is a match.
    */
   async findOnline(text: string): Promise<OnlineSearchProblem | null> {
-    const { reader } = this.session;
-    const reply = await searchCertificates(reader.uuid, text);
+    const reply = await searchCertificates(this.session.reader.uuid, text);
     if (reply.kind === 'offline') return 'offline';
     if (reply.kind !== 'ok') return reply.kind === 'unknown' && reply.isRateLimited ? 'limited' : 'failed';
-    const { certificates, more } = reply.value;
+    await this.setMatches(text, reply.value);
+    return reply.value.certificates.length === 0 ? 'not-found' : null;
+  }
+
+  /**
+   * Looks up a typed barcode, also in capitals, on this device and then through the API. `find` then lists its ticket.
+   * @returns Null if there is a match.
+   */
+  async findBarcode(
+    text: string,
+    askApi: (barcode: string) => Promise<StoredCertificate | BarcodeProblem>,
+  ): Promise<BarcodeProblem | null> {
+    const { reader } = this.session;
     const db = await this.getDatabase();
-    const snapshot = await loadSnapshot(db, reader);
-    for (const found of certificates) {
-      await rememberCertificate(db, snapshot, { ...found, campaign: reader.campaign.slug });
+    let problem: BarcodeProblem = 'unknown-barcode';
+    for (const barcode of new Set([text.trim(), text.trim().toUpperCase()])) {
+      const known = reader.lookupKey
+        ? await findCertificateByBarcode(db, reader, await hashBarcode(reader.lookupKey, barcode))
+        : undefined;
+      const found = known ?? (await askApi(barcode));
+      if (typeof found !== 'string') {
+        await this.setMatches(text, { certificates: [found], more: false });
+        return null;
+      }
+      if (found !== 'unknown-barcode') problem = found;
     }
-    await this.prepare();
-    this.online = { text, ids: certificates.map(({ certificate }) => certificate), more };
-    return certificates.length === 0 ? 'not-found' : null;
+    return problem;
   }
 
   /** Makes the next search ask the API again, because attendees may have been added. */
@@ -127,6 +151,21 @@ export class AttendeeSearch {
     const attendees = await previewEntries(await this.getDatabase(), reader, found.slice(0, maxResults));
     const hasMore = found.length > maxResults || online?.more === true;
     return isSuperseded() ? null : { attendees, hasMore, ticketCount: index.ticketCount };
+  }
+
+  private async setMatches(text: string, { certificates, more }: FoundCertificates): Promise<void> {
+    await this.remember(certificates);
+    await this.prepare();
+    this.online = { text, ids: certificates.map(({ certificate }) => certificate), more };
+  }
+
+  private async remember(certificates: FoundCertificates['certificates']): Promise<void> {
+    const { reader } = this.session;
+    const db = await this.getDatabase();
+    const snapshot = await loadSnapshot(db, reader);
+    for (const found of certificates) {
+      await rememberCertificate(db, snapshot, { ...found, campaign: reader.campaign.slug });
+    }
   }
 
   private async loadIndex(): Promise<SearchIndex> {

@@ -43,7 +43,7 @@ const minFastTypedLength = 6;
 const maxShortCodeGapMs = 35;
 /** People also pause between a few quick keys, so a short code with a stall must be typed faster still. */
 const maxStalledShortCodeGapMs = 15;
-const minBarcodeLength = 4;
+export const minBarcodeLength = 4;
 const minCertificateLength = 20;
 const maxScanLength = 8_192;
 const carriageReturn = 13;

@@ -88,7 +88,7 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
     case 'unknown-barcode':
       return L('This barcode is not on the list of tickets.');
     case 'unsynced-barcode':
-      return L('Unknown barcode. The ticket may have been sold since the last sync.');
+      return L('This barcode is not on this device. The ticket may have been sold since the last sync.');
     case 'too-many-barcodes':
       return L('Too many unknown barcodes. Wait a moment and scan again.');
     case 'revoked':

@@ -128,7 +128,7 @@ export class ScanResultView {
     const needsStaff = this.isKioskMode && tone === 'refused' && result.reason === 'declined';
     const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);
     if (tone === 'refused' && result.reason === 'unsynced-barcode' && reader.barcodes?.hasOnlineOnly)
-      reasons.push(L('Short barcodes can only be checked online.'));
+      reasons.unshift(L('Short barcodes can only be checked online.'));
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
@@ -258,7 +258,7 @@ const createDefinitionRows = (entries: readonly (readonly [string, string])[]): 
   entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
-function getTitle(
+export function getTitle(
   result: ScanResult,
   { rules, zone, ticket }: RefusalContext,
   isThisDeviceOnly: boolean,
@@ -281,6 +281,7 @@ function getTitle(
       return P('scan result', 'Read the note');
     case 'refused':
       if (result.reason === 'absent') return P('scan result', 'No check-in found');
+      if (result.reason === 'unsynced-barcode') return L('Cannot be checked offline');
       return P('scan result', 'Refused');
     case 'unconfirmed':
       return P('scan result', 'Not confirmed');

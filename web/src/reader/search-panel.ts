@@ -4,7 +4,9 @@ import type { StoredCertificate } from '../shared/database';
 import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
+import { minBarcodeLength } from './keyboard-scanner';
 import type { ReaderSession, ShortCodeProblem } from './reader-session';
+import type { BarcodeProblem } from './scan-result';
 import {
   describeSearchLimit,
   isEmailOrNumber,
@@ -19,7 +21,13 @@ const doubleTapMs = 500;
 /** The API limits searches, so it is asked only when the operator stops typing. */
 const typingPauseMs = 700;
 
-/** Finds attendees on this phone by name, and through the API also by email address, ticket number or short code. */
+const codeProblems: Record<BarcodeProblem, ShortCodeProblem> = {
+  'unknown-barcode': 'not-found',
+  'unsynced-barcode': 'offline',
+  'too-many-barcodes': 'limited',
+};
+
+/** Finds attendees on this phone by name, and through the API also by email address, ticket number or code. */
 export class SearchPanel {
   /** Whether this phone has finished downloading the tickets. */
   isDownloadComplete = true;
@@ -49,11 +57,14 @@ export class SearchPanel {
     });
     byId('search-form').addEventListener('submit', (event) => {
       event.preventDefault();
-      if (parseShortCode(this.field.value) === null) void this.searchOnline();
-      else void this.checkShortCode();
+      if (parseShortCode(this.field.value) === null) void this.searchOnRequest();
+      else void this.checkCode();
     });
-    this.onlineButton.addEventListener('click', () => void this.searchOnline());
-    this.codeButton.addEventListener('click', () => void this.checkShortCode());
+    this.onlineButton.addEventListener('click', () => void this.searchOnRequest());
+    this.codeButton.addEventListener('click', () => {
+      this.showProblem(null);
+      void this.checkCode();
+    });
   }
 
   clear(): void {
@@ -122,7 +133,8 @@ export class SearchPanel {
     if (needsOnlineSearch(coverage)) this.scheduleOnlineSearch(text);
     this.onlineButton.hidden = !coverage.maySearchOnline || coverage.hasSearchedOnline || text.trim() === '';
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
-    this.codeButton.hidden = rows.length > 0 || parseShortCode(text) === null;
+    this.codeButton.hidden =
+      rows.length > 0 || (parseShortCode(text) === null && !this.looksLikeBarcode(text));
     setText(this.codeButton, L('Check code {code}', { code: text.trim().toUpperCase() }));
   }
 
@@ -168,24 +180,59 @@ export class SearchPanel {
     this.onChosen(certificate);
   }
 
-  /** Asks the API for the ticket with the typed code. The API limits failed lookups, so this is not automatic. */
-  private async checkShortCode(): Promise<void> {
+  private mayBeBarcode(text: string): boolean {
+    return Boolean(this.session.reader.barcodes) && text.trim().length >= minBarcodeLength;
+  }
+
+  private looksLikeBarcode(text: string): boolean {
+    return this.mayBeBarcode(text) && /\d/.test(text) && !text.includes('@');
+  }
+
+  private async searchOnRequest(): Promise<void> {
     const text = this.field.value;
-    const code = parseShortCode(text);
-    if (code === null || this.isCheckingCode) return;
+    await this.searchOnline();
+    if (this.field.value === text) await this.checkCode(null);
+  }
+
+  /** Looks up the text as a short code, then as a barcode. The API limits failed lookups, so this is not automatic. */
+  private async checkCode(shortCode = parseShortCode(this.field.value)): Promise<void> {
+    const text = this.field.value;
+    if ((shortCode === null && !this.mayBeBarcode(text)) || this.isCheckingCode) return;
     this.isCheckingCode = true;
     try {
       const results = await this.search();
       if (this.field.value !== text || results?.attendees.length) return;
-      const found = await this.session.findByShortCode(code);
-      // The operator has moved on to another attendee.
-      if (this.field.value !== text || this.root.hidden) return;
-      if (typeof found === 'string') return this.showProblem(describeCodeProblem(found));
-      this.clear();
-      this.field.focus();
-      this.onChosen(found);
+      if (shortCode !== null) await this.scanShortCode(text, shortCode);
+      if (this.field.value === text && this.mayBeBarcode(text)) await this.listBarcode(text);
+    } catch (error) {
+      console.error(error);
+      this.showProblem(describeSearchProblem('failed'));
     } finally {
       this.isCheckingCode = false;
+    }
+  }
+
+  private async scanShortCode(text: string, code: string): Promise<void> {
+    const found = await this.session.findByShortCode(code);
+    // The operator has moved on to another attendee.
+    if (this.field.value !== text || this.root.hidden) return;
+    if (typeof found === 'string') return this.showProblem(describeCodeProblem(found));
+    this.clear();
+    this.field.focus();
+    this.onChosen(found);
+  }
+
+  /** Lists the ticket without scanning it, because a mistyped serial number is often somebody else's. */
+  private async listBarcode(text: string): Promise<void> {
+    const { session } = this;
+    const problem = await session.search.findBarcode(text, (barcode) => session.findByBarcode(barcode));
+    if (this.field.value !== text) return;
+    if (problem === null) {
+      this.showProblem(null);
+      this.field.focus();
+      await this.search();
+    } else if (this.looksLikeBarcode(text) && !byId('code-error').textContent) {
+      this.showProblem(describeCodeProblem(codeProblems[problem]));
     }
   }
 

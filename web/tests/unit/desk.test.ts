@@ -126,6 +126,26 @@ describe('the search', () => {
     expect(await new AttendeeSearch(scanner.session).findOnline('a.c@example.org')).toBe(problem);
   });
 
+  it.each(['Y0004', ' y0004 '])('lists the ticket with the typed barcode "%s" offline', async (text) => {
+    await download(createTicket('Zoé', { barcodes: [await hashBarcode(lookupKey, 'Y0004')] }));
+    const search = new AttendeeSearch(scanner.session);
+    const askApi = () => Promise.resolve('unsynced-barcode' as const);
+
+    expect(await search.findBarcode('Y0005', askApi)).toBe('unsynced-barcode');
+    expect(await search.findBarcode(text, askApi)).toBeNull();
+    expect((await search.find(text))?.attendees).toMatchObject([{ answer: 'admitted' }]);
+  });
+
+  it('asks the API once for a typed barcode that the phone does not hold', async () => {
+    const askApi = vi.fn(() => Promise.resolve(scanOf(crypto.randomUUID()).certificate));
+    const search = new AttendeeSearch(scanner.session);
+
+    await search.findBarcode('12345670', askApi);
+
+    expect((await search.find('12345670'))?.attendees).toHaveLength(1);
+    expect(askApi).toHaveBeenCalledOnce();
+  });
+
   it('shows a replaced ticket once, and a revoked ticket that has no replacement', async () => {
     const replacement = createTicket('Anna Costa');
     const lost = createTicket('Anna Costa');
