@@ -8,6 +8,7 @@ internal sealed class ReaderSearchService(
     IGrainFactory grains,
     AttendanceIndex index,
     AttendanceStore attendees,
+    BookingStore bookings,
     EntryRulesLookup rules,
     ActionLimiter limiter,
     AuditTrail audit,
@@ -59,6 +60,14 @@ internal sealed class ReaderSearchService(
 
     private async Task<List<Guid>> FindIdsAsync(string campaign, string text, CancellationToken cancellationToken)
     {
+        if (
+            Guid.TryParse(text, out var booking)
+            && await bookings.ListTicketsAsync(campaign, booking, cancellationToken) is { IsEmpty: false } tickets
+        )
+        {
+            return [.. tickets.Select(ticket => ticket.Id)];
+        }
+
         var exact = await attendees.FindByEmailOrReferenceAsync(campaign, text, MaxResults + 1, cancellationToken);
         if (!exact.IsEmpty || !SearchTerms.IsSpecific(text))
         {

@@ -108,6 +108,18 @@ public sealed class BookingTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ReaderSearch_ForABookingId_ListsItsTicketsWithoutTheBuyer()
+    {
+        var path = $"/pointage/search?uuid={await _campaign.NewReaderAsync(new { offline_roster = true })}";
+
+        using var response = await _campaign.AnonymousClient.PostAsJsonAsync(path, new { search = _id }, Cancellation);
+
+        var found = (await TallyCampaign.ReadDataAsync(response))["certificates"]!.AsArray();
+        Assert.Equal([$"{_sam}", $"{_nameless}"], found.Select(ticket => (string)ticket!["certificate"]!));
+        Assert.DoesNotMatch("(?i)ord7|falk|example", found.ToJsonString());
+    }
+
+    [Fact]
     public async Task Erasure_OfTheBuyer_ReachesRevokedTicketsAndKeepsTheOthersValid()
     {
         await _campaign.RevokeAsync($"{_sam}");

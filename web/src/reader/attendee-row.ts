@@ -22,10 +22,10 @@ export function createAttendeeRow(
   direction: Direction | null,
   readerContext: RefusalContext,
   onChosen: () => void,
+  name = getDisplayName(attendee.certificate),
 ): HTMLElement {
   const { certificate } = attendee;
   const context = { ...readerContext, ticket: certificate };
-  const name = getDisplayName(certificate);
   const fields = splitNameFromData(certificate.data).entries.filter(
     (entry) => !isReplacedByTicketType(entry, context),
   );

@@ -122,6 +122,14 @@ export class AttendeeSearch {
     return problem;
   }
 
+  /** Downloads the names in a booking, if this reader searches online only. It counts as a search. */
+  async downloadNames(booking: string): Promise<void> {
+    const { reader } = this.session;
+    if (!reader.searchesOnline) return;
+    const reply = await searchCertificates(reader.uuid, booking);
+    if (reply.kind === 'ok') await this.remember(reply.value.certificates);
+  }
+
   /** Makes the next search ask the API again, because attendees may have been added. */
   forgetOnlineMatches(): void {
     this.online = null;

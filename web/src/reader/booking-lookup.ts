@@ -1,9 +1,11 @@
+import { L } from '../i18n';
 import { isRefusal } from '../shared/admission/answers';
 import type { ActorsDb, StoredCertificate, StoredReader } from '../shared/database';
 import { getCertificateAt } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import { findCertificate } from '../shared/tally/certificates';
 import type { EntryPreview } from '../shared/tally/scans';
+import { splitNameFromData } from './attendee-name';
 import { sortByName, visitPages } from './attendee-search';
 
 /** A larger booking does not arrive together. The same limit is in `BookingRules.cs`. */
@@ -40,6 +42,14 @@ export async function findOthersInBooking(
     .filter(({ aliases, revoked }) => aliases?.booking === booking && !revoked);
   return others.length < maxTickets ? sortByName(others) : [];
 }
+
+/** Returns the names of a booking's other tickets. One without a name is numbered, after the scanned ticket. */
+export const nameOthers = (others: readonly StoredCertificate[]): string[] =>
+  others.map(
+    ({ data }, index) =>
+      splitNameFromData(data).name ||
+      L('Ticket {number} of {total}', { number: index + 2, total: others.length + 1 }),
+  );
 
 /** Returns whether a ticket could enter now and has not just done so. */
 export const isAwaited = ({ answer, isInside, lastEntryAt }: EntryPreview, now: number): boolean =>

@@ -4,7 +4,7 @@ import { previewEntries, type EntryPreview } from '../shared/tally/scans';
 import { byId, setText } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
 import { createAttendeeRow } from './attendee-row';
-import { findOthersInBooking, isAwaited } from './booking-lookup';
+import { findOthersInBooking, isAwaited, nameOthers } from './booking-lookup';
 import type { ReaderSession } from './reader-session';
 import type { ScanResult } from './scan-result';
 import type { ScanResultView } from './scan-result-view';
@@ -14,6 +14,8 @@ import { updateRows } from './ticket-rows';
 /** The sheet opens under the finger, so the second half of a double tap must not check anybody in. */
 const doubleTapMs = 500;
 
+const hasName = ({ data }: StoredCertificate): boolean => splitNameFromData(data).name !== '';
+
 /**
  * Offers to check in the other tickets of a scanned ticket's booking. Each is an ordinary scan with its own answer.
  * Checking in all of them stops at the first that is not admitted, so that its answer stays on the screen.
@@ -22,6 +24,8 @@ export class BookingSheet {
   private readonly dialog = byId<HTMLDialogElement>('booking-dialog');
   private readonly allButton = byId<HTMLButtonElement>('booking-all');
   private scanned: StoredCertificate | null = null;
+  /** The tickets' IDs in the order in which they were first shown. A row must not move when its name arrives. */
+  private order: readonly string[] = [];
   private awaited: readonly StoredCertificate[] = [];
   /** The tickets that are being checked in. The first one is waiting for its answer. */
   private pending: readonly StoredCertificate[] = [];
@@ -78,12 +82,21 @@ export class BookingSheet {
   private open(scanned: StoredCertificate, others: readonly EntryPreview[]): void {
     this.scanned = scanned;
     this.pending = [];
+    this.order = [];
     this.render(others);
     this.sheets.openDialog(this.dialog);
     // Do not focus a button. A stray Enter from a hand scanner must not admit a visitor.
     byId('booking-title').focus();
     this.dialog.classList.add('booking-opening');
     self.setTimeout(() => this.dialog.classList.remove('booking-opening'), doubleTapMs);
+    if (!others.every(({ certificate }) => hasName(certificate))) void this.showNames().catch(console.warn);
+  }
+
+  private async showNames(): Promise<void> {
+    const booking = this.scanned?.aliases?.booking;
+    if (booking === undefined || this.session.isApiDown) return;
+    await this.session.search.downloadNames(booking);
+    await this.refresh();
   }
 
   private checkIn(tickets: readonly StoredCertificate[]): void {
@@ -114,16 +127,20 @@ export class BookingSheet {
     return others.filter((other) => isAwaited(other, this.session.now)).map(({ certificate }) => certificate);
   }
 
-  private render(others: readonly EntryPreview[]): void {
+  private render(previews: readonly EntryPreview[]): void {
     const { reader, now } = this.session;
     const context = { rules: reader.rules, zone: reader.zone, now };
-    const rows = others.map((other) =>
-      createAttendeeRow(other, 'entry', context, () => this.checkIn([other.certificate])),
+    const previewsById = new Map(previews.map((other) => [other.certificate.certificate, other]));
+    this.order = [...new Set([...this.order, ...previewsById.keys()])];
+    const others = this.order.flatMap((id) => previewsById.get(id) ?? []);
+    const names = nameOthers(others.map(({ certificate }) => certificate));
+    const rows = others.map((other, index) =>
+      createAttendeeRow(other, 'entry', context, () => this.checkIn([other.certificate]), names[index]),
     );
     updateRows(byId('booking-list'), rows);
     this.awaited = this.selectAwaited(others);
     // Without names, the operator cannot tell whose ticket a row is.
-    byId('booking-hint').hidden = this.awaited.every(({ data }) => splitNameFromData(data).name !== '');
+    byId('booking-hint').hidden = this.awaited.every(hasName);
     this.allButton.hidden = this.awaited.length < 2;
     setText(this.allButton, L('Check in all ({count})', { count: this.awaited.length }));
   }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AttendeeSearch } from '../../src/reader/attendee-search';
-import { findOthersInBooking, isAwaited } from '../../src/reader/booking-lookup';
+import { findOthersInBooking, isAwaited, nameOthers } from '../../src/reader/booking-lookup';
 import { hashBarcode } from '../../src/shared/barcode-hash';
 import { downloadSnapshot } from '../../src/shared/snapshot/download';
 import { syncCertificates, syncReader } from '../../src/shared/sync';
@@ -76,6 +76,21 @@ describe('a booking', () => {
     const previews = await previewEntries(scanner.db, scanner.session.reader, others);
 
     expect(previews.map((other) => isAwaited(other, Date.now() / 1000))).toEqual([false, false, false, true]);
+  });
+
+  it.each([
+    [true, ['Sam', 'Ticket 3 of 3']],
+    [false, ['Ticket 2 of 3', 'Ticket 3 of 3']],
+  ])('gets its names only if the scanner searches online (%s)', async (searchesOnline, expected) => {
+    const sam = book('', { data: undefined });
+    await download(book('Jo'), sam, book('', { data: undefined }));
+    const certificates = [{ certificate: sam.certificate, data: { name: 'Sam' }, version: 100, revision: 1 }];
+    scanner.network.fault = { status: 200, body: { err: 0, data: { certificates } } };
+    const reader = { ...scanner.session.reader, searchesOnline };
+
+    await new AttendeeSearch({ reader }).downloadNames(booking);
+
+    expect(nameOthers((await findOthersOf('jo')).reverse())).toEqual(expected);
   });
 
   it('is not offered if it has more than 100 tickets', async () => {
