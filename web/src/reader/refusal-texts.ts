@@ -41,8 +41,13 @@ export function getZoneName(rules: Rules, zone: string): string {
   return getZone(rules, zone).name ?? (zone === mainZone ? L('Main entrance') : zone);
 }
 
-/** Returns the name of a ticket type. A type that the rules do not declare is shown by its ID. */
-export const getTypeName = (rules: Rules, type: string): string => rules.types.get(type)?.name ?? type;
+/** Returns the name of a ticket type. A deleted type is shown by the words that its ID was made from. */
+export function getTypeName(rules: Rules, type: string): string {
+  const declared = rules.types.get(type);
+  return declared ? (declared.name ?? type) : withoutHash(type).replaceAll('-', ' ');
+}
+
+const withoutHash = (type: string): string => type.replace(/-[0-9a-f]{8}$/, '');
 
 /**
  * Returns whether a field of the QR code is a category that names a ticket type. The ticket's current type replaces
@@ -57,8 +62,8 @@ export function isReplacedByTicketType(
   if (rules.types.get(ticket.type)?.windows && WEEKDAY.test(category)) return true;
 
   // A renamed type keeps the ID that was made from its first name, which can end in a hash.
-  const names = [...rules.types].flatMap(([id, { name }]) => [id.replace(/-[0-9a-f]{8}$/, ''), name ?? id]);
-  return [ticket.type, ...names].some((name) => normalizeName(name) === category);
+  const names = [...rules.types].flatMap(([id, { name }]) => [withoutHash(id), name ?? id]);
+  return [ticket.type, withoutHash(ticket.type), ...names].some((name) => normalizeName(name) === category);
 }
 
 const WEEKDAY =

@@ -264,16 +264,18 @@ export function getTitle(
   isThisDeviceOnly: boolean,
 ): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
+  const countsEntries = getZoneFor(rules, zone, ticket).policy === 'limited';
   switch (result.tone) {
     case 'admitted':
-      if (result.returning) return L('Checked back in');
+      // Each visit with a card uses an entry, so it is not a return.
+      if (result.returning && !countsEntries) return L('Checked back in');
       return isThisDeviceOnly ? L('Checked in on this device') : P('scan result', 'Checked in');
     case 'left':
       return isThisDeviceOnly ? L('Checked out on this device') : P('scan result', 'Checked out');
     case 'valid':
       return L('Valid ticket');
     case 'duplicate':
-      if (getZoneFor(rules, zone, ticket).policy === 'limited') return P('scan result', 'No entries left');
+      if (countsEntries) return P('scan result', 'No entries left');
       return P('scan result', 'Already checked in');
     case 'repeat':
       return P('scan result', 'Scanned twice');

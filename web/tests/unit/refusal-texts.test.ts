@@ -3,6 +3,7 @@ import {
   describeUsage,
   explainDuplicate,
   explainRefusal,
+  getTypeName,
   getZoneName,
   isReplacedByTicketType,
 } from '../../src/reader/refusal-texts';
@@ -24,6 +25,14 @@ function createContext(zone: object = {}, windows: number[][] | null = null) {
 const withoutComma = (text: string) => text.replace('day,', 'day');
 
 afterEach(() => useLanguage('en'));
+
+describe('getTypeName', () => {
+  it.each([
+    ['vip', 'VIP'],
+    ['carte-5-seances-016eeb3e', 'carte 5 seances'],
+    ['early-bird', 'early bird'],
+  ])('shows %s as %s', (type, expected) => expect(getTypeName(createContext().rules, type)).toBe(expected));
+});
 
 describe('explainRefusal', () => {
   it('names the last valid day of a ticket that ended at midnight', () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ScanResult } from '../../src/reader/scan-result';
 import { getTitle } from '../../src/reader/scan-result-view';
+import { parseRules } from '../../src/shared/admission/parsing';
 import { defaultRules } from '../../src/shared/admission/rules';
 
 it.each([
@@ -8,4 +9,12 @@ it.each([
   [{ tone: 'refused', reason: 'unknown-barcode' }, 'Refused'],
 ])('gives %j the title "%s"', (result, title) => {
   expect(getTitle(result as ScanResult, { rules: defaultRules, zone: 'main', now: 0 }, false)).toBe(title);
+});
+
+it.each([
+  [{ policy: 'limited', max: 10 }, 'Checked in'],
+  [{ policy: 'afterExit' }, 'Checked back in'],
+])('gives a second entry under %j the title "%s"', (main, title) => {
+  const context = { rules: parseRules({ zones: { main } }), zone: 'main', now: 0 };
+  expect(getTitle({ tone: 'admitted', returning: true } as ScanResult, context, false)).toBe(title);
 });
