@@ -102,7 +102,7 @@ public sealed class LobbyPageTests
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
         await marie.SaveScreenshotAsync("link-confirm");
         await marie
-            .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Rejoindre en tant que Marie Dupont" })
+            .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Rejoindre sous le nom Marie Dupont" })
             .ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
 
@@ -153,7 +153,7 @@ public sealed class LobbyPageTests
         clock.Advance(wait);
         await marie.Page.Clock.FastForwardAsync((long)wait.TotalMilliseconds);
         await Expect(marie.Page.Locator("#enter-button")).ToBeVisibleAsync();
-        await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Rejoindre en tant que Marie Dupont");
+        await Expect(marie.Page.Locator("#enter-button")).ToHaveTextAsync("Rejoindre sous le nom Marie Dupont");
         await marie.Page.Locator("#enter-button").ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
     }

@@ -68,3 +68,11 @@ describe('error messages', () => {
     expect(describeApiError('bad-request')).toBe('Server error: bad-request');
   });
 });
+
+describe('French texts', () => {
+  it('have no word before a name that a vowel would elide', () => {
+    const catalogue = readFileSync(join(import.meta.dirname, '../../../locales/fr.po'), 'utf8');
+    const elidable = /[ "](de|que|le|la) \{(name|surname|buyer|event|zone|type|scanner|server|process)\}/gi;
+    expect(catalogue.match(elidable)).toBeNull();
+  });
+});
