@@ -9,7 +9,8 @@ internal sealed class CodeService(
     TicketLookup tickets,
     MailServerProvider mailServer,
     ActionLimiter actions,
-    AuditTrail audit
+    AuditTrail audit,
+    TimeProvider time
 )
 {
     public static readonly Problem NoMailServer = new(
@@ -71,7 +72,7 @@ internal sealed class CodeService(
     }
 
     /// <summary>
-    /// Queues an email for every attendee whose ticket has not been sent to their current address. The operation is
+    /// Queues an email for every unexpired ticket that has not been sent to its current address. The operation is
     /// idempotent and continues if the caller disconnects.
     /// </summary>
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
@@ -89,11 +90,12 @@ internal sealed class CodeService(
                 await grains.EnsureCampaignIsEditableAsync(slug);
                 await actions.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(template, CancellationToken.None);
+                var now = time.GetUtcNow();
                 var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
                 return MailCountResponse.From(
                     await mails.RequestEmailsAsync(
                         slug,
-                        people,
+                        people.Where(holder => holder.ValidityEnd is null || holder.ValidityEnd > now),
                         request.RetryFailed ? [MailState.Failed] : [],
                         CancellationToken.None
                     )

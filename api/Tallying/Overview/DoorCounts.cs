@@ -3,13 +3,18 @@ namespace Actors.Api.Tallying;
 /// <summary>The check-outs from the main zone and the refused scans, of one day or of the whole event.</summary>
 internal sealed record DoorCounts(long Exits, long Refused)
 {
+    public static DoorCounts GetTotal(CampaignStatistics statistics)
+    {
+        var refusals = statistics.Scans.Where(count => QuarterCount.CountsAsRefused(count.Summary.Answer));
+        return new DoorCounts(statistics.Counters.Exits, refusals.Sum(count => count.Count));
+    }
+
     /// <returns>Null if the statistics no longer have all the intervals of the day.</returns>
     public static DoorCounts? Find(CampaignStatistics statistics, EntryRules rules, DateOnly? day)
     {
         if (day is not { } only)
         {
-            var refusals = statistics.Scans.Where(count => QuarterCount.CountsAsRefused(count.Summary.Answer));
-            return new DoorCounts(statistics.Counters.Exits, refusals.Sum(count => count.Count));
+            return GetTotal(statistics);
         }
 
         var period = ZoneDays.GetPeriod(rules, rules.Zones[0], only);

@@ -202,7 +202,13 @@ public sealed class AttendanceStore(Tables tables)
         var detailsByCertificate = details.ToDictionary(row => row.Certificate);
         return page.Select(line =>
             detailsByCertificate.TryGetValue(line.Id, out var found)
-                ? new AttendeeListItem(line, FindCompany(found.Metadata), found.IsEmailUndelivered, found.Booking)
+                ? new AttendeeListItem(
+                    line,
+                    FindCompany(found.Metadata),
+                    found.IsEmailUndelivered,
+                    found.Booking,
+                    found.ValidityEnd
+                )
                 : new AttendeeListItem(line, Company: null, IsEmailUndelivered: false)
         );
     }
@@ -371,7 +377,7 @@ public sealed class AttendanceStore(Tables tables)
         tables.ListAsync<DetailsRow>(
             $"""
             SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
-            EXISTS (
+            c.validity_end, EXISTS (
               SELECT 1 FROM tally_code_mail m
               WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
                 AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered
@@ -381,7 +387,13 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
-    private sealed record DetailsRow(Guid Certificate, string Metadata, string? Booking, bool IsEmailUndelivered);
+    private sealed record DetailsRow(
+        Guid Certificate,
+        string Metadata,
+        string? Booking,
+        DateTimeOffset? ValidityEnd,
+        bool IsEmailUndelivered
+    );
 
     private sealed record Totals(long People, long Came, long NoShows);
 

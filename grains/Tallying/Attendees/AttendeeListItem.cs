@@ -8,5 +8,6 @@ public sealed record AttendeeListItem(
     AttendeeLine Line,
     string? Company,
     bool IsEmailUndelivered,
-    string? Booking = null
+    string? Booking = null,
+    DateTimeOffset? ValidityEnd = null
 );

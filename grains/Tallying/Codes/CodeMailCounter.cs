@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying;
 
 /// <summary>Counts a campaign's tickets by the status of their email.</summary>
-public sealed class CodeMailCounter(Tables tables)
+public sealed class CodeMailCounter(Tables tables, TimeProvider time)
 {
     private const int NoAddress = -2;
     private const int Unsent = CodeMailStore.CancelledState;
@@ -24,6 +24,7 @@ public sealed class CodeMailCounter(Tables tables)
     /// <param name="rules">The rules, current or planned, that decide which tickets are outdated.</param>
     public async Task<CodeMailCounts> CountAsync(string campaign, EntryRules rules, CancellationToken cancellationToken)
     {
+        var now = time.GetUtcNow();
         var version = await tables.FindAsync<VersionRow>(
             """
             SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign) AS change,
@@ -35,6 +36,7 @@ public sealed class CodeMailCounter(Tables tables)
         if (
             _cache.TryGetValue(campaign, out var known)
             && known.Version == version
+            && now < known.NextExpiry
             && EntryRulesEditor.AreEqual(known.Rules, rules)
         )
         {
@@ -47,17 +49,22 @@ public sealed class CodeMailCounter(Tables tables)
             cancellationToken
         );
         var written = groups.Where(group => (MailState)group.State is MailState.Queued or MailState.Sent);
+        var expired = groups
+            .Where(group => group.State == Unsent && group.ValidityEnd <= now)
+            .Sum(group => group.Count);
         var counts = new CodeMailCounts(
             WithoutAddress: CountIn(NoAddress),
-            Unsent: CountIn(Unsent),
+            Unsent: CountIn(Unsent) - expired,
             Queued: CountIn(CodeMailStore.RequestedState) + CountIn((int)MailState.Queued),
             Sent: CountIn((int)MailState.Sent),
             Failed: CountIn((int)MailState.Failed)
         )
         {
+            Expired = expired,
             Outdated = SelectOutdated(written, rules).Sum(group => group.Count),
         };
-        _cache[campaign] = new(version, rules, counts);
+        var nextExpiry = groups.Where(group => group.ValidityEnd > now).Min(group => group.ValidityEnd);
+        _cache[campaign] = new(version, rules, counts, nextExpiry ?? DateTimeOffset.MaxValue);
         return counts;
 
         int CountIn(int state) => groups.Where(group => group.State == state).Sum(group => group.Count);
@@ -107,13 +114,26 @@ public sealed class CodeMailCounter(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state",
-            new { campaign, state },
+            $"""
+            SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state
+              AND (c.validity_end IS NULL OR c.validity_end > @now)
+            """,
+            new
+            {
+                campaign,
+                state,
+                now = ColumnTypes.ToTicks(time.GetUtcNow()),
+            },
             (AddressRow row) => Recipients.GetKey(row.GetAddress()),
             cancellationToken
         );
 
-    private sealed record CachedCounts(VersionRow? Version, EntryRules Rules, CodeMailCounts Counts);
+    private sealed record CachedCounts(
+        VersionRow? Version,
+        EntryRules Rules,
+        CodeMailCounts Counts,
+        DateTimeOffset NextExpiry
+    );
 
     private sealed record VersionRow(long? Change, long? Revision);
 

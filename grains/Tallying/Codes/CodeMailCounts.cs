@@ -4,7 +4,10 @@ namespace Actors.Tallying;
 /// <param name="Unsent">The number of tickets that have not been emailed to their current address yet.</param>
 public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
 {
-    public int People => WithoutAddress + Unsent + Queued + Sent + Failed;
+    public int People => WithoutAddress + Unsent + Queued + Sent + Failed + Expired;
+
+    /// <summary>The number of tickets that expired unsent. A mailing leaves them out.</summary>
+    public int Expired { get; init; }
 
     /// <summary>How many of the sent and queued tickets now have another time or place than their email.</summary>
     public int Outdated { get; init; }

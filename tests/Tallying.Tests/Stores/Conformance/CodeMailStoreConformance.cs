@@ -18,6 +18,21 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
     private HolderStore Holders => Storage.GetService<HolderStore>();
 
     [Fact]
+    public async Task CountAndPlan_AfterAnUnsentTicketExpires_LeaveItOut()
+    {
+        await SaveCertificateAsync("Anne", "anne@example.org", end: Storage.Clock.GetUtcNow().AddSeconds(1));
+        await SaveCertificateAsync("Marc", "marc@example.org");
+        Assert.Equal(2, (await Counter.CountAsync("expo", _june, Cancellation)).Unsent);
+        Assert.Equal(new(2, 2), (await Counter.PlanAsync("expo", _june, Cancellation)).Unsent);
+
+        Storage.Clock.Advance(TimeSpan.FromSeconds(1));
+
+        var counts = await Counter.CountAsync("expo", _june, Cancellation);
+        Assert.Equal((1, 1, 2), (counts.Unsent, counts.Expired, counts.People));
+        Assert.Equal(new(1, 1), (await Counter.PlanAsync("expo", _june, Cancellation)).Unsent);
+    }
+
+    [Fact]
     public async Task ListInState_SeparatesRequestedFromFailedEmails_AndTheTemplateKeepsItsLanguage()
     {
         await SaveCertificateAsync("Zoé", "zoe@example.org");
@@ -314,7 +329,8 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
         string email,
         Guid? id = null,
         bool revoked = false,
-        string? buyer = null
+        string? buyer = null,
+        DateTimeOffset? end = null
     )
     {
         var certificate = new CertificateInfo(
@@ -323,7 +339,7 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
             [new("name", name)],
             [new("email", email)],
             null,
-            null,
+            end,
             ++_lastCertificateVersion,
             revoked,
             "AC1:",
