@@ -71,9 +71,9 @@ internal sealed partial class EventMoveGrain(
                 await AdvanceAsync(intent.State.Command, cancellationToken);
                 ScheduleStep();
             }
-            else if (await this.GetReminder(ResumeReminder) is { } reminder)
+            else if (await this.GetReminder(ResumeReminder, cancellationToken) is { } reminder)
             {
-                await this.UnregisterReminder(reminder);
+                await this.UnregisterReminder(reminder, cancellationToken);
             }
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
