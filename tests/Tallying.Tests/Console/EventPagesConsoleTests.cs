@@ -98,6 +98,8 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
         page.ShouldShow("16–17 March 2037 · Corn Exchange");
 
         await using var list = await host.OpenPageAsync("/console/campaigns");
+        await list.FillAsync("Search", "Future fair");
+        await list.RefreshUntilAsync(() => list.ShowsText("Corn Exchange"));
         list.ShouldHaveRow("Future fair", "Corn Exchange", "16–17 March 2037", "Upcoming");
     }
 
