@@ -73,6 +73,6 @@ internal sealed record ConfiguredTicketType(
     string? Name,
     string? Colour,
     DateTime[][]? Windows,
-    string? Policy,
-    int? Max
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Policy = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Max = null
 );
