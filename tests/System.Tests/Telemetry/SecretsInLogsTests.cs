@@ -33,6 +33,9 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         [
             "slug",
             "accountId",
+            "bookingId",
+            "extensionId",
+            "importId",
             "eventId",
             "fileId",
             "job",
@@ -77,6 +80,10 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "/api/schedules/{id}/run",
             "/api/schedules/{id}/runs/{runId}",
             // These IDs are public.
+            "/api/campaigns/{slug}/messages/{id}",
+            "/api/campaigns/{slug}/messages/{id}/failures",
+            "/api/campaigns/{slug}/messages/{id}/resume",
+            "/api/campaigns/{slug}/messages/{id}/stop",
             "/api/sessions/{id}",
             "/api/tokens/{id}",
             "/api/users/{id}/tokens",

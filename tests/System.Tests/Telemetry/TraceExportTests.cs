@@ -32,9 +32,14 @@ public sealed class TraceExportTests
             .Range(0, RequestSampler.MaxChildSpans + 20)
             .Select(_ => new { id = Guid.NewGuid(), data = new { name = "Lovelace" } })
             .ToList();
-        (
-            await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates/batch", people, Cancellation)
-        ).EnsureSuccessStatusCode();
+
+        // New tickets are inserted together. Saving them again calls each one's grain, which exceeds the span limit.
+        for (var round = 0; round < 2; round++)
+        {
+            (
+                await client.PostAsJsonAsync("/api/campaigns/secret-party/certificates/batch", people, Cancellation)
+            ).EnsureSuccessStatusCode();
+        }
 
         await Task.WhenAll(
             people
