@@ -13,6 +13,9 @@ public static class TallyingGrainKeys
     public static IEventMoveGrain GetEventMoveGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEventMoveGrain>(GrainId.Create("eventmove", "campaign:" + slug));
 
+    public static IShopGrain GetShopGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<IShopGrain>(GrainId.Create("shop", "campaign:" + slug));
+
     public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
 

@@ -54,6 +54,8 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<CounterCache>();
+        services.AddSingleton<ShopScanSender>();
+        services.AddSingleton<ShopScanReceiver>();
         services.AddTransient<ReaderGossip>();
         services.AddTransient<PageFeed>();
         services.AddHostedService<AttendanceIndexer>();
@@ -103,6 +105,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<TicketUsageStore>()
             .AddSingleton<TicketDeleter>()
             .AddSingleton<TicketUndoer>()
+            .AddSingleton<ShopOverviewStore>()
             .AddSingleton<DataGenerationStore>()
             .AddSingleton<DataGenerations>()
             .AddSingleton<AttendeeRecordStore>()

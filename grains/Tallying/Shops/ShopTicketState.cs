@@ -1,0 +1,18 @@
+namespace Actors.Tallying;
+
+/// <summary>Whether a shop's ticket may enter. Every state can change back. The values are stored.</summary>
+public enum ShopTicketState
+{
+    Valid = 0,
+
+    /// <summary>The order awaits payment or approval.</summary>
+    Unpaid = 1,
+
+    /// <summary>The order was not paid in time.</summary>
+    Expired = 2,
+    Cancelled = 3,
+    Blocked = 4,
+
+    /// <summary>The list does not admit its product or date. An adapter never returns this.</summary>
+    NotOnList = 5,
+}
