@@ -16,6 +16,9 @@ public static class TallyingGrainKeys
     public static IShopGrain GetShopGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IShopGrain>(GrainId.Create("shop", "campaign:" + slug));
 
+    public static ISignUpGrain GetSignUpGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrain<ISignUpGrain>(GrainId.Create("signup", "campaign:" + slug));
+
     public static IEntryRulesGrain GetEntryRulesGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IEntryRulesGrain>(GrainId.Create("entryrules", "campaign:" + slug));
 

@@ -112,6 +112,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CertificateEraser>()
             .AddSingleton<AttendeeErasures>()
             .AddSingleton<IPersonalDataHandler, AttendeeDataHandler>()
+            .AddSingleton<SignUpStore>()
             .AddSingleton<BookingStore>()
             .AddSingleton<BookingWriter>()
             .AddSingleton<BuyerDataHandler>()

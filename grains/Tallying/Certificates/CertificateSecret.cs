@@ -58,6 +58,10 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
         return Base64Url.EncodeToString(hash.AsSpan(0, ImportHashBytes));
     }
 
+    /// <summary>Returns the 22-character hash of a sign-up's link, mailbox or caller.</summary>
+    public string HashForSignUp(string value) =>
+        Base64Url.EncodeToString(_hasher.Hash($"sign-up:{value}").AsSpan(0, AccessKeyBytes));
+
     /// <summary>Returns the base64url signature of a statement that an event is in the scan log.</summary>
     public string SignReceipt(string statement)
     {

@@ -1,0 +1,47 @@
+namespace Actors.Tallying;
+
+/// <summary>
+/// Owns an event's places: its sign-up settings, holds, waiting list and offers. The key is the campaign's slug. The
+/// caller checks that the campaign exists, and verifies secret links.
+/// </summary>
+[Alias("actors.tallying.sign-up")]
+public interface ISignUpGrain : IGrainWithStringKey
+{
+    /// <summary>Saves the settings. A higher limit serves the waiting list, and a lower one cancels nothing.</summary>
+    /// <param name="site">The base URL of the organiser's request, for links in emails if Public:Url is not set.</param>
+    [Alias("save-settings"), Idempotent]
+    Task<SaveSignUpStatus> SaveSettingsAsync(SignUpSettings settings, string site);
+
+    /// <summary>Returns the places as they would be with other settings, including the resulting offers.</summary>
+    [Alias("preview"), Idempotent]
+    Task<SignUpPlaces> PreviewAsync(SignUpSettings settings);
+
+    /// <summary>Returns the places from memory, for the public. Changes by staff can take five seconds to show.</summary>
+    [Alias("get-places"), Idempotent]
+    Task<SignUpPlaces> GetPlacesAsync();
+
+    /// <summary>Does everything that is due, as the grain does each minute, and returns the exact places.</summary>
+    [Alias("refresh"), Idempotent]
+    Task<SignUpPlaces> RefreshAsync();
+
+    /// <summary>Stores an unconfirmed sign-up, holds its places if it can, and requests the email.</summary>
+    [Alias("submit"), Idempotent]
+    Task<SubmitSignUpStatus> SubmitAsync(SubmitSignUp command);
+
+    /// <summary>Confirms a sign-up's address, or accepts its offer.</summary>
+    [Alias("confirm"), Idempotent]
+    Task<ConfirmSignUpStatus> ConfirmAsync(Guid id);
+
+    /// <summary>Deletes a sign-up that has no tickets: drops a hold, leaves the list or declines an offer.</summary>
+    /// <returns>False if it has tickets, and therefore stays.</returns>
+    [Alias("withdraw"), Idempotent]
+    Task<bool> WithdrawAsync(Guid id);
+
+    /// <summary>Revokes one ticket for its attendee, and offers the place to the waiting list.</summary>
+    [Alias("cancel-ticket"), Idempotent]
+    Task<CancelTicketStatus> CancelTicketAsync(Guid certificate);
+
+    /// <summary>Emails an address its tickets again, if it has any. The caller does not learn whether it has.</summary>
+    [Alias("resend-tickets"), Idempotent]
+    Task ResendTicketsAsync(string email, string? language);
+}

@@ -1,0 +1,15 @@
+namespace Actors.Tallying;
+
+/// <summary>Whether an event accepts sign-ups.</summary>
+[GenerateSerializer, Alias("actors.tallying.sign-up-phase")]
+public enum SignUpPhase
+{
+    /// <summary>The page is off, or the event is archived, anonymised or deleted.</summary>
+    Unpublished,
+    NotYetOpen,
+    Open,
+
+    /// <summary>The closing time has passed, or all offered types were deleted. Offers continue.</summary>
+    Closed,
+    EventOver,
+}

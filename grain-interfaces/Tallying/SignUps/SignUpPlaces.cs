@@ -1,0 +1,13 @@
+namespace Actors.Tallying;
+
+/// <summary>How an event's places are used.</summary>
+/// <param name="Types">The offered ticket types that still exist, in the order of the settings.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.sign-up-places")]
+public sealed record SignUpPlaces(SignUpPhase Phase, PlaceCount Total, ImmutableArray<PlaceCount> Types);
+
+/// <summary>The places of an event or of a ticket type. All numbers count places, not sign-ups.</summary>
+/// <param name="Type">The ID of the ticket type, or null for the whole event.</param>
+/// <param name="Tickets">The unrevoked tickets from all sources.</param>
+/// <param name="Free">What a newcomer can get, or null if there is no limit.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.place-count")]
+public sealed record PlaceCount(string? Type, int? Limit, int Tickets, int Held, int Offered, int Waiting, int? Free);

@@ -1,0 +1,17 @@
+namespace Actors.Tallying;
+
+/// <summary>An event whose sign-up settings have been saved.</summary>
+/// <param name="Site">The base URL of links in emails, unless Public:Url is set.</param>
+/// <param name="IsActive">False if the event is archived, anonymised or deleted.</param>
+/// <param name="Details">Its dates, place and description, or null if none were saved.</param>
+public sealed record SignUpEvent(
+    string Slug,
+    string Name,
+    SignUpSettings Settings,
+    string Site,
+    bool IsActive,
+    EventDetails? Details
+)
+{
+    public bool IsPublic => IsActive && Settings.IsPublished;
+}
