@@ -64,7 +64,7 @@ public sealed class MailLayout(OrganisationProvider organisations)
     public OutgoingMail Apply(OutgoingMail mail) =>
         mail.Html?.Contains("<html", StringComparison.OrdinalIgnoreCase) == true
             ? mail
-            : Frame(mail, banner: null, organisations.Logo);
+            : Frame(mail, mail.Banner, organisations.Logo, mail.DefaultPrivacyUrl);
 
     /// <summary>Frames an email whose HTML is a fragment or missing.</summary>
     /// <param name="banner">HTML to show in white on the organisation's colour above the content, or null.</param>

@@ -12,7 +12,7 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
     {
         foreach (var row in Prepare(mail))
         {
-            await store.EnqueueAsync(row.Id, row.Payload, time.GetUtcNow(), cancellationToken);
+            await store.EnqueueAsync(row.Id, row.Payload, time.GetUtcNow(), mail.ExpiresAt, cancellationToken);
         }
 
         signals.Publish(SignalName);

@@ -127,6 +127,11 @@ internal sealed partial class MailSender(
     )
     {
         var job = JsonSerializer.Deserialize<MailPayload>(mail.Payload)!;
+        if (job.Mail.ExpiresAt <= time.GetUtcNow())
+        {
+            return Task.FromResult(new SmtpResult(SmtpVerdict.Refused, "The email expired before it could be sent."));
+        }
+
         var from = job.Mail.From ?? MailAddresses.Parse(options.From!);
         return session.SendAsync(
             MailMessages.Create(layout?.Apply(job.Mail) ?? job.Mail, layout?.NameSender(from) ?? from, job.QueuedAt),

@@ -15,16 +15,26 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// </summary>
     private const int TombstoneState = 4;
 
+    /// <summary>Queues an email that does not expire.</summary>
+    public ValueTask<bool> EnqueueAsync(
+        string id,
+        byte[] payload,
+        DateTimeOffset dueAt,
+        CancellationToken cancellationToken
+    ) => EnqueueAsync(id, payload, dueAt, expiresAt: null, cancellationToken);
+
     /// <summary>Queues an email. Returns false if a row with this id exists, in any state, or was erased.</summary>
     public virtual async ValueTask<bool> EnqueueAsync(
         string id,
         byte[] payload,
         DateTimeOffset dueAt,
+        DateTimeOffset? expiresAt,
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
             """
-            INSERT INTO mail (id, state, tries, next_attempt_at, payload) SELECT @id, 1, 0, @dueAt, @payload
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload, expires_at)
+            SELECT @id, 1, 0, @dueAt, @payload, CAST(@expiresAt AS bigint)
             WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id = @tombstone)
             ON CONFLICT (id) DO NOTHING
             """,
@@ -33,6 +43,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
                 id,
                 payload,
                 dueAt,
+                expiresAt,
                 tombstone = GetTombstoneId(id),
             },
             cancellationToken
@@ -40,7 +51,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
 
     /// <summary>
     /// Reserves a batch of due emails for sending, earliest first, and increments their attempt counts. If an email is
-    /// not marked as sent or failed by <paramref name="until"/>, it becomes due again.
+    /// not marked as sent or failed by <paramref name="until"/>, it becomes due again. Emails that expire go first.
     /// </summary>
     /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
@@ -52,7 +63,14 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     {
         const string Due = "state = 1 AND next_attempt_at <= @now";
         var ids = await tables.ListAsync<string>(
-            $"SELECT id FROM mail WHERE {Due} ORDER BY next_attempt_at, id LIMIT @limit",
+            $"""
+            SELECT id FROM (
+              SELECT * FROM (SELECT 0 AS lane, expires_at AS turn, id FROM mail
+                WHERE {Due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT @limit) AS expiring
+              UNION ALL SELECT * FROM (SELECT 1 AS lane, next_attempt_at AS turn, id FROM mail
+                WHERE {Due} AND expires_at IS NULL ORDER BY next_attempt_at, id LIMIT @limit) AS lasting) AS due
+            ORDER BY lane, turn, id LIMIT @limit
+            """,
             new { now, limit },
             cancellationToken
         );
@@ -157,6 +175,18 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
               SELECT id FROM mail WHERE state = 1 AND next_attempt_at < @before LIMIT @limit)
             """,
             new { before, limit },
+            cancellationToken
+        );
+
+    /// <summary>Deletes up to <paramref name="limit"/> expired emails, whether or not they were sent.</summary>
+    /// <returns>The number of rows deleted.</returns>
+    public ValueTask<int> DeleteExpiredAsync(DateTimeOffset now, int limit, CancellationToken cancellationToken) =>
+        tables.WriteAsync(
+            $"""
+            DELETE FROM mail WHERE id IN (
+              SELECT id FROM mail WHERE state < {TombstoneState} AND expires_at < @now LIMIT @limit)
+            """,
+            new { now, limit },
             cancellationToken
         );
 

@@ -18,6 +18,18 @@ public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, strin
     /// <summary>The code of the language in which the email is written, or null for the default language.</summary>
     public string? Language { get; init; }
 
+    /// <summary>HTML that the layout shows on the organisation's colour above the content, or null.</summary>
+    public string? Banner { get; init; }
+
+    /// <summary>The privacy link that the layout shows if the organisation has set none, or null.</summary>
+    public string? DefaultPrivacyUrl { get; init; }
+
+    /// <summary>
+    /// When the email becomes useless, or null. Until then it is sent ahead of other email. Afterwards it is not sent,
+    /// and its recipient is deleted from the queue.
+    /// </summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+
     public MailCalendar? Calendar { get; init; }
 
     public ImmutableArray<MailAttachment> Attachments { get; init; } = [];

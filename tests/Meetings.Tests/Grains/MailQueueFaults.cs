@@ -19,11 +19,12 @@ internal sealed class MailQueueFaults
             string id,
             byte[] payload,
             DateTimeOffset dueAt,
+            DateTimeOffset? expiresAt,
             CancellationToken cancellationToken
         )
         {
             ThrowIf(faults.ShouldFailEnqueue);
-            var isNew = await base.EnqueueAsync(id, payload, dueAt, cancellationToken);
+            var isNew = await base.EnqueueAsync(id, payload, dueAt, expiresAt, cancellationToken);
             ThrowIf(faults.ShouldFailAfterStoring);
             return isNew;
         }

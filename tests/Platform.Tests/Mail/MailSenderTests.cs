@@ -196,6 +196,18 @@ public sealed class MailSenderTests : IDisposable
     }
 
     [Fact]
+    public async Task Send_AfterTheMailExpired_FailsInstead()
+    {
+        await using var server = await MailServer.StartAsync(_caCertificatePath);
+        await QueueAsync(CreatePlainMail("m1", "a@example.org") with { ExpiresAt = _time.GetUtcNow().AddHours(1) });
+        _time.Advance(TimeSpan.FromHours(1));
+
+        await SendDueMailsAsync(CreateOptions(server));
+
+        Assert.Equal(MailState.Failed, (await ReadQueuedMailAsync("m1", "a@example.org")).State);
+    }
+
+    [Fact]
     public async Task Enqueue_SmtpInjectionInAddress_IsRejected() =>
         await Assert.ThrowsAsync<ArgumentException>(() => QueueAsync(CreatePlainMail("m1", "a@example.org>\r\nDATA")));
 

@@ -17,6 +17,10 @@ internal sealed class SharedDataCleanUp(
                 () => ApplyAsync(SharedRetention.Mail, DeleteFinishedMailAsync),
                 () => ApplyAsync(SharedRetention.UnsentMail, DeleteUnsentMailAsync),
                 () => ApplyAsync(SharedRetention.InactiveTokens, tokens.AnonymizeInactiveAsync),
+                () =>
+                    Tables.DeleteInBatchesAsync(limit =>
+                        mails.DeleteExpiredAsync(Time.GetUtcNow(), limit, cancellationToken)
+                    ),
                 () => tokens.DeleteExpiredNoncesAsync(cancellationToken),
             ],
             cancellationToken

@@ -37,6 +37,21 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task ExpiringMail_OvertakesOlderMail_AndIsDeletedOnceExpired()
+    {
+        await Store.EnqueueAsync("mailing", [1], Now.AddHours(-1), Cancellation);
+        await Store.EnqueueAsync("offer", [1], Now.AddMinutes(-1), Now.AddDays(1), Cancellation);
+        await Store.EnqueueAsync("hold", [1], Now, Now.AddMinutes(15), Cancellation);
+
+        var claimed = await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 2, Cancellation);
+        await Store.MarkSentAsync("hold", Cancellation);
+
+        Assert.Equal(["hold", "offer"], claimed.Select(mail => mail.Id));
+        Assert.Equal(1, await Store.DeleteExpiredAsync(Now.AddHours(1), 10, Cancellation));
+        Assert.Null(await Store.ReadAsync("hold", Cancellation));
+    }
+
+    [Fact]
     public async Task MarkSent_ClaimedMail_CannotBeFailedOrQueuedAgain()
     {
         await Store.EnqueueAsync("a", [1], Now, Cancellation);
