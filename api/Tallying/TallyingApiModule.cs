@@ -134,6 +134,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapUndo();
         app.MapBadges();
         app.MapCodes();
+        app.MapMailboxQuota();
         app.MapAttendeeMessages();
         app.MapTickets();
         app.MapTicketFiles();

@@ -36,6 +36,7 @@ internal sealed class CodeMailer(
             return;
         }
 
+        await sender.AddMissingTemplatesAsync(cancellationToken);
         var requested = await mails.ListRequestedAsync(BatchSize, cancellationToken);
         var contexts = new Dictionary<string, TicketContext>();
         foreach (var mail in requested)

@@ -18,6 +18,22 @@ internal static class DefaultCodeMail
             TicketPlaceholders.Event
         );
 
+    public static CodeMailTemplate Create(string campaign, string site, Language language) =>
+        new(campaign, GetSubject(language), GetText(language), site, language.Code);
+
+    /// <summary>Puts a template into an attendee's language, as far as staff have not reworded it.</summary>
+    public static CodeMailTemplate Translate(CodeMailTemplate template, Language language)
+    {
+        var hasDefaultSubject = OfferedLanguages.Any(other => template.Subject == GetSubject(other));
+        var hasDefaultText = OfferedLanguages.Any(other => template.Text == GetText(other));
+        return template with
+        {
+            Subject = hasDefaultSubject ? GetSubject(language) : template.Subject,
+            Text = hasDefaultText ? GetText(language) : template.Text,
+            Language = language.Code,
+        };
+    }
+
     /// <summary>Adapts a template to an email with several tickets, as far as staff have not reworded it.</summary>
     public static CodeMailTemplate ToPlural(CodeMailTemplate template, Language language)
     {

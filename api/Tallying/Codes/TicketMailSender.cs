@@ -4,18 +4,40 @@ namespace Actors.Api.Tallying;
 internal sealed class TicketMailSender(
     MailQueue queue,
     CodeMailQueueStore store,
+    CodeMailStore mails,
+    SignUpStore signUps,
     TicketMail ticketMail,
+    OrganisationProvider organisations,
     PublicOptions publicOptions
 )
 {
-    public Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
+    /// <summary>Gives the default wording to the campaigns that need one for an awaited email.</summary>
+    public async Task AddMissingTemplatesAsync(CancellationToken cancellationToken)
     {
+        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+        foreach (var campaign in await store.ListWithoutTemplateAsync(cancellationToken))
+        {
+            await mails.AddTemplateAsync(DefaultCodeMail.Create(campaign, site: "", language), cancellationToken);
+        }
+    }
+
+    public async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
+    {
+        var site = requested.Template.GetSite(publicOptions);
+        if (site.Length == 0)
+        {
+            site = (await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken))?.Site ?? "";
+        }
+
         var holders = requested.Tickets.Select(ticket => ticket.Holder);
-        var bundle = TicketBundle.Create(context, holders, requested.Template.GetSite(publicOptions)) with
+        var bundle = TicketBundle.Create(context, holders, site) with
         {
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
-        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", requested.Template, bundle);
-        return store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
+        var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
+            ? DefaultCodeMail.Translate(requested.Template, language)
+            : requested.Template;
+        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle);
+        await store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
 }

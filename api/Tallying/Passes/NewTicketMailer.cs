@@ -32,13 +32,7 @@ internal sealed class NewTicketMailer(
         if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null)
         {
             var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
-            var template = new CodeMailTemplate(
-                slug,
-                DefaultCodeMail.GetSubject(language),
-                DefaultCodeMail.GetText(language),
-                caller.BaseUrl,
-                language.Code
-            );
+            var template = DefaultCodeMail.Create(slug, caller.BaseUrl, language);
             await mails.SaveTemplateAsync(template, CancellationToken.None);
         }
     }

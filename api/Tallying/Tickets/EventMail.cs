@@ -1,4 +1,3 @@
-using System.Net;
 using Actors.Api.Branding;
 
 namespace Actors.Api.Tallying;
@@ -30,11 +29,10 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
         }
 
         var text = TicketPlaceholders.Fill(template.Text, ticket, address, organisation.Name, language);
-        var contact = organisation.ContactEmail;
         return new OutgoingMail(id, [bundle.Recipient], subject, text)
         {
             Language = language.Code,
-            ReplyTo = contact is not null && MailAddresses.IsValid(contact) ? MailAddresses.Parse(contact) : null,
+            ReplyTo = EventMailParts.FindReplyAddress(organisation),
         };
     }
 
@@ -42,16 +40,9 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     public OutgoingMail Frame(OutgoingMail mail, string kind, TicketBundle bundle, Language language)
     {
         var ticket = bundle.Summarise();
-        string[] facts = [ticket.FormatDates(language), ticket.Place];
-        var banner = $"""
-            <div>{Encode(kind)}</div>
-            <h1 style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{Encode(ticket.EventName)}</h1>
-            <div>{Encode(string.Join(" · ", facts.Where(fact => fact.Length > 0)))}</div>
-            """;
+        var banner = EventMailParts.RenderBanner(kind, ticket.EventName, ticket.FormatDates(language), ticket.Place);
         return layout.Frame(mail, banner, GetSmallLogo(), ticket.Links.Privacy);
     }
-
-    private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
     /// <summary>
     /// Returns the logo at twice the size at which it is shown, because each queued ticket holds a copy. The layout

@@ -65,6 +65,38 @@ public sealed class HolderStore(Tables tables)
         }
     }
 
+    /// <summary>Returns the tickets that may be sent to an address, as many as fit in one email.</summary>
+    /// <remarks>It reads only the certificates that the attendee list's index suggests or does not have yet.</remarks>
+    internal async Task<ImmutableArray<Holder>> ListByRecipientAsync(
+        string campaign,
+        string address,
+        CancellationToken cancellationToken
+    )
+    {
+        var typed = address.Trim().ToLowerInvariant();
+        return await tables.ListAsync(
+            $"""
+            SELECT {Columns} FROM tally_certificate c WHERE c.certificate IN (
+              SELECT a.certificate FROM tally_attendee a
+              WHERE a.campaign = @campaign AND replace(a.search_key, @searchKey, '') <> a.search_key
+              UNION ALL SELECT n.certificate FROM tally_certificate n WHERE n.campaign = @campaign
+                AND n.change > coalesce((SELECT k.change FROM tally_attendee_cursor k WHERE k.campaign = @campaign), 0))
+            AND {CanBeIssuedSql} AND (replace(lower(c.metadata), lower(@entry), '') <> lower(c.metadata)
+              OR (lower(c.buyer_email) = @typed AND NOT {OutboxSql.HasOwnAddress}))
+            LIMIT {Recipients.MaxTicketsPerEmail}
+            """,
+            new
+            {
+                campaign,
+                typed,
+                searchKey = NameKey.From(typed),
+                entry = OutboxSql.ToEntry(typed),
+            },
+            (HolderRow row) => row.ToHolder(),
+            cancellationToken
+        );
+    }
+
     /// <summary>Returns whether a certificate belonged to an attendee whose ticket has since been transferred.</summary>
     public ValueTask<bool> IsTransferredAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(

@@ -11,6 +11,9 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
     /// </summary>
     public const int MaxQueued = 2_000;
 
+    /// <summary>Written as in the partial index, which SQLite would otherwise not use.</summary>
+    private const string IsAwaitedSql = "m.is_awaited = TRUE";
+
     private string LockSql => tables.AdvisoryLockSql(AdvisoryLockId);
 
     /// <summary>Returns whether any email is in the mail queue, or still has to enter it.</summary>
@@ -19,6 +22,18 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
             $"""
             SELECT EXISTS (SELECT 1 FROM tally_code_mail WHERE state = 1)
               OR EXISTS (SELECT 1 FROM {MailWithCertificateSql} WHERE {RequestedCondition})
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns the campaigns in which an attendee awaits a ticket before staff have worded any email.</summary>
+    /// <remarks>The concatenation keeps SQLite from reading a whole mailing in the order of campaigns.</remarks>
+    public ValueTask<ImmutableArray<string>> ListWithoutTemplateAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            $"""
+            SELECT DISTINCT m.campaign || '' AS campaign FROM tally_code_mail m WHERE m.state = 0 AND {IsAwaitedSql}
+              AND NOT EXISTS (SELECT 1 FROM tally_letter l WHERE l.campaign = m.campaign)
             """,
             parameters: null,
             cancellationToken
@@ -38,26 +53,34 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
             new { maxUnattempted },
             cancellationToken
         );
+        var awaited = await tables.ListAsync<RecipientRow>(
+            $"""
+            SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
+            WHERE {IsAwaitedSql} AND {RequestedCondition} LIMIT @limit
+            """,
+            new { limit = Math.Max(0, room) },
+            cancellationToken
+        );
         var next = await tables.ListAsync<RecipientRow>(
             $"""
             SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
             WHERE {RequestedCondition} AND EXISTS (SELECT 1 FROM tally_letter l WHERE l.campaign = m.campaign)
             ORDER BY m.campaign, m.recipient LIMIT @limit
             """,
-            new { limit = Math.Max(0, room) },
+            new { limit = Math.Max(0, room - awaited.Length) },
             cancellationToken
         );
         List<RequestedMail> requested = [];
-        foreach (var recipient in next.Distinct())
+        foreach (var recipient in awaited.Concat(next).Distinct())
         {
             var tickets = await tables.ListAsync(
                 $"""
-                SELECT {HolderStore.Columns}, m.sent_times FROM {MailWithCertificateSql}
+                SELECT {HolderStore.Columns}, m.sent_times, m.language FROM {MailWithCertificateSql}
                 WHERE m.campaign = @Campaign AND m.recipient = @Recipient AND {RequestedCondition}
                 LIMIT {Recipients.MaxTicketsPerEmail}
                 """,
                 recipient,
-                (RequestedRow row) => new RequestedTicket(row.ToHolder(), row.SentTimes),
+                (RequestedRow row) => new RequestedTicket(row.ToHolder(), row.SentTimes, row.Language),
                 cancellationToken
             );
             if (
@@ -184,5 +207,5 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
 
     private sealed record RecipientRow(string Campaign, string Recipient);
 
-    private sealed record RequestedRow(string? SentTimes) : HolderRow;
+    private sealed record RequestedRow(string? SentTimes, string? Language) : HolderRow;
 }

@@ -64,15 +64,28 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// <param name="statesToResend">
     /// Also emails the attendees whose previous email is in one of these states, such as failed.
     /// </param>
-    public async Task<MailingSize> RequestEmailsAsync(
+    public Task<MailingSize> RequestEmailsAsync(
         string campaign,
         IEnumerable<Holder> people,
         MailState[] statesToResend,
         CancellationToken cancellationToken
+    ) => RequestEmailsAsync(campaign, people, statesToResend, attendeeLanguage: null, cancellationToken);
+
+    /// <param name="attendeeLanguage">
+    /// The language of an attendee who asked for the email, or null if staff did. An attendee's email overtakes
+    /// mailings, needs no template, and is not cancelled with a mailing.
+    /// </param>
+    internal async Task<MailingSize> RequestEmailsAsync(
+        string campaign,
+        IEnumerable<Holder> people,
+        MailState[] statesToResend,
+        string? attendeeLanguage,
+        CancellationToken cancellationToken
     )
     {
         const string Types =
-            "certificate uuid, recipient text, name_key text, address text, entry text, state smallint, error text";
+            "certificate uuid, recipient text, name_key text, address text, entry text, state smallint, error text, "
+            + "language text, is_awaited boolean";
         var rowSource = tables.JsonRowsSql("@rows", Types);
         var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(CancelledState));
         var replaced = $"""
@@ -83,7 +96,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         return await RequestInBatchesAsync(
             campaign,
             Recipients.Batch(
-                people.Where(holder => holder.CanBeIssued && holder.Recipient.Length > 0).Select(ToRow),
+                people
+                    .Where(holder => holder.CanBeIssued && holder.Recipient.Length > 0)
+                    .Select(holder => ToRow(holder, attendeeLanguage)),
                 row => row.Recipient
             ),
             $"""
@@ -93,8 +108,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             WHERE EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
             ON CONFLICT (certificate) DO UPDATE SET mail = '', recipient = excluded.recipient,
               name_key = excluded.name_key, address = excluded.address, entry = excluded.entry, state = excluded.state,
-              error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END
-            WHERE m.entry <> excluded.entry OR m.state IN ({resendStates})
+              error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END,
+              language = coalesce(excluded.language, m.language), is_awaited = excluded.is_awaited
+            WHERE m.entry <> excluded.entry OR m.state IN ({resendStates}) OR (excluded.is_awaited AND m.state = 0)
             """,
             cancellationToken
         );
@@ -113,8 +129,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Recipients.Batch(tickets, ticket => ticket.Recipient),
             $"""
             {RecallSql($"(SELECT item.mail FROM {rowSource})")}
-            UPDATE tally_code_mail AS m SET state = {RequestedState}, mail = '', error = NULL FROM {rowSource}
-            WHERE m.certificate = item.certificate AND m.mail = item.mail
+            UPDATE tally_code_mail AS m SET state = {RequestedState}, mail = '', error = NULL, is_awaited = FALSE
+            FROM {rowSource} WHERE m.certificate = item.certificate AND m.mail = item.mail
             """,
             cancellationToken
         );
@@ -127,7 +143,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var waiting = await tables.ListAsync(
             """
             SELECT certificate FROM tally_code_mail
-            WHERE campaign = @campaign AND state IN (0, 1) ORDER BY state DESC, recipient
+            WHERE campaign = @campaign AND state IN (0, 1) AND NOT is_awaited ORDER BY state DESC, recipient
             """,
             new { campaign },
             (Guid certificate) => new { certificate },
@@ -297,7 +313,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static NewRow ToRow(Holder holder)
+    private static NewRow ToRow(Holder holder, string? attendeeLanguage)
     {
         var recipient = Recipients.GetKey(holder.Recipient);
         var isValid = recipient.Length > 0;
@@ -308,7 +324,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Address: isValid ? holder.Recipient : ColumnText.Truncate(holder.Recipient),
             OutboxSql.ToEntry(holder.Recipient),
             State: isValid ? RequestedState : (int)MailState.Failed,
-            Error: isValid ? null : CodeMail.InvalidAddressError
+            Error: isValid ? null : CodeMail.InvalidAddressError,
+            attendeeLanguage,
+            IsAwaited: attendeeLanguage is not null
         );
     }
 
@@ -319,7 +337,9 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         string Address,
         string Entry,
         int State,
-        string? Error
+        string? Error,
+        string? Language,
+        bool IsAwaited
     );
 
     private sealed record MailRow : HolderRow

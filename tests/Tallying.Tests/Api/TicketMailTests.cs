@@ -45,6 +45,33 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task SignUp_InFrench_SendsAConfirmationWithoutTypedTextAndThenTheTicket()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        var grain = shared.Api.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(campaign.Slug);
+        await grain.SaveSettingsAsync(new(IsPublished: true), "https://town.example");
+        var form = new SubmitSignUp(Guid.NewGuid(), "Buy pills", "lea@example.org", null, 1, [], "caller", "fr");
+
+        await grain.SubmitAsync(form);
+
+        var confirmation = await shared.Smtp.WaitForNextMailAsync();
+        Assert.StartsWith("Confirmez", (string?)confirmation["subject"], StringComparison.Ordinal);
+        Assert.DoesNotContain(form.Name, confirmation.ToJsonString(), StringComparison.Ordinal);
+        var lines = ((string)confirmation["text"]!).Split('\n', StringSplitOptions.TrimEntries);
+        var reset = new Uri(lines.Single(line => line.Contains("/emails?", StringComparison.Ordinal)));
+        Assert.Equal("town.example", reset.Host);
+        await campaign.AnonymousClient.GetStringAsync(reset.PathAndQuery.ToUri(), Cancellation);
+        using var pressed = await campaign.AnonymousClient.PostAsync(reset.PathAndQuery.ToUri(), null, Cancellation);
+        Assert.Equal(HttpStatusCode.OK, pressed.StatusCode);
+
+        await grain.ConfirmAsync(form.Id);
+
+        var ticket = await shared.Smtp.WaitForNextMailAsync();
+        Assert.Contains("billet", (string?)ticket["subject"], StringComparison.Ordinal);
+        Assert.Contains("https://town.example/ticket/", (string?)ticket["text"], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Mailing_WithUnusualAddresses_DeliversTheValidOnesAndReportsTheRest()
     {
         string[] deliverable =

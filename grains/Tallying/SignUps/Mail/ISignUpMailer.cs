@@ -2,14 +2,11 @@ namespace Actors.Tallying;
 
 /// <summary>Queues the emails of sign-up, ahead of mailings. Every method is durable and idempotent.</summary>
 /// <remarks>
-/// A path starts with a slash, and is appended to the configured public address. An email that a stranger can cause is
-/// dropped silently if its mailbox has had too many.
+/// A path is appended to Public:Url, or else to the address at which staff published the page, and never to a host
+/// that a visitor sent. An email that a stranger can cause is dropped silently if its mailbox has had too many.
 /// </remarks>
 public interface ISignUpMailer
 {
-    /// <summary>Whether a mail server and the public address are set. Sign-up cannot work without them.</summary>
-    bool CanSend { get; }
-
     /// <summary>Asks to confirm the address, once for each sign-up and deadline.</summary>
     Task SendConfirmationAsync(
         SignUpRecipient recipient,

@@ -19,6 +19,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_walk_in", Blanked, "The name of the scanner that added a walk-in"),
             new("tally_reader_list", Blanked, "Names of scanners and gates"),
             new("tally_speed_warning", NotPlanted, "A scanner's name, only after a flood of scans"),
+            new("tally_mailbox_quota", Pseudonymous, "Hashes of the addresses that a form wrote to, for one day"),
             new("tally_barcode", Pseudonymous, "Keyed hashes of barcodes"),
             new(
                 "tally_import_journal",

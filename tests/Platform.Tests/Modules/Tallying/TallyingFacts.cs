@@ -161,6 +161,8 @@ internal sealed class TallyingFacts : ModuleFacts
             anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pkpass
+            anyone                    GET    /events/{slug}/emails
+            anyone                    POST   /events/{slug}/emails
             reader                    HUB    ReadersHub.Scan
             reader                    HUB    ReadersHub.Sync
             """;

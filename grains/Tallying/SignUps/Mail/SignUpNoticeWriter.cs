@@ -1,0 +1,91 @@
+using System.Net;
+
+namespace Actors.Tallying;
+
+/// <summary>Words a <see cref="SignUpNotice"/>. It is given nothing from the form but the address.</summary>
+/// <param name="site">The base URL of links, without a trailing slash.</param>
+internal sealed class SignUpNoticeWriter(
+    OrganisationProfile organisation,
+    string site,
+    string eventName,
+    EntryRules rules
+)
+{
+    public OutgoingMail Write(SignUpNotice notice)
+    {
+        var recipient = notice.Recipient;
+        var language = Languages.Choose([recipient.Language, organisation.DefaultLanguage.Code], "ticket");
+        var wording = GetWording(notice, language);
+        var url = site + notice.Path;
+        var text = $"{wording.Text}\n\n{wording.Action}\n{url}\n";
+        var html =
+            MailLayout.ConvertToHtml(wording.Text)
+            + $"<p style=\"margin:20px 0\">{MailLayout.CreateButton(wording.Action, url)}</p>";
+        if (notice.ResetKey is { } key)
+        {
+            var note = language.L(
+                "If you did not ask for this email, ignore it. To protect you, we send only a few of them a day."
+            );
+            var label = language.L("Allow more emails today");
+            var resetUrl = $"{site}/events/{recipient.Campaign}/emails?key={key:N}&language={language.Code}";
+            text += $"\n{note}\n\n{label}\n{resetUrl}\n";
+            html +=
+                $"<p style=\"font-size:13px;color:{organisation.Palette.Light.InkSoft}\">{Encode(note)} "
+                + $"<a href=\"{Encode(resetUrl)}\">{Encode(label)}</a></p>";
+        }
+
+        // An address can include a display name, which would be a stranger's text.
+        var to = new MailParty(Recipients.Parse(recipient.Address).Address);
+        var dates = TicketTimes.For(rules, type: null, start: null, end: null).Describe(language);
+        return new OutgoingMail(notice.MailId, [to], $"{wording.Title} – {eventName}", text)
+        {
+            Html = html,
+            Language = language.Code,
+            ReplyTo = EventMailParts.FindReplyAddress(organisation),
+            Banner = EventMailParts.RenderBanner(wording.Title, eventName, dates, rules.Event.Place),
+            DefaultPrivacyUrl = $"{site}/privacy",
+            ExpiresAt = notice.Until,
+        };
+    }
+
+    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+
+    private Wording GetWording(SignUpNotice notice, Language language)
+    {
+        var deadline = $"{new RuleSentences(rules, language).FormatDateTime(notice.Until)} ({rules.Event.TimeZone})";
+        return notice.Kind switch
+        {
+            SignUpNoticeKind.Confirmation => new(
+                language.L("Confirm your email address"),
+                language.L("To complete your sign-up for {event}, confirm it by {time}.", eventName, deadline)
+                    + " "
+                    + language.L(
+                        "It is best to do so now, because places are kept for {minutes} minutes at most.",
+                        (int)SignUpLimits.HoldTime.TotalMinutes
+                    ),
+                language.L("Review and confirm")
+            ),
+            SignUpNoticeKind.AlreadySignedUp => new(
+                language.L("You have already signed up"),
+                language.L("This address was entered again for {event}. Your sign-up has not changed.", eventName),
+                language.L("View my sign-up")
+            ),
+            SignUpNoticeKind.Waiting => new(
+                language.L("You are on the waiting list"),
+                language.L("If a place at {event} becomes available for you, we will offer it by email.", eventName),
+                language.L("View my sign-up")
+            ),
+            _ => new(
+                language.L("A place is available for you"),
+                language.L(
+                    "You can now attend {event}. Accept by {time}, or the offer goes to the next person.",
+                    eventName,
+                    deadline
+                ),
+                language.L("Accept or decline")
+            ),
+        };
+    }
+
+    private sealed record Wording(string Title, string Text, string Action);
+}

@@ -1,0 +1,75 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public abstract partial class CodeMailStoreConformance<THarness>
+{
+    private MailboxQuotaStore Quota => Storage.GetService<MailboxQuotaStore>();
+
+    [Fact]
+    public async Task AwaitedTicket_OvertakesAMailing_AndSurvivesItsCancellation()
+    {
+        await SaveCertificateAsync("Anne", "anne@example.org");
+        await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await RequestMailsAsync();
+        var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
+
+        await Store.RequestEmailsAsync("expo", own, statesToResend: [], "fr", Cancellation);
+
+        Assert.Equal("expo", Assert.Single(await Outbox.ListWithoutTemplateAsync(Cancellation)));
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        var first = Assert.Single(await Outbox.ListRequestedAsync(1, Cancellation));
+        Assert.Equal(("Zoé", "fr"), (first.Tickets[0].Holder.Name, first.Language));
+        Assert.Equal(1, await Store.CancelPendingAsync("expo", Cancellation));
+        Assert.Equal("fr", Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation)).Language);
+    }
+
+    [Fact]
+    public async Task ListByRecipient_ReturnsOnlyValidTicketsThatGoToTheAddress()
+    {
+        await SaveCertificateAsync("Own", "Zoe+x@example.org");
+        await SaveCertificateAsync("Child", "", buyer: "zoe+x@EXAMPLE.org");
+        await SaveCertificateAsync("Guest", "guest@example.org", buyer: "zoe+x@example.org");
+        await SaveCertificateAsync("Longer", "azoe+x@example.org");
+        await SaveCertificateAsync("Revoked", "zoe+x@example.org", revoked: true);
+
+        var found = await Holders.ListByRecipientAsync("expo", " ZOE+x@example.org", Cancellation);
+
+        Assert.Equal(["Child", "Own"], found.Select(holder => holder.Name).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task Quota_AcrossSpellingsAndCampaigns_IsSharedAndLastsADay()
+    {
+        string[] spellings = ["ada@gmail.com", "A.da@gmail.com", "ada+1@googlemail.com"];
+        var keys = new List<Guid?>();
+        foreach (var number in Enumerable.Range(0, 12))
+        {
+            keys.Add(await Quota.TryCountAsync($"event{number}", spellings[number % 3], $"{number}", Cancellation));
+        }
+
+        Storage.Restart();
+        Assert.Equal(MailboxQuotaStore.MaxInTotal, keys.Count(key => key is not null));
+        Assert.Equal(keys[0], await Quota.TryCountAsync("event0", spellings[0], "0", Cancellation));
+        Storage.Clock.Advance(TimeSpan.FromDays(1));
+        Assert.NotNull(await Quota.TryCountAsync("expo", spellings[2], "new", Cancellation));
+        Assert.Equal(MailboxQuotaStore.MaxInTotal, await Quota.DeleteExpiredAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Quota_UsedUpByAStranger_StillReachesTheOwnerWhoCanResetIt()
+    {
+        const string Owner = "ada@example.org";
+        var flood = Enumerable
+            .Range(0, 10)
+            .Select(number => Quota.TryCountAsync("expo", $"ada+{number}@example.org", $"{number}", Cancellation));
+        Assert.Equal(MailboxQuotaStore.MaxPerCampaign, (await Task.WhenAll(flood)).Count(sent => sent is not null));
+
+        var key = Assert.NotNull(await Quota.TryCountAsync("expo", Owner, "first", Cancellation));
+        Assert.Null(await Quota.TryCountAsync("expo", Owner, "second", Cancellation));
+        Assert.True(await Quota.TryCountTicketsAsync("expo", Owner, Cancellation));
+        Assert.False(await Quota.TryCountTicketsAsync("expo", Owner, Cancellation));
+
+        Assert.False(await Quota.ResetAsync(Guid.NewGuid(), Cancellation));
+        Assert.True(await Quota.ResetAsync(key, Cancellation));
+        Assert.NotNull(await Quota.TryCountAsync("expo", Owner, "second", Cancellation));
+    }
+}
