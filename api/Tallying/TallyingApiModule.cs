@@ -59,6 +59,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddHostedService<SentTimesConversion>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
+        services.AddSingleton<ShopCatchUp>();
         services.AddSingleton<ReaderSearchService>();
         services.AddSingleton<ReaderConfiguration>();
         services.AddSingleton<ISnapshotSource, SnapshotSource>();

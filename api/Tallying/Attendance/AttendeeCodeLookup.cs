@@ -5,7 +5,8 @@ internal sealed class AttendeeCodeLookup(
     AttendanceStore store,
     CertificateStore certificates,
     BarcodeStore barcodes,
-    CertificateSecrets secrets
+    CertificateSecrets secrets,
+    ShopCatchUp shop
 )
 {
     /// <summary>Returns the certificate whose UUID, short code or barcode equals the search text, or null.</summary>
@@ -39,6 +40,10 @@ internal sealed class AttendeeCodeLookup(
             ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
             : null;
     }
+
+    /// <summary>Waits briefly for the campaign's shop, if it has one. Returns whether to search again.</summary>
+    public async Task<bool> WaitForShopAsync(string slug, CancellationToken cancellationToken) =>
+        (await barcodes.GetKindsAsync(slug, cancellationToken)).HasShop && await shop.WaitAsync(slug);
 
     /// <summary>Describes a replaced certificate, which the attendee list lacks. Returns null for any other.</summary>
     /// <remarks>Its codes must not find the replacement, because their finder would be taken for the attendee.</remarks>

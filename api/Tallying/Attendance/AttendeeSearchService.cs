@@ -72,6 +72,19 @@ internal sealed class AttendeeSearchService(
     {
         caller.EnsureScope(TallyScopes.Desk, slug);
         await grains.GetCampaignOrThrowAsync(slug);
+        var found = await SearchByIdentityAsync(slug, search, limit, cancellationToken);
+        return found.Total == 0 && await codes.WaitForShopAsync(slug, cancellationToken)
+            ? await SearchByIdentityAsync(slug, search, limit, cancellationToken)
+            : found;
+    }
+
+    private async Task<ListPage<AttendeeLine>> SearchByIdentityAsync(
+        string slug,
+        string search,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
         await lists.WaitUntilCurrentAsync(slug, cancellationToken);
 
         var everybody = new AttendeeFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
@@ -84,7 +97,7 @@ internal sealed class AttendeeSearchService(
 
         var filter = exact is null ? everybody with { EmailOrReference = search } : everybody;
         var matches = await store.ListAsync(slug, query, filter, exact, cancellationToken);
-        if (matches.Total > 0)
+        if (matches.Total > 0 || search.Length > ColumnText.MaxLength)
         {
             return matches;
         }

@@ -4,4 +4,4 @@ namespace Actors.Api.Tallying;
 /// <param name="Search">
 /// At least three letters of the name, or a whole email address, ticket number, short code or barcode.
 /// </param>
-public sealed record DeskSearchRequest([property: Required, StringLength(ColumnText.MaxLength)] string Search);
+public sealed record DeskSearchRequest([property: Required, StringLength(Barcodes.MaxLength)] string Search);

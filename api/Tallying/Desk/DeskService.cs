@@ -56,7 +56,7 @@ internal sealed class DeskService(
     )
     {
         caller.EnsureScope(TallyScopes.Desk, slug);
-        if (search.Length > ColumnText.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
+        if (search.Length > Barcodes.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
         {
             throw ProblemException.ForField(
                 "search",

@@ -57,7 +57,7 @@ internal sealed class ReaderConfiguration(
             Now: Times.ToUnixSeconds(time.GetUtcNow()),
             Rules: DescribeRules(currentRules),
             LookupKey: Base64Url.EncodeToString(secret.GetLookupKey()),
-            Barcodes: barcodeKinds.HasAny ? new ConfiguredBarcodes(hasOnlineOnly) : null,
+            Barcodes: barcodeKinds.HasAny || barcodeKinds.HasShop ? new ConfiguredBarcodes(hasOnlineOnly) : null,
             SnapshotKind: content.GetKind(generation),
             DataGeneration: generation,
             SendsTickets: mailServer.Current.IsSendingEnabled,

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying;
 /// <summary>What a reader needs to work offline.</summary>
 /// <param name="Now">The API's clock, in Unix seconds.</param>
 /// <param name="LookupKey">The key with which codes are hashed for offline lookups, in base64url.</param>
-/// <param name="Barcodes">Null if no certificate has a barcode.</param>
+/// <param name="Barcodes">Null if no certificate has a barcode, and the campaign follows no shop.</param>
 internal sealed record ReaderConfigurationResponse(
     ConfiguredReader Reader,
     ConfiguredCampaign Campaign,

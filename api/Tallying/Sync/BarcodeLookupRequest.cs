@@ -7,4 +7,7 @@ internal sealed class BarcodeLookupRequest
     public const int MaxBytes = 16 << 10;
 
     public required string Barcode { get; init; }
+
+    /// <summary>Whether to answer without waiting for a connected shop's latest orders.</summary>
+    public bool Immediate { get; init; }
 }

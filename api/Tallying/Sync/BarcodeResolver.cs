@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Finds the certificates of the barcodes that a reader has scanned, and rate-limits unknown ones.</summary>
-internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore store, GuessLimiter limiter)
+internal sealed class BarcodeResolver(
+    CertificateSecrets secrets,
+    BarcodeStore store,
+    GuessLimiter limiter,
+    ShopCatchUp shop
+)
 {
     /// <summary>
     /// The limit of unknown barcodes, as a multiple of <see cref="LimitsOptions.Misses"/>. A door sees many more wrong
@@ -13,14 +18,16 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
     private const int ChunkSize = 20;
 
     /// <summary>Looks up one barcode. The value of the result is null if the barcode is unknown.</summary>
+    /// <param name="mayWait">Whether to wait for the campaign's shop if the barcode is unknown.</param>
     public async Task<GuessResult<Guid?>> ResolveAsync(
         ReaderInfo reader,
         string barcode,
+        bool mayWait,
         HttpContext http,
         CancellationToken cancellationToken
     )
     {
-        var guess = await ResolveChunkAsync(reader, [barcode], http, cancellationToken);
+        var guess = await ResolveChunkAsync(reader, [barcode], mayWait, http, cancellationToken);
         return new GuessResult<Guid?>(guess.RetryAfter, guess.Value?[0]);
     }
 
@@ -28,9 +35,11 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
     /// Returns the certificate of each barcode, or null for an unknown one. Barcodes that could not be looked up,
     /// because of the rate limit or an outage, are omitted.
     /// </summary>
+    /// <param name="mayWait">Whether to wait for the campaign's shop if all the barcodes are unknown.</param>
     public async Task<Dictionary<string, Guid?>> ResolveAllAsync(
         ReaderInfo reader,
         IEnumerable<string> barcodes,
+        bool mayWait,
         HttpContext http,
         CancellationToken cancellationToken
     )
@@ -40,7 +49,7 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
         {
             foreach (var chunk in barcodes.Distinct(StringComparer.Ordinal).Chunk(ChunkSize))
             {
-                var guess = await ResolveChunkAsync(reader, chunk, http, cancellationToken);
+                var guess = await ResolveChunkAsync(reader, chunk, mayWait, http, cancellationToken);
                 if (guess.Value is not { } owners)
                 {
                     break;
@@ -63,6 +72,7 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
     private async Task<GuessResult<Guid?[]>> ResolveChunkAsync(
         ReaderInfo reader,
         string[] barcodes,
+        bool mayWait,
         HttpContext http,
         CancellationToken cancellationToken
     )
@@ -71,28 +81,70 @@ internal sealed class BarcodeResolver(CertificateSecrets secrets, BarcodeStore s
         var requester = limiter.GetDeviceRequester($"reader {reader.Id:N}", http);
         requester = requester with { MaxFailedAttempts = requester.MaxFailedAttempts * MissLimitFactor };
 
-        // A chunk can contain several failed attempts, so FindOwnersAsync records them itself.
-        return await limiter.EvaluateAsync<Guid?[]>(
+        var hashes = Array.ConvertAll(barcodes, secret.HashBarcode);
+
+        // A chunk can contain several failed attempts, so they are recorded here.
+        var guess = await limiter.EvaluateAsync<BarcodeMatch[]>(
             TallyGuesses.Barcodes,
             requester,
             target: null,
-            FindOwnersAsync,
+            FindAndCountAsync,
             isFailedAttempt: static _ => false,
             cancellationToken
         );
-
-        async Task<Guid?[]> FindOwnersAsync()
+        if (guess.Value is not { } matches)
         {
-            var hashes = barcodes.Select(secret.HashBarcode);
-            var owners = await Task.WhenAll(
-                hashes.Select(hash => store.FindOwnerAsync(reader.Campaign, hash, cancellationToken))
-            );
-            for (var misses = owners.Count(static owner => owner is null); misses > 0; misses--)
+            return new(guess.RetryAfter, null);
+        }
+
+        if (WaitsForShop(matches))
+        {
+            // Wait outside the limiter, where the reader's other lookups would queue. Hanging up must not hide a miss.
+            var isCountedLater = IsCountedLater(matches);
+            if (await shop.WaitAsync(reader.Campaign))
             {
-                await limiter.RecordFailureAsync(TallyGuesses.Barcodes, requester, cancellationToken);
+                matches = await FindAsync(CancellationToken.None);
             }
 
-            return owners;
+            if (isCountedLater)
+            {
+                await CountMissesAsync(matches, CancellationToken.None);
+            }
+        }
+        else if (Array.Exists(matches, static match => match.MayBeInShop))
+        {
+            shop.Start(reader.Campaign);
+        }
+
+        return new(RetryAfter: null, Array.ConvertAll(matches, static match => match.Owner));
+
+        bool WaitsForShop(BarcodeMatch[] found) =>
+            mayWait && Array.TrueForAll(found, static match => match.MayBeInShop);
+
+        // A ticket that was just sold is no wrong guess. Short codes count at once, or a burst would pass the limit.
+        bool IsCountedLater(BarcodeMatch[] found) =>
+            WaitsForShop(found) && !Array.Exists(hashes, static hash => hash.IsGuessable);
+
+        Task<BarcodeMatch[]> FindAsync(CancellationToken cancel) =>
+            Task.WhenAll(hashes.Select(hash => store.FindAsync(reader.Campaign, hash, cancel)));
+
+        async Task<BarcodeMatch[]> FindAndCountAsync()
+        {
+            var found = await FindAsync(cancellationToken);
+            if (!IsCountedLater(found))
+            {
+                await CountMissesAsync(found, cancellationToken);
+            }
+
+            return found;
+        }
+
+        async Task CountMissesAsync(BarcodeMatch[] found, CancellationToken cancel)
+        {
+            for (var misses = found.Count(static match => match.Owner is null); misses > 0; misses--)
+            {
+                await limiter.RecordFailureAsync(TallyGuesses.Barcodes, requester, cancel);
+            }
         }
     }
 }

@@ -245,7 +245,7 @@ internal static class PointageEndpoints
                 return TallyProblems.CodeUnknown.ToResult(Verbatim(QrTextHint.Message));
             }
 
-            var guess = await resolver.ResolveAsync(reader, body.Barcode, http, http.RequestAborted);
+            var guess = await resolver.ResolveAsync(reader, body.Barcode, !body.Immediate, http, http.RequestAborted);
             if (guess.RetryAfter is { } wait)
             {
                 return http.CreateTooManyAttemptsResult(wait);

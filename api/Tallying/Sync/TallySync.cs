@@ -189,7 +189,10 @@ internal sealed class TallySync(
             return new SyncOutcome(status, []);
         }
 
-        var owners = await barcodeResolver.ResolveAllAsync(reader!, request.Barcodes!.Values, http, cancellationToken);
+        // Known tickets in the same request must not wait for a shop.
+        var barcodes = request.Barcodes!;
+        var mayWait = IsDoorWaiting(request) && barcodes.Count == request.Scans.Length;
+        var owners = await barcodeResolver.ResolveAllAsync(reader!, barcodes.Values, mayWait, http, cancellationToken);
         var scans = new BarcodeScans(request, owners);
         var outcome = await SendAsync(readerId, scans.ToCertificateRequest(), startedAt, cancellationToken);
         if (outcome.Status != ReaderStatus.Usable)

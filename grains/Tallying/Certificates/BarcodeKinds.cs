@@ -1,4 +1,5 @@
 namespace Actors.Tallying;
 
 /// <summary>Whether a campaign has barcodes, and whether one of them is guessable.</summary>
-public sealed record BarcodeKinds(bool HasAny, bool HasGuessable);
+/// <param name="HasShop">Whether it follows a shop, which can sell a ticket with a barcode at any moment.</param>
+public sealed record BarcodeKinds(bool HasAny, bool HasGuessable, bool HasShop = false);

@@ -7,18 +7,24 @@ namespace Actors.Tallying;
 public sealed class BarcodeStore : IDisposable
 {
     private readonly Tables _tables;
-    private readonly Batcher<BarcodeKey, Guid?> _ownerBatcher;
+    private readonly Batcher<BarcodeKey, BarcodeMatch> _ownerBatcher;
     private readonly Batcher<string, BarcodeKinds> _kindsBatcher;
 
     public BarcodeStore(Tables tables)
     {
         _tables = tables;
-        _ownerBatcher = new Batcher<BarcodeKey, Guid?>(ReadOwnersAsync);
+        _ownerBatcher = new Batcher<BarcodeKey, BarcodeMatch>(ReadOwnersAsync);
         _kindsBatcher = new Batcher<string, BarcodeKinds>(ReadKindsAsync);
     }
 
     /// <summary>Returns the certificate that has a barcode, even if it is revoked, or null if there is none.</summary>
-    public Task<Guid?> FindOwnerAsync(string campaign, BarcodeHash barcode, CancellationToken cancellationToken) =>
+    public async Task<Guid?> FindOwnerAsync(
+        string campaign,
+        BarcodeHash barcode,
+        CancellationToken cancellationToken
+    ) => (await FindAsync(campaign, barcode, cancellationToken)).Owner;
+
+    public Task<BarcodeMatch> FindAsync(string campaign, BarcodeHash barcode, CancellationToken cancellationToken) =>
         _ownerBatcher.AddAsync(new BarcodeKey(campaign, barcode.Value)).WaitAsync(cancellationToken);
 
     /// <summary>Returns whether one of the barcodes belongs to a certificate other than the given one.</summary>
@@ -106,17 +112,22 @@ public sealed class BarcodeStore : IDisposable
     internal static string? ToColumnValue(BarcodeHash[]? barcodes) =>
         barcodes is null or [] ? null : ColumnTypes.ToJson(barcodes);
 
-    private async Task<Guid?[]> ReadOwnersAsync(List<BarcodeKey> keys)
+    private async Task<BarcodeMatch[]> ReadOwnersAsync(List<BarcodeKey> keys)
     {
         var rows = await ReadWithTimeoutAsync<OwnerRow>(
             $"""
-            SELECT b.campaign, b.hash, b.certificate FROM {_tables.JsonRowsSql("@keys", "campaign text, hash text")}
-            JOIN tally_barcode b ON b.campaign = item.campaign AND b.hash = item.hash
+            SELECT item.campaign, item.hash, b.certificate, CASE WHEN b.certificate IS NOT NULL THEN FALSE
+              ELSE EXISTS (SELECT 1 FROM tally_shop s WHERE s.campaign = item.campaign) END AS may_be_in_shop
+            FROM {_tables.JsonRowsSql("@keys", "campaign text, hash text")}
+            LEFT JOIN tally_barcode b ON b.campaign = item.campaign AND b.hash = item.hash
             """,
             new { keys = ColumnTypes.ToJson(keys.Distinct()) }
         );
-        var owners = rows.ToDictionary(row => new BarcodeKey(row.Campaign, row.Hash), row => (Guid?)row.Certificate);
-        return [.. keys.Select(key => owners.GetValueOrDefault(key))];
+        var owners = rows.ToDictionary(
+            row => new BarcodeKey(row.Campaign, row.Hash),
+            row => new BarcodeMatch(row.Certificate, row.MayBeInShop)
+        );
+        return [.. keys.Select(key => owners[key])];
     }
 
     private async Task<BarcodeKinds[]> ReadKindsAsync(List<string> campaigns)
@@ -127,7 +138,8 @@ public sealed class BarcodeStore : IDisposable
             var rows = await ReadWithTimeoutAsync<BarcodeKinds>(
                 """
                 SELECT EXISTS (SELECT 1 FROM tally_barcode WHERE campaign = @campaign) AS has_any,
-                  EXISTS (SELECT 1 FROM tally_barcode WHERE campaign = @campaign AND is_guessable) AS has_guessable
+                  EXISTS (SELECT 1 FROM tally_barcode WHERE campaign = @campaign AND is_guessable) AS has_guessable,
+                  EXISTS (SELECT 1 FROM tally_shop WHERE campaign = @campaign) AS has_shop
                 """,
                 new { campaign }
             );
@@ -145,5 +157,5 @@ public sealed class BarcodeStore : IDisposable
 
     private sealed record BarcodeKey(string Campaign, string Hash);
 
-    private sealed record OwnerRow(string Campaign, string Hash, Guid Certificate);
+    private sealed record OwnerRow(string Campaign, string Hash, Guid? Certificate, bool MayBeInShop);
 }

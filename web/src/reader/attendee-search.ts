@@ -103,7 +103,7 @@ export class AttendeeSearch {
    */
   async findBarcode(
     text: string,
-    askApi: (barcode: string) => Promise<StoredCertificate | BarcodeProblem>,
+    askApi: (barcode: string, immediate: boolean) => Promise<StoredCertificate | BarcodeProblem>,
   ): Promise<BarcodeProblem | null> {
     const { reader } = this.session;
     const db = await this.getDatabase();
@@ -112,7 +112,7 @@ export class AttendeeSearch {
       const known = reader.lookupKey
         ? await findCertificateByBarcode(db, reader, await hashBarcode(reader.lookupKey, barcode))
         : undefined;
-      const found = known ?? (await askApi(barcode));
+      const found = known ?? (await askApi(barcode, barcode !== text.trim()));
       if (typeof found !== 'string') {
         await this.setMatches(text, { certificates: [found], more: false });
         return null;

@@ -288,9 +288,9 @@ export class ReaderSession {
     return reply.kind === 'offline' || reply.retryAfterSeconds === null ? 'offline' : 'limited';
   }
 
-  async findByBarcode(barcode: string): Promise<StoredCertificate | BarcodeProblem> {
+  async findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem> {
     if (this.isApiDown) return 'unsynced-barcode';
-    const reply = await fetchCertificateByBarcode(this.reader.uuid, barcode, httpTimeoutMs);
+    const reply = await fetchCertificateByBarcode(this.reader.uuid, { barcode, immediate }, httpTimeoutMs);
     if (reply.kind === 'ok') return { ...reply.value, campaign: this.reader.campaign.slug };
     if (reply.kind === 'refused') return 'unknown-barcode';
     if (reply.kind === 'unknown' && reply.isRateLimited) return 'too-many-barcodes';

@@ -43,8 +43,11 @@ export interface ReaderSessionView {
   refreshKeys(): Promise<boolean>;
   /** Downloads the rules and the certificate changes. Waits only briefly for them. */
   refreshRulesAndCertificates(): Promise<void>;
-  /** Asks the API for the ticket that has another shop's barcode. */
-  findByBarcode(barcode: string): Promise<StoredCertificate | BarcodeProblem>;
+  /**
+   * Asks the API for the ticket that has another shop's barcode.
+   * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
+   */
+  findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem>;
   /**
    * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
    * already, or `offline` if this device should answer by itself.
@@ -120,8 +123,8 @@ export class ScanEvaluator {
     if (!this.session.reader.barcodes) return this.refuseCode(problem, null);
 
     let found: StoredCertificate | BarcodeProblem = 'unknown-barcode';
-    for (const reading of readings) {
-      if (found === 'unknown-barcode') found = await this.session.findByBarcode(reading);
+    for (const [index, reading] of readings.entries()) {
+      if (found === 'unknown-barcode') found = await this.session.findByBarcode(reading, index > 0);
     }
     return typeof found === 'string' ? this.refuseCode(found, 'unknown') : this.evaluateCertificate(found);
   }

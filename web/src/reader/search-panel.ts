@@ -225,7 +225,7 @@ export class SearchPanel {
   /** Lists the ticket without scanning it, because a mistyped serial number is often somebody else's. */
   private async listBarcode(text: string): Promise<void> {
     const { session } = this;
-    const problem = await session.search.findBarcode(text, (barcode) => session.findByBarcode(barcode));
+    const problem = await session.search.findBarcode(text, (...lookup) => session.findByBarcode(...lookup));
     if (this.field.value !== text) return;
     if (problem === null) {
       this.showProblem(null);

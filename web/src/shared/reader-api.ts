@@ -198,10 +198,10 @@ export const fetchCertificateByShortCode = (
 /** Looks up another shop's barcode. It is sent in the body, because it is a secret and URLs are logged. */
 export const fetchCertificateByBarcode = (
   reader: string,
-  barcode: string,
+  lookup: { readonly barcode: string; readonly immediate: boolean },
   timeoutMs: number,
 ): Promise<ApiReply<CertificateRecord>> =>
-  request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost({ barcode }));
+  request(`/pointage/barcode?uuid=${reader}`, parseCertificate, timeoutMs, createJsonPost(lookup));
 
 export interface FoundCertificates {
   readonly certificates: readonly CertificateRecord[];

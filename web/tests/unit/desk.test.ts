@@ -235,6 +235,22 @@ describe('a barcode of another shop', () => {
     expect(await scan(barcode)).toMatchObject({ tone: 'admitted', local: false });
   });
 
+  it('waits for a connected shop only once, however many readings it has', async () => {
+    const lookups: boolean[] = [];
+    scanner.session.findByBarcode = (_, immediate) => {
+      lookups.push(immediate);
+      return Promise.resolve('unknown-barcode');
+    };
+    await scanner.evaluator.evaluateCode('qwerty', ['azerty', 'QWERTY']);
+    expect(lookups).toEqual([false, true, true]);
+  });
+
+  it('can be a long signed secret in Base64', async () => {
+    const signed = `==${'Qk+/9z'.repeat(42)}`;
+    await download(await createSoldTicket(signed));
+    expect(await scan(signed)).toMatchObject({ tone: 'admitted' });
+  });
+
   it('is neither stored nor uploaded, whether it is known or not', async () => {
     await download(await createSoldTicket());
     await scan(barcode);
