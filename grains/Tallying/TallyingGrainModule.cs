@@ -83,6 +83,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<WalkInStore>()
             .AddSingleton<SpeedWarningStore>()
             .AddSingleton<RecoveryStore>()
+            .AddSingleton<ShopScanStore>()
+            .AddSingleton<ShopScanOverviewStore>()
             .AddSingleton<CertificateStore>()
             .AddSingleton<BulkWriteSize>()
             .AddSingleton<ChangedCampaigns>()

@@ -21,6 +21,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     private static readonly CampaignTable[] s_personalTables =
     [
         new("tally_barcode", "hash"),
+        new("tally_shop_scan", "event_id"),
         new("tally_import_journal", "campaign"),
         new("tally_import_batch", "number", IsKeyUnique: true),
         new("tally_speed_warning", "reader_id"),

@@ -11,6 +11,7 @@ internal sealed partial class LogRetention(
     CampaignRetention campaigns,
     ErasureRepeater erasureRepeater,
     ImportJournalStore importJournal,
+    ShopScanStore shopScans,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -39,6 +40,7 @@ internal sealed partial class LogRetention(
         if (deleted > 0)
         {
             LogDeleted(Logger, deleted, period);
+            await shopScans.DeleteObsoleteAsync(Time.GetUtcNow() - period, cancellationToken);
         }
     }
 

@@ -13,9 +13,9 @@ internal sealed class ConflictNotifier(IGrainFactory grains, TallyingInstruments
     /// Notifies the readers that are involved in a conflict, without waiting. If a notification is lost, the conflict
     /// can still be found in the scan log.
     /// </summary>
-    /// <param name="uploader">The calling grain itself, which is notified without a message.</param>
+    /// <param name="uploader">The calling grain itself, which is notified without a message. Null for a shop.</param>
     public void Notify(
-        IReaderGrain uploader,
+        IReaderGrain? uploader,
         Guid uploaderId,
         Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses
     )
@@ -28,7 +28,7 @@ internal sealed class ConflictNotifier(IGrainFactory grains, TallyingInstruments
         var conflictsByReader = responses
             .Where(response => response.Value is { Place: not null, Opened: not null })
             .SelectMany(response => GetConflictNotices(response.Key.Certificate, response.Value.Opened!))
-            .Where(notice => notice.Reader != Guid.Empty)
+            .Where(notice => notice.Reader != Guid.Empty && !ShopReaders.IsShop(notice.Reader))
             .GroupBy(notice => notice.Reader, notice => notice.Conflict);
         foreach (var group in conflictsByReader)
         {
@@ -36,7 +36,7 @@ internal sealed class ConflictNotifier(IGrainFactory grains, TallyingInstruments
             instruments.Conflicts.Add(conflicts.Length);
             if (group.Key == uploaderId)
             {
-                uploader.OnConflictsAsync(conflicts).Ignore();
+                uploader?.OnConflictsAsync(conflicts).Ignore();
             }
             else
             {

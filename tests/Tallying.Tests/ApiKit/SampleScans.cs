@@ -66,7 +66,7 @@ internal sealed class SampleScans(IStorageHarness storage)
         return new Scan(Guid.NewGuid(), s_reader, "Marie", Campaign, time, type, Offline: true, Gate: "North");
     }
 
-    private async Task<TallyRow> AppendAsync(Guid certificate, Scan scan)
+    public async Task<TallyRow> AppendAsync(Guid certificate, Scan scan)
     {
         var log = storage.GetService<ITallyLog>();
         var stored = await storage.GetService<CertificateStore>().FindAsync(certificate);

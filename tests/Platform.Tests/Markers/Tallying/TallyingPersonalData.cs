@@ -28,6 +28,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             ),
             new("tally_import_batch", Pseudonymous, "Which tickets the latest import added"),
             new("tally_replacement", Pseudonymous, "Which ticket replaced which"),
+            new("tally_shop_scan", Pseudonymous, "Which scans a ticket shop has received"),
             new("tally_stay", Pseudonymous, "Until when a ticket is inside a zone"),
             new("tally_contact", Pseudonymous, "When a scanner was last online"),
             new("tally_reader", Pseudonymous, "When a scanner last synchronised"),
