@@ -54,6 +54,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<CounterCache>();
+        services.AddSingleton<PretixHttp>().AddSingleton<IShop, PretixShop>();
         services.AddSingleton<ShopScanSender>();
         services.AddSingleton<ShopScanReceiver>();
         services.AddTransient<ReaderGossip>();

@@ -8,8 +8,8 @@ public sealed class WebhookOptions : ISettings
     public static string Section => "Webhooks";
 
     /// <summary>
-    /// The hosts that webhooks may reach on a private network or over plain HTTP. Write each host name or IP address as
-    /// it appears in the webhook's URL. Default: none.
+    /// The hosts that webhooks and shop connections may reach on a private network or over plain HTTP. Write each host
+    /// name or IP address as it appears in the URL. Default: none.
     /// </summary>
     [NotSecret]
     public IReadOnlyList<string> InternalHosts { get; set; } = [];
@@ -18,7 +18,7 @@ public sealed class WebhookOptions : ISettings
     [Range(typeof(TimeSpan), "2.00:00:00", "3650.00:00:00")]
     public TimeSpan Retention { get; set; } = TimeSpan.FromDays(30);
 
-    internal bool IsInternalHost(string host) =>
+    public bool IsInternalHost(string host) =>
         InternalHosts.Any(allowed =>
             allowed.Trim('[', ']').Equals(host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         );

@@ -12,7 +12,10 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
     private const string SecretPrefix = "whsec_";
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
-    private readonly HttpClient _http = CreateClient(network, options.Value);
+    private readonly HttpClient _http = new(GuardedHandler.Create(network, options.Value.IsInternalHost, s_timeout))
+    {
+        Timeout = s_timeout,
+    };
 
     public static string CreateSecret() => SecretPrefix + Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
 
@@ -79,26 +82,5 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
     {
         var key = Convert.FromBase64String(secret[SecretPrefix.Length..]);
         return $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, content))}";
-    }
-
-    private static HttpClient CreateClient(INetwork network, WebhookOptions options)
-    {
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseProxy = false,
-            UseCookies = false,
-            // Disable tracing, because the receiver's URL path may contain a secret.
-            ActivityHeadersPropagator = null,
-            ConnectTimeout = s_timeout,
-            MaxResponseDrainSize = 4_096,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(10),
-            ConnectCallback = (context, cancellationToken) =>
-                new GuardedConnector(network, options.IsInternalHost(context.DnsEndPoint.Host)).ConnectAsync(
-                    context.DnsEndPoint,
-                    cancellationToken
-                ),
-        };
-        return new HttpClient(handler) { Timeout = s_timeout };
     }
 }

@@ -10,6 +10,8 @@ public sealed class FakePretixProduct(long id, string name)
     /// <summary>False for merchandise, which check-in lists admit all the same.</summary>
     public bool IsAdmission { get; set; } = true;
 
+    public bool HasCheckinQuestion { get; set; }
+
     public bool CheckinAttention { get; set; }
 
     public string? CheckinText { get; set; }

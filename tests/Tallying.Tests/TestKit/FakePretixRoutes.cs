@@ -85,7 +85,11 @@ internal sealed class FakePretixRoutes(FakePretix pretix)
         {
             ("GET", [""]) => Reply(200, FakePretixJson.Of(source)),
             ("GET", ["items", ""]) => Page(request, source.Products, FakePretixJson.Of),
-            ("GET", ["subevents", ""]) => Page(request, source.Dates, FakePretixJson.Of),
+            ("GET", ["questions", ""]) => Page(
+                request,
+                source.Products.FindAll(product => product.HasCheckinQuestion),
+                product => new { ask_during_checkin = true, items = new[] { product.Id } }
+            ),
             ("GET", ["checkinlists", ""]) => Page(request, source.Lists, list => FakePretixJson.Of(list, request)),
             ("GET", ["orders", ""]) when device.Profile != FakePretixDevice.KioskProfile => ListOrders(request, source),
             ("POST", ["checkinlists", var list, "positions", var position, "redeem", ""]) => _checkins.Redeem(

@@ -220,8 +220,8 @@ internal static class SettingTexts
                 ),
                 new(
                     "Webhooks:InternalHosts",
-                    Translatable("Internal servers that webhooks may call"),
-                    Translatable("Without it, webhooks can call only public addresses.")
+                    Translatable("Internal servers that webhooks and ticket shop connections may call"),
+                    Translatable("Without it, they can call only public addresses.")
                 ),
                 new(
                     "Cors:Origins",

@@ -1,0 +1,81 @@
+using Actors.Http;
+using Actors.Webhooks;
+
+namespace Actors.Tallying;
+
+/// <summary>
+/// Sends requests to pretix. Like webhooks, it connects only to public addresses and to
+/// <see cref="WebhookOptions.InternalHosts"/>, and follows no redirects.
+/// </summary>
+internal sealed class PretixHttp(INetwork network, IOptions<WebhookOptions> options, TimeProvider time) : IDisposable
+{
+    /// <summary>Enough for 50 orders of 500 tickets, which is pretix's default limit.</summary>
+    internal const int MaxResponseBytes = 16 * 1_024 * 1_024;
+
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
+
+    private readonly PretixRateLimiter _limiter = new(time);
+    private readonly HttpClient _http = new(GuardedHandler.Create(network, options.Value.IsInternalHost, s_timeout))
+    {
+        Timeout = s_timeout,
+        MaxResponseContentBufferSize = MaxResponseBytes,
+    };
+
+    /// <summary>Sends a request as a device, within its rate limit.</summary>
+    public async Task<PretixResponse> SendAsync(
+        ShopAccess access,
+        PretixRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var device = $"{access.Address} {access.Account} {access.DeviceId}";
+        _limiter.ThrowIfPaused(device);
+        // A self-hosted pretix has no rate limit.
+        if (!options.Value.IsInternalHost(new Uri(access.Address).IdnHost))
+        {
+            await Task.Delay(_limiter.Reserve(device), time, cancellationToken);
+        }
+
+        var response = await SendAsync(access.Address, access.Token, request, cancellationToken);
+        if (response.RetryAfter is { } pause)
+        {
+            _limiter.Pause(device, pause);
+        }
+
+        return response;
+    }
+
+    /// <summary>Returns the response, whatever its status, and throws if there is none.</summary>
+    public async Task<PretixResponse> SendAsync(
+        string address,
+        string? token,
+        PretixRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        // The settings may have changed since the shop was connected.
+        if (!options.Value.IsUrlAllowed(address))
+        {
+            throw new ShopException(ShopFailure.AddressRefused);
+        }
+
+        using var message = request.ToMessage(address, token);
+        try
+        {
+            using var response = await _http.SendAsync(message, cancellationToken);
+            return await PretixResponse.ReadAsync(response, time.GetUtcNow(), cancellationToken);
+        }
+        catch (HttpRequestException exception)
+            when (exception.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            throw new ShopException(ShopFailure.InvalidAnswer, innerException: exception);
+        }
+        catch (Exception exception)
+            when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
+        {
+            throw new ShopException(ShopFailure.Unreachable, innerException: exception);
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+}
