@@ -20,6 +20,10 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("revoke"), Idempotent]
     Task<CertificateInfo?> RevokeAsync(string campaign);
 
+    /// <summary>Revokes the certificate unless it has been checked in, and returns whether it is revoked.</summary>
+    [Alias("revoke-unused"), Idempotent]
+    Task<bool> RevokeUnusedAsync(string campaign);
+
     /// <summary>Returns the requested fields of the certificate's metadata. Unknown keys are ignored.</summary>
     /// <returns>The fields, or null if the certificate does not exist in this campaign.</returns>
     [Alias("metadata"), Idempotent, AlwaysInterleave]

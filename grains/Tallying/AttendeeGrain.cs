@@ -218,10 +218,12 @@ internal sealed class AttendeeGrain(
     {
         var change = newHolder?.Ticket ?? new TicketChange();
         await ReleaseBarcodesAsync(campaign, change.Barcodes ?? []);
-        var old = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
-            ?? throw new InvalidOperationException("The certificate to replace does not exist.");
+
+        // Record the replacement first. Otherwise, sign-up could give the revoked ticket's place away.
         var replacementId = await GetReplacementIdAsync(campaign);
         await attendance.SaveReplacementAsync(Id, replacementId, CancellationToken.None);
+        var old = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
+            ?? throw new InvalidOperationException("The certificate to replace does not exist.");
         if (newHolder is not null)
         {
             await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);

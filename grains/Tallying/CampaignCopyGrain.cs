@@ -10,6 +10,7 @@ internal sealed class CampaignCopyGrain(
     [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> intent,
     CampaignStore campaigns,
     CodeMailStore mails,
+    SignUpStore signUps,
     CertificateSecrets secrets,
     TimeProvider time
 ) : Grain, ICampaignCopyGrain, IRemindable
@@ -82,12 +83,31 @@ internal sealed class CampaignCopyGrain(
             await mails.AddTemplateAsync(template with { Campaign = Slug }, CancellationToken.None);
         }
 
+        await CopySignUpSettingsAsync(command.Source, shift);
         if (command.WithReaders)
         {
             await CopyReadersAsync(command.Source, shift);
         }
 
         return CopyCampaignStatus.Copied;
+    }
+
+    /// <remarks>The copy stays private until staff publish it.</remarks>
+    private async Task CopySignUpSettingsAsync(string source, DateShift shift)
+    {
+        var original = await signUps.FindEventAsync(source, CancellationToken.None);
+        if (original is null || await signUps.FindEventAsync(Slug, CancellationToken.None) is not null)
+        {
+            return;
+        }
+
+        var settings = original.Settings with
+        {
+            IsPublished = false,
+            OpensAt = original.Settings.OpensAt is { } opening ? shift.Move(opening) : null,
+            ClosesAt = original.Settings.ClosesAt is { } closing ? shift.Move(closing) : null,
+        };
+        await GrainFactory.GetSignUpGrain(Slug).SaveSettingsAsync(settings, original.Site);
     }
 
     /// <remarks>The new UUIDs are derived from the copy's secret, so an old link does not reveal the new one.</remarks>

@@ -193,6 +193,14 @@ internal sealed partial class CertificateGrain(
         return _cached.Content;
     }
 
+    public async Task<bool> RevokeUnusedAsync(string campaign)
+    {
+        // Another activation may have admitted the certificate.
+        _cached = await store.FindAsync(Id);
+        var isInUse = _cached.Content is { Revoked: false } && _cached.State.Zones.Any(visit => visit.Entries > 0);
+        return !isInUse && await RevokeAsync(campaign) is not null;
+    }
+
     public async Task EraseAsync(string campaign, bool revoke)
     {
         // Another activation may have created or changed the certificate.

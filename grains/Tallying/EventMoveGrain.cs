@@ -121,6 +121,7 @@ internal sealed partial class EventMoveGrain(
             await campaign.PostponeAsync(until);
         }
 
+        await GrainFactory.GetSignUpGrain(Slug).FollowMoveAsync();
         await this.StoreAsync(intent, new MoveIntent(command, AreRulesMoved: true));
         return outcome.Status;
     }

@@ -50,6 +50,8 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddTransient<OccupancyTracker>();
         services.AddTransient<LifecycleTracker>();
         services.AddSingleton<WalkInIssuer>();
+        services.AddSingleton<SignUpTickets>();
+        services.AddSingleton<SignUpFollowUps>();
         services.AddSingleton<WalkInMailer>();
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
@@ -115,6 +117,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CertificateEraser>()
             .AddSingleton<AttendeeErasures>()
             .AddSingleton<IPersonalDataHandler, AttendeeDataHandler>()
+            .AddSingleton<PlaceStore>()
             .AddSingleton<SignUpStore>()
             .AddSingleton<BookingStore>()
             .AddSingleton<BookingWriter>()

@@ -12,6 +12,10 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("save-settings"), Idempotent]
     Task<SaveSignUpStatus> SaveSettingsAsync(SignUpSettings settings, string site);
 
+    /// <summary>Moves the opening and closing times by as much as the event's start has moved.</summary>
+    [Alias("follow-move"), Idempotent]
+    Task FollowMoveAsync();
+
     /// <summary>Returns the places as they would be with other settings, including the resulting offers.</summary>
     [Alias("preview"), Idempotent]
     Task<SignUpPlaces> PreviewAsync(SignUpSettings settings);

@@ -1,12 +1,14 @@
 -- settings: the SignUpSettings as JSON. is_listed: whether the page is both published and listed.
 -- site: the base address of links in emails.
+-- event_start: the start of the event for which the opening and closing times were chosen.
 -- version: a random value that each write of the grain replaces, on condition that it is still the one that was read.
 CREATE TABLE tally_sign_up_page (
-  campaign  $key$   NOT NULL PRIMARY KEY,
-  version   $uuid$  NOT NULL,
-  settings  text    NOT NULL,
-  is_listed boolean NOT NULL,
-  site      text    NOT NULL
+  campaign    $key$   NOT NULL PRIMARY KEY,
+  version     $uuid$  NOT NULL,
+  settings    text    NOT NULL,
+  is_listed   boolean NOT NULL,
+  site        text    NOT NULL,
+  event_start bigint
 );
 
 -- One row for each submitted form. Only the grain adds and changes rows, but erasure and retention may delete any.
@@ -38,6 +40,6 @@ CREATE TABLE tally_sign_up (
 );
 
 CREATE INDEX tally_sign_up_state ON tally_sign_up (campaign, state, queue_number);
-CREATE INDEX tally_sign_up_mailbox ON tally_sign_up (campaign, mailbox);
+CREATE INDEX tally_sign_up_mailbox ON tally_sign_up (campaign, mailbox, state);
 CREATE INDEX tally_sign_up_booking ON tally_sign_up (campaign, booking);
 CREATE INDEX tally_sign_up_active ON tally_sign_up (campaign) WHERE state < 5 OR caller <> '';

@@ -82,6 +82,31 @@ public static class SignUpRules
             : user + address[at..];
     }
 
+    /// <summary>An offer takes at most half of the time that is left, so that the next party has a chance too.</summary>
+    internal static DateTimeOffset GetOfferDeadline(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
+    {
+        var longest = TimeSpan.FromHours(settings.OfferHours);
+        if (GetEventWindow(rules) is not { } window)
+        {
+            return now + longest;
+        }
+
+        var left = (now < window.From ? window.From : window.Until) - now;
+        var deadline = now.AddTicks(Math.Clamp(left.Ticks / 2, SignUpLimits.HoldTime.Ticks, longest.Ticks));
+        return deadline < window.Until ? deadline : window.Until;
+    }
+
+    /// <summary>Moves the closing time, and the opening time unless it has passed.</summary>
+    internal static SignUpSettings Shift(SignUpSettings settings, TimeSpan distance, DateTimeOffset now)
+    {
+        var opensAt = settings.OpensAt > now ? Move(settings.OpensAt) : settings.OpensAt;
+        var closesAt = Move(settings.ClosesAt);
+        return settings with { OpensAt = closesAt <= opensAt ? null : opensAt, ClosesAt = closesAt };
+
+        DateTimeOffset? Move(DateTimeOffset? time) =>
+            time is { } set && !EventDays.IsUnlimited(set) ? set + distance : time;
+    }
+
     private static bool IsValidLimit(int? limit) => limit is null or (>= 0 and <= SignUpLimits.MaxLimit);
 
     private static bool IsLine(string text, int maxLength, bool isRequired) =>

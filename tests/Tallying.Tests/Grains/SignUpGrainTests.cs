@@ -1,0 +1,111 @@
+namespace Actors.Tallying.Tests.Grains;
+
+public sealed class SignUpGrainTests : IAsyncLifetime
+{
+    private const string Slug = TallyWorld.CampaignSlug;
+
+    private readonly CertificateSaveOutage _outage = new();
+    private TallyWorld _world = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private ISignUpGrain Grain => _world.Cluster.Grains.GetSignUpGrain(Slug);
+
+    private SignUpStore Store => _world.Cluster.Services.GetRequiredService<SignUpStore>();
+
+    public async ValueTask InitializeAsync()
+    {
+        _world = await TallyWorld.StartAsync(options =>
+            options.ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(_outage)
+        );
+        await Grain.SaveSettingsAsync(new(IsPublished: true, Limit: 3), site: "");
+    }
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Fact]
+    public async Task Confirm_CrashAfterTheFirstTicket_IsCompletedByTheReminder()
+    {
+        var form = SignUpForms.Create(places: 3);
+        await Grain.SubmitAsync(form);
+        _outage.Start(Slug, afterSaves: 1);
+        await Assert.ThrowsAsync<TimeoutException>(() => Grain.ConfirmAsync(form.Id));
+
+        await _world.Cluster.StopAsync(graceful: false);
+        _outage.End(Slug);
+        await _world.Cluster.StartAgainAsync();
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => (await FindAsync(form.Id)).State == SignUpState.Booked,
+            TimeSpan.FromSeconds(30),
+            Cancellation
+        );
+
+        Assert.Equal(ConfirmSignUpStatus.Booked, await Grain.ConfirmAsync(form.Id));
+        Assert.Equal(3, (await ListTicketsAsync(form.Id)).Length);
+    }
+
+    [Fact]
+    public async Task CancelTicket_OneOfABooking_OffersItsPlaceUnlessCheckedIn()
+    {
+        var manual = await _world.CreateCertificateAsync();
+        var tickets = await ListTicketsAsync(await JoinAsync(places: 2));
+        var waiting = await JoinAsync(places: 1);
+        await _world.ScanAsync(await _world.CreateReaderAsync(), _world.CreateScan(tickets[0].Id));
+
+        Assert.Equal(CancelTicketStatus.NotCancellable, await Grain.CancelTicketAsync(manual));
+        Assert.Equal(CancelTicketStatus.CheckedIn, await Grain.CancelTicketAsync(tickets[0].Id));
+        Assert.Equal(CancelTicketStatus.Cancelled, await Grain.CancelTicketAsync(tickets[1].Id));
+        Assert.Equal(CancelTicketStatus.Cancelled, await Grain.CancelTicketAsync(tickets[1].Id));
+        Assert.Equal(SignUpState.Offered, (await FindAsync(waiting)).State);
+        Assert.Equal(ConfirmSignUpStatus.Booked, await Grain.ConfirmAsync(waiting));
+    }
+
+    [Fact]
+    public async Task Refresh_AfterStaffActions_OffersOnlyThePlacesThatTheyFreed()
+    {
+        var tickets = await ListTicketsAsync(await JoinAsync(places: 3));
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => JoinAsync(places: 1)));
+
+        var replacement = await _world.Cluster.Grains.GetAttendeeGrain(tickets[0].Id).ReplaceAsync(Slug);
+        Assert.Equal(CancelTicketStatus.NotCancellable, await Grain.CancelTicketAsync(tickets[0].Id));
+        Assert.Equal(0, (await Grain.RefreshAsync()).Total.Offered);
+        await _world.GetCertificateGrain(replacement!.Value).RevokeAsync(Slug);
+        await _world.GetCertificateGrain(tickets[1].Id).DeleteAsync(Slug, unusedRevision: null);
+        await _world.GetCertificateGrain(tickets[2].Id).EraseAsync(Slug, revoke: true);
+
+        Assert.Equal(3, (await Grain.RefreshAsync()).Total.Offered);
+    }
+
+    [Fact]
+    public async Task ClosingTime_EventIsMovedAndCopied_FollowsIt()
+    {
+        var grains = _world.Cluster.Grains;
+        var closing = new DateTimeOffset(2037, 3, 16, 12, 0, 0, TimeSpan.Zero);
+        await grains.GetEntryRulesGrain(Slug).ChangeAsync(new(Event: new("UTC", new(2037, 3, 17))));
+        await Grain.SaveSettingsAsync(new(IsPublished: true, ClosesAt: closing), site: "");
+
+        await grains.GetEventMoveGrain(Slug).StartAsync(new MoveEvent(new("UTC", new(2037, 3, 19))));
+        await Grain.FollowMoveAsync();
+        await grains.GetCampaignCopyGrain("next").CopyAsync(new(Slug, "Next", new(2037, 3, 26), WithReaders: false));
+
+        Assert.Equal(closing.AddDays(2), (await Store.FindEventAsync(Slug, Cancellation))!.Settings.ClosesAt);
+        var copy = await Store.FindEventAsync("next", Cancellation);
+        Assert.Equal(closing.AddDays(9), copy!.Settings.ClosesAt);
+        Assert.False(copy.IsPublic);
+    }
+
+    private async Task<Guid> JoinAsync(int places)
+    {
+        var form = SignUpForms.Create(places);
+        Assert.Equal(SubmitSignUpStatus.Accepted, await Grain.SubmitAsync(form));
+        await Grain.ConfirmAsync(form.Id);
+        return form.Id;
+    }
+
+    private async Task<SignUp> FindAsync(Guid id) => (await Store.FindAsync(Slug, id, Cancellation))!;
+
+    private async Task<ImmutableArray<Holder>> ListTicketsAsync(Guid id) =>
+        await _world
+            .Cluster.Services.GetRequiredService<BookingStore>()
+            .ListTicketsAsync(Slug, (await FindAsync(id)).Booking, Cancellation);
+}

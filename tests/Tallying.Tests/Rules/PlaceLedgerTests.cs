@@ -1,0 +1,183 @@
+namespace Actors.Tallying.Tests.Rules;
+
+public sealed class PlaceLedgerTests
+{
+    private static readonly CertificateSecret s_secret = new([.. new byte[32]]);
+    private static readonly EntryRules s_rules = EntryRules.CreateDefault("UTC") with
+    {
+        Event = new("UTC", new(2037, 3, 11), StartTime: new(18, 0), EndTime: new(20, 0)),
+        Types = [new("adult"), new("child")],
+    };
+
+    private readonly PlaceTally _tickets = new();
+    private DateTimeOffset _now = new(2037, 3, 1, 18, 0, 0, TimeSpan.Zero);
+    private PlaceLedger _ledger;
+
+    public PlaceLedgerTests() => _ledger = new(new(Guid.Empty, new(new SignUpSettings())), s_rules, _now);
+
+    private PlaceCount Total => _ledger.GetPlaces().Total;
+
+    [Theory]
+    [InlineData("ada@gmail.com")]
+    [InlineData("ADA+talk@gmail.com")]
+    [InlineData("a.da@googlemail.com")]
+    public void Submit_KnownMailbox_LooksLikeAnyOtherButCannotBeConfirmed(string email)
+    {
+        Publish(limit: 10);
+        var victim = Find(Join(SignUpForms.Create(email: "ada@gmail.com")));
+        var form = SignUpForms.Create(places: 2, email);
+
+        Assert.Equal(SubmitSignUpStatus.Accepted, _ledger.Submit(form, s_secret));
+        Assert.Equal(7, Total.Free);
+        Assert.Equal(ConfirmSignUpStatus.AlreadySignedUp, _ledger.Confirm(form.Id));
+        Assert.Equal(9, Total.Free);
+        Assert.Equal(victim, Find(victim.Id));
+    }
+
+    [Fact]
+    public void Submit_ThirtyFromOneNetwork_HoldAQuarterButAllGetAPlace()
+    {
+        Publish(limit: 30);
+        var forms = Enumerable.Range(0, 30).Select(_ => SignUpForms.Create(caller: "library")).ToList();
+
+        Assert.All(forms, form => Assert.Equal(SubmitSignUpStatus.Accepted, _ledger.Submit(form, s_secret)));
+        Assert.Equal(7, Total.Held);
+        Assert.All(forms, form => Assert.Equal(ConfirmSignUpStatus.Booked, _ledger.Confirm(form.Id)));
+    }
+
+    [Theory]
+    [InlineData(false, 50)]
+    [InlineData(true, 150)]
+    public void Submit_FloodFromOneNetwork_IsStopped(bool confirms, int accepted)
+    {
+        Publish(limit: 300);
+
+        for (var i = 0; i < 300; i++)
+        {
+            var form = SignUpForms.Create(caller: "attacker");
+            if (_ledger.Submit(form, s_secret) == SubmitSignUpStatus.Accepted && confirms)
+            {
+                _ledger.Confirm(form.Id);
+            }
+        }
+
+        Assert.Equal(accepted, _ledger.Claims.Count());
+    }
+
+    [Fact]
+    public void Hold_NotConfirmed_GoesToTheWaitingListAndDisappears()
+    {
+        Publish(limit: 1);
+        var form = SignUpForms.Create();
+        _ledger.Submit(form, s_secret);
+        _ledger.Submit(SignUpForms.Create(), s_secret);
+        var waiting = Join(SignUpForms.Create());
+
+        Reload(SignUpLimits.HoldTime);
+        Assert.Equal(SignUpState.Offered, Find(waiting).State);
+        Reload(SignUpLimits.UnconfirmedLifetime);
+
+        Assert.Empty(_ledger.Claims);
+        Assert.False(_ledger.NeedsReminder);
+        Assert.Equal(ConfirmSignUpStatus.Expired, _ledger.Confirm(form.Id));
+    }
+
+    [Fact]
+    public void WaitingList_LargePartiesAtItsHead_DelayOthersForOnePeriod()
+    {
+        FillWithTickets(4);
+        var large = Join(SignUpForms.Create(places: 3));
+        Join(SignUpForms.Create(places: 3));
+        var small = Join(SignUpForms.Create());
+
+        Publish(limit: 5);
+        var newcomer = Join(SignUpForms.Create());
+        Assert.Equal(8, Total.Waiting);
+        Reload(TimeSpan.FromHours(24));
+        Assert.Equal(SignUpState.Offered, Find(small).State);
+        Publish(limit: 8);
+
+        Assert.Equal(SignUpState.Offered, Find(large).State);
+        Assert.Equal(SignUpState.Waiting, Find(newcomer).State);
+    }
+
+    [Fact]
+    public void Configure_LowerLimit_HonoursOffers()
+    {
+        FillWithTickets(1);
+        var id = Join(SignUpForms.Create());
+        Publish(limit: 2);
+
+        Publish(limit: 1);
+
+        Assert.Equal(ConfirmSignUpStatus.Booked, _ledger.Confirm(id));
+        Assert.Equal(0, Total.Free);
+    }
+
+    [Fact]
+    public void Confirm_OneTypeIsFull_LeavesTheOthersOpen()
+    {
+        _ledger.Configure(new(IsPublished: true, Limit: 3) { Types = [new("adult"), new("child", 1)] }, site: "");
+        Join(SignUpForms.Create(type: "child"));
+
+        Assert.Equal(SignUpState.Waiting, Find(Join(SignUpForms.Create(type: "child"))).State);
+        Assert.Equal(SignUpState.Issuing, Find(Join(SignUpForms.Create(places: 2, type: "adult"))).State);
+        Assert.Equal(SignUpState.Waiting, Find(Join(SignUpForms.Create(type: "adult"))).State);
+    }
+
+    [Fact]
+    public void Offers_AsTheEventNears_GetShorterAndStop()
+    {
+        FillWithTickets(1);
+        var first = Join(SignUpForms.Create());
+        Join(SignUpForms.Create());
+
+        _tickets.Add(type: null, -1);
+        Reload(TimeSpan.FromDays(10) - TimeSpan.FromHours(4));
+        Assert.Equal(_now.AddHours(2), Find(first).DueAt);
+        Reload(TimeSpan.FromHours(6));
+
+        Assert.Equal(0, Total.Offered);
+        Assert.False(_ledger.NeedsReminder);
+        Assert.Equal(SubmitSignUpStatus.Closed, _ledger.Submit(SignUpForms.Create(), s_secret));
+    }
+
+    [Fact]
+    public void Complete_InTheSameBatchAsANewcomer_FreesNothing()
+    {
+        Publish(limit: 1);
+
+        _ledger.Complete(Join(SignUpForms.Create()), SignUpState.Issuing);
+
+        Assert.Equal(SignUpState.Waiting, Find(Join(SignUpForms.Create())).State);
+    }
+
+    private void Publish(int limit) => _ledger.Configure(new(IsPublished: true, Limit: limit), site: "");
+
+    private void FillWithTickets(int count)
+    {
+        Publish(count);
+        _tickets.Add(type: null, count);
+        Reload(TimeSpan.Zero);
+    }
+
+    private void Reload(TimeSpan after)
+    {
+        _now += after;
+        var stored = new PlaceSnapshot(Guid.Empty, _ledger.Setup)
+        {
+            Claims = [.. _ledger.Claims],
+            Tickets = new(_tickets, Change: null),
+        };
+        _ledger = new(stored, s_rules, _now);
+    }
+
+    private Guid Join(SubmitSignUp form)
+    {
+        Assert.Equal(SubmitSignUpStatus.Accepted, _ledger.Submit(form, s_secret));
+        _ledger.Confirm(form.Id);
+        return form.Id;
+    }
+
+    private PlaceClaim Find(Guid id) => _ledger.Claims.Single(claim => claim.Id == id);
+}

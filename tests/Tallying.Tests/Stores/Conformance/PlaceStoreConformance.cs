@@ -1,0 +1,95 @@
+namespace Actors.Tallying.Tests.Stores;
+
+/// <summary>Tests <see cref="PlaceStore"/> and <see cref="SignUpStore"/>.</summary>
+public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private const string Campaign = "talk";
+
+    private readonly CertificateSecret _secret = new([.. new byte[32]]);
+
+    private PlaceStore Store => Storage.GetService<PlaceStore>();
+
+    private SignUpStore SignUps => Storage.GetService<SignUpStore>();
+
+    [Fact]
+    public async Task Write_ByDuplicateActivations_GivesTheLastPlaceOnce()
+    {
+        await PublishAsync();
+        var stored = await ReadAsync();
+
+        var written = await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(_ => TryWriteAsync(stored, ledger => ledger.Submit(SignUpForms.Create(), _secret)))
+        );
+
+        Assert.Single(written, isWritten => isWritten);
+        Assert.Equal(SignUpState.Held, Assert.Single((await ReadAsync()).Claims).State);
+    }
+
+    [Fact]
+    public async Task Read_TicketsBeingIssuedOrReplaced_CountsEachPlaceOnce()
+    {
+        await PublishAsync();
+        var id = await JoinAsync(SignUpForms.Create());
+        await SaveTicketAsync(SignUpTickets.GetBooking(_secret, id));
+        await SaveTicketAsync(isRevoked: true);
+        var lost = await SaveTicketAsync(isRevoked: true);
+        await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost, Guid.NewGuid(), Cancellation);
+
+        Assert.Equal(1, (await ReadAsync()).Tickets.Places.Get(type: null));
+        await ApplyAsync(ledger => ledger.Complete(id, SignUpState.Issuing));
+        Assert.Equal(2, (await ReadAsync()).Tickets.Places.Get(type: null));
+    }
+
+    [Fact]
+    public async Task Queries_SignUpsInSeveralStates_FindThem()
+    {
+        await PublishAsync();
+        var booked = await JoinAsync(SignUpForms.Create(email: "ada@example.org"));
+        var booking = SignUpTickets.GetBooking(_secret, booked);
+        await SaveTicketAsync(booking);
+        await ApplyAsync(ledger => ledger.Complete(booked, SignUpState.Issuing));
+        var repeated = await JoinAsync(SignUpForms.Create(email: "Ada@example.org"));
+        var first = await JoinAsync(SignUpForms.Create());
+        var second = await JoinAsync(SignUpForms.Create());
+
+        Assert.Equal(booked, (await Store.FindForAddressAsync(Campaign, repeated, Cancellation))!.Id);
+        Assert.Equal(booked, (await SignUps.FindByBookingAsync(Campaign, booking.Id, Cancellation))!.Id);
+        Assert.Equal(2, await SignUps.GetPositionAsync(Campaign, second, Cancellation));
+        var waiting = await SignUps.ListAsync(Campaign, [SignUpState.Waiting], new ListQuery(), Cancellation);
+        Assert.Equal([first, second], waiting.Items.Select(signUp => signUp.Id));
+        await ApplyAsync(ledger => ledger.Withdraw(first));
+        Assert.Null(await SignUps.FindAsync(Campaign, first, Cancellation));
+        Assert.Empty(await SignUps.ListListedEventsAsync(Cancellation));
+    }
+
+    private Task PublishAsync() => ApplyAsync(ledger => ledger.Configure(new(IsPublished: true, Limit: 1), site: ""));
+
+    private async Task<Guid> JoinAsync(SubmitSignUp form)
+    {
+        await ApplyAsync(ledger => ledger.Submit(form, _secret));
+        await ApplyAsync(ledger => ledger.Confirm(form.Id));
+        return form.Id;
+    }
+
+    private Task<PlaceSnapshot> ReadAsync() => Store.ReadAsync(Campaign, known: null, Cancellation);
+
+    private async Task ApplyAsync(Action<PlaceLedger> command) =>
+        Assert.True(await TryWriteAsync(await ReadAsync(), command));
+
+    private Task<bool> TryWriteAsync(PlaceSnapshot stored, Action<PlaceLedger> command)
+    {
+        var ledger = new PlaceLedger(stored, EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch.AddYears(60));
+        command(ledger);
+        return Store.TryWriteAsync(Campaign, stored.Version, ledger, Cancellation);
+    }
+
+    private async Task<Guid> SaveTicketAsync(Booking? booking = null, bool isRevoked = false)
+    {
+        var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, [], [], null, null, 1, isRevoked, "AC1:");
+        await Storage.GetService<CertificateStore>().SaveAsync(ticket with { Booking = booking }, "ABCD1234");
+        return ticket.Id;
+    }
+}
