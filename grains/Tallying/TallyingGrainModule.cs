@@ -55,6 +55,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<WalkInMailer>();
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
+        services.AddSingleton<SignUpRetention>();
         services.AddSingleton<CounterCache>();
         services.AddSingleton<PretixHttp>().AddSingleton<IShop, PretixShop>();
         services.AddSingleton<ShopScanSender>();
@@ -123,6 +124,10 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<BookingWriter>()
             .AddSingleton<BuyerDataHandler>()
             .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<BuyerDataHandler>())
+            .AddSingleton<SignUpRecordStore>()
+            .AddSingleton<SignUpDataHandler>()
+            .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<SignUpDataHandler>())
+            .AddSingleton<ICopyEraser, MailboxQuotaEraser>()
             .AddSingleton<CampaignLifecycleStore>()
             .AddSingleton<CampaignRetentionStore>()
             .AddSingleton<CampaignErasureStore>()

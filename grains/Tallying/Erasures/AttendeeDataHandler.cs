@@ -13,6 +13,7 @@ internal sealed class AttendeeDataHandler(
     AttendanceIndex index,
     CertificateEraser eraser,
     BuyerDataHandler buyers,
+    SignUpDataHandler signUps,
     CertificateSecrets secrets,
     IGrainFactory grains
 ) : IPersonalDataHandler
@@ -71,7 +72,8 @@ internal sealed class AttendeeDataHandler(
             .Where(row => ids.Contains(row.Certificate))
             .DistinctBy(row => row.Scan.EventId);
         var messages = await records.ListMessagesAsync(ids, cancellationToken);
-        return AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages);
+        var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
+        return [.. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages), .. signUp];
     }
 
     /// <remarks>
@@ -99,6 +101,7 @@ internal sealed class AttendeeDataHandler(
             return true;
         }
 
+        await signUps.EraseForAttendeeAsync(chain, cancellationToken);
         if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), cancellationToken))
         {
             return false;

@@ -10,6 +10,7 @@ internal sealed class BuyerDataHandler(
     BookingStore bookings,
     CodeMailStore mails,
     MessageQueueStore messages,
+    SignUpDataHandler signUps,
     AttendanceIndex index,
     CertificateSecrets secrets,
     IGrainFactory grains
@@ -69,6 +70,11 @@ internal sealed class BuyerDataHandler(
 
     public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
     {
+        if (id.Split(':') is [var slug, var uuid, _] && Guid.TryParse(uuid, out var booking))
+        {
+            await signUps.EraseForBookingAsync(slug, booking, cancellationToken);
+        }
+
         await EraseFromOldValuesAsync(id, cancellationToken);
         await EraseCopiesAsync(await ListCopiesAsync(id, cancellationToken), cancellationToken);
         return await ListCopiesAsync(id, cancellationToken) is []
@@ -90,6 +96,7 @@ internal sealed class BuyerDataHandler(
         }
 
         var id = GetId(ticket.Campaign, ticket.Booking!, secret);
+        await signUps.EraseForBookingAsync(ticket.Campaign, ticket.Booking!.Id, cancellationToken);
         await EraseFromOldValuesAsync(id, cancellationToken);
 
         // The ticket keeps its own copy, by which a retry finds the others, until it is erased as a whole.

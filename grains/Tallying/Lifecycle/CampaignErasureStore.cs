@@ -22,6 +22,8 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     [
         new("tally_barcode", "hash"),
         new("tally_shop_scan", "event_id"),
+        new("tally_sign_up", "id", IsKeyUnique: true),
+        new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),
         new("tally_import_journal", "campaign"),
         new("tally_import_batch", "number", IsKeyUnique: true),
         new("tally_speed_warning", "reader_id"),
@@ -35,6 +37,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_open_conflict", "certificate"),
         new("tally_walk_in", "certificate", IsKeyUnique: true),
         new("tally_contact", "reader"),
+        new("tally_sign_up_page", "campaign"),
         new("tally_letter", "campaign"),
         new("tally_import", "campaign"),
         new("tally_data_generation", "campaign"),
@@ -266,6 +269,20 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             cancellationToken
         );
         return true;
+    }
+
+    /// <summary>Deletes the next emails about sign-ups from the mail queue.</summary>
+    /// <returns>False if there were none.</returns>
+    public async Task<bool> DeleteSignUpMailsAsync(string campaign, CancellationToken cancellationToken)
+    {
+        // A hexadecimal ID follows the prefix.
+        var first = SignUpNotice.GetIdPrefix(campaign);
+        var deleted = await tables.WriteAsync(
+            $"DELETE FROM mail WHERE id IN (SELECT id FROM mail WHERE id > @first AND id < @last LIMIT {BatchSize})",
+            new { first, last = $"{first}g" },
+            cancellationToken
+        );
+        return deleted > 0;
     }
 
     public async Task DeleteReaderAsync(string campaign, Guid reader, CancellationToken cancellationToken) =>

@@ -9,6 +9,7 @@ internal sealed partial class LogRetention(
     ITallyLog tallyLog,
     EntryRulesCache rules,
     CampaignRetention campaigns,
+    SignUpRetention signUps,
     ErasureRepeater erasureRepeater,
     ImportJournalStore importJournal,
     ShopScanStore shopScans,
@@ -23,6 +24,7 @@ internal sealed partial class LogRetention(
             [
                 () => erasureRepeater.RepeatAsync(cancellationToken),
                 () => campaigns.ApplyAsync(cancellationToken),
+                () => signUps.ApplyAsync(cancellationToken),
                 () => importJournal.DeleteObsoleteAsync(cancellationToken),
                 () => DeleteScansAsync(cancellationToken),
             ],

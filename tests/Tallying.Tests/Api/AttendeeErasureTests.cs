@@ -85,6 +85,38 @@ public sealed class AttendeeErasureTests(SharedApiFactory api)
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
     }
 
+    [Fact]
+    public async Task Erasure_TicketsOfASignUp_TakesTheAnswersOnlyWithTheirAuthor()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var grain = api.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(campaign.Slug);
+        await grain.SaveSettingsAsync(new(IsPublished: true) { Questions = [new("Diet")] }, "https://example.org");
+        var form = SignUpForms.Create(places: 3) with { Answers = ["no peanuts"] };
+        await grain.SubmitAsync(form);
+        await grain.ConfirmAsync(form.Id);
+        var tickets = await api
+            .Services.GetRequiredService<HolderStore>()
+            .ListAsync(campaign.Slug, since: null, Cancellation);
+        var author = $"{tickets.Single(ticket => ticket.NameOrEmpty == form.Name).Id}";
+        var guest = $"{tickets.First(ticket => ticket.NameOrEmpty.Length == 0).Id}";
+
+        // Scanners get only what is on a ticket.
+        Assert.DoesNotContain(tickets.SelectMany(ticket => ticket.Data.Concat(ticket.Metadata)), field =>
+            field.Value == form.Answers[0]
+        );
+        Assert.DoesNotContain((await Handler.ExportAsync(guest, Cancellation))!, section => section.Name == "answers");
+        await EraseAsync(campaign, guest);
+        Assert.Contains((await Handler.ExportAsync(author, Cancellation))!, section => section.Name == "answers");
+
+        await EraseAsync(campaign, author);
+
+        Assert.Null(
+            await api.Services.GetRequiredService<SignUpStore>().FindAsync(campaign.Slug, form.Id, Cancellation)
+        );
+        var erasures = api.Services.GetRequiredService<ErasureStore>();
+        Assert.NotNull(await erasures.FindAsync("sign-up", $"{campaign.Slug}:{form.Id:N}", Cancellation));
+    }
+
     private static Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string path) =>
         campaign.StaffClient.PostAsync(
             $"/api/campaigns/{campaign.Slug}/certificates/{path}".ToUri(),

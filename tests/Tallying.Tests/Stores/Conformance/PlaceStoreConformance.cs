@@ -65,6 +65,25 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Empty(await SignUps.ListListedEventsAsync(Cancellation));
     }
 
+    [Fact]
+    public async Task Retention_DeletesSignUpsWithoutTicketsAndOldWaitingOnes()
+    {
+        var records = Storage.GetService<SignUpRecordStore>();
+        await PublishAsync();
+        var booked = await JoinAsync(SignUpForms.Create());
+        var waiting = await JoinAsync(SignUpForms.Create());
+        Assert.False(await records.TryDeleteAsync(booked, Cancellation));
+        await SaveTicketAsync();
+        await ApplyAsync(ledger => ledger.Complete(booked, SignUpState.Issuing));
+
+        Assert.Equal(1, await records.DeleteObsoleteAsync(DateTimeOffset.UnixEpoch, Cancellation));
+
+        var left = Assert.Single(await records.SearchAsync(new("lovelace"), Cancellation));
+        Assert.Equal(waiting, left.Id);
+        Assert.Equal(0, await records.CountCertificatesAsync(left, Cancellation));
+        Assert.Equal(1, await records.DeleteObsoleteAsync(left.CreatedAt.AddDays(1), Cancellation));
+    }
+
     private Task PublishAsync() => ApplyAsync(ledger => ledger.Configure(new(IsPublished: true, Limit: 1), site: ""));
 
     private async Task<Guid> JoinAsync(SubmitSignUp form)
