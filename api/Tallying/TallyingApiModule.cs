@@ -51,6 +51,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketMailSender>();
         services.AddSingleton<TicketPage>();
         services.AddSingleton<TicketPdf>();
+        services.AddSingleton<AttestationPdf>();
         services.AddSingleton<TicketFileLimiter>();
         services.AddSingleton<TicketFileService>();
         services.AddSingleton<WalletPass>();

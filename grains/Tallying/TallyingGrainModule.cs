@@ -98,6 +98,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<CampaignOverviewStore>()
             .AddSingleton<AttendanceStore>()
             .AddSingleton<VisitStore>()
+            .AddSingleton<AttestationReader>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()

@@ -27,6 +27,9 @@ internal sealed record IssuedTicket(
     /// <summary>Whether a reader supplied the email address, which must then not stand in for the name.</summary>
     public bool WasTypedAtDoor { get; init; }
 
+    /// <summary>The certificate of attendance that the page offers, or null.</summary>
+    public Attestation? Attestation { get; init; }
+
     /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
     public bool IsSample => Links.Certificate == Guid.Empty;
 

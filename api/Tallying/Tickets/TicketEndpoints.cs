@@ -14,6 +14,7 @@ internal static class TicketEndpoints
             .ExcludeFromDescription();
         ticket.MapGet("{uuid}", ShowAsync);
         ticket.MapGet("{uuid}/ticket.pdf", GetPdfAsync);
+        ticket.MapGet("{uuid}/attendance.pdf", GetAttestationAsync);
         ticket.MapGet("{uuid}/event.ics", GetCalendarAsync);
         ticket.MapGet("{uuid}/ticket.pkpass", GetPassAsync);
     }
@@ -65,6 +66,29 @@ internal static class TicketEndpoints
             http.RequestAborted
         );
         return Results.File(content, "application/pdf", ticket.GetFileName("pdf"));
+    }
+
+    private static async Task<IResult> GetAttestationAsync(
+        HttpContext http,
+        AttestationPdf pdf,
+        TicketFileLimiter limiter,
+        string campaign,
+        string uuid
+    )
+    {
+        var (ticket, language) = await GetTicketAsync(http, campaign, uuid);
+        if (ticket.Attestation is not { } attestation)
+        {
+            return RedirectToPage(ticket);
+        }
+
+        var content = await limiter.RunAsync(
+            QueueCaller.ForRequest(http),
+            ticket.Links.Certificate,
+            () => pdf.Write(attestation, ticket.EventName, ticket.Place, language),
+            http.RequestAborted
+        );
+        return Results.File(content, "application/pdf", $"attendance-{campaign}.pdf");
     }
 
     private static async Task<IResult> GetCalendarAsync(

@@ -12,6 +12,8 @@ internal sealed record TicketLinks(string Site, string Campaign, Guid Certificat
 
     public string Pdf => Create("/ticket.pdf");
 
+    public string Attestation => Create("/attendance.pdf");
+
     public string Calendar => Create("/event.ics");
 
     public string Wallet => Create("/ticket.pkpass");

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying;
 internal sealed class TicketLookup(
     IGrainFactory grains,
     HolderStore holders,
+    AttestationReader attestations,
     CertificateStore certificates,
     CertificateSecrets secrets,
     EntryRulesLookup rules
@@ -51,7 +52,16 @@ internal sealed class TicketLookup(
         }
 
         var ticket = await FindAsync(context, id, site: "", cancellationToken);
-        return ticket is null ? null : ticket with { EntriesLeft = await FindEntriesLeftAsync(id, context.Rules) };
+        if (ticket is null or { Status: TicketStatus.Erased })
+        {
+            return ticket;
+        }
+
+        return ticket with
+        {
+            EntriesLeft = await FindEntriesLeftAsync(id, context.Rules),
+            Attestation = await attestations.FindAsync(slug, id, context.Rules, cancellationToken),
+        };
     }
 
     /// <summary>Returns a ticket in any status, or null if it does not exist.</summary>

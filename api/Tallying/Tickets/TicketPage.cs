@@ -31,6 +31,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             </head>
             <body>
             <main>
+            {RenderAttestation(ticket, language)}
             <article class="ticket">
             {RenderCover(ticket, organisation, language)}
             {(isValid ? RenderValidity(ticket, language) : "")}
@@ -73,6 +74,17 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             </header>
             """;
     }
+
+    /// <summary>It precedes the ticket, because after the event it is the reason to open the page.</summary>
+    private static string RenderAttestation(IssuedTicket ticket, Language language) =>
+        ticket.Attestation is null
+            ? ""
+            : $"""
+                <div class="actions">
+                <a class="button primary" href="{WithLanguage(ticket.Links.Attestation, language)}">
+                {RenderIcon("download")}{Encode(language.L("Certificate of attendance"))}</a>
+                </div>
+                """;
 
     private static string RenderQrCode(IssuedTicket ticket, Language language)
     {

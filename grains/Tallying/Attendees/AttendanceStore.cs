@@ -55,6 +55,17 @@ public sealed class AttendanceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the current certificate of a replaced one, or null if it has not been replaced.</summary>
+    internal async Task<Guid?> FindReplacementAsync(Guid certificate, CancellationToken cancellationToken)
+    {
+        var found = await tables.ListAsync<Guid>(
+            "SELECT replacement FROM tally_replacement WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+        return found.IsEmpty ? null : found[0];
+    }
+
     /// <summary>Returns the log rows of certificates and of all that they replaced, in log order.</summary>
     internal async Task<ILookup<Guid, TallyRow>> ReadRowsAsync(
         IEnumerable<Guid> certificates,

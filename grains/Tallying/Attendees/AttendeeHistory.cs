@@ -75,6 +75,14 @@ public sealed class AttendeeHistory
             .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
             .Select(row => AttendeeEntry.From(row.Scan));
 
+    /// <summary>Returns the certificate that was shown for an entry, or an empty UUID if it is unknown.</summary>
+    internal Guid GetScannedCertificate(AttendeeEntry entry)
+    {
+        // Retention can delete the original of a copy.
+        var oldest = _rowsById[GetIdAndOriginals(entry.Scan.EventId).Last()];
+        return IsCopy(oldest.Scan) ? Guid.Empty : oldest.Certificate;
+    }
+
     /// <summary>Returns the open and the resolved conflicts of all the certificates.</summary>
     internal IEnumerable<ConflictInfo> GetConflicts()
     {

@@ -159,6 +159,7 @@ internal sealed class TallyingFacts : ModuleFacts
             anyone                    GET    /scanner-check
             anyone                    GET    /ticket/{campaign}/{uuid}
             anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
+            anyone                    GET    /ticket/{campaign}/{uuid}/attendance.pdf
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pkpass
             anyone                    GET    /events/{slug}/emails

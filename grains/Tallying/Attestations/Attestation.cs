@@ -1,0 +1,14 @@
+namespace Actors.Tallying;
+
+/// <summary>A certificate of attendance. It has another name in the code, where a certificate is a ticket.</summary>
+/// <param name="Days">The days on which the attendee checked in, in order. There is at least one.</param>
+public sealed record Attestation(string Name, ImmutableArray<DateOnly> Days, DateOnly IssuedOn)
+{
+    /// <summary>Returns the days, with consecutive ones as a range, such as "16–17 March 2027".</summary>
+    public IReadOnlyList<string> FormatDays(Language language) =>
+        [
+            .. Days.Index()
+                .GroupBy(day => day.Item.DayNumber - day.Index, day => day.Item)
+                .Select(run => EventDateTexts.FormatDays(language, run.First(), run.Last())),
+        ];
+}

@@ -1,0 +1,88 @@
+namespace Actors.Tallying.Tests.Api;
+
+/// <summary>Tests who can download a certificate of attendance.</summary>
+public sealed class AttestationTests(SharedApiFactory api)
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Download_NeedsThePermissionTheEndAndALiveEntry()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = await campaign.NewCertificateAsync(new { data = new { name = $"李 ليلى {new string('W', 90)}" } });
+        var ticket = await TestTicket.LoadAsync(campaign, id);
+        var scan = await CheckInAsync(campaign, id);
+
+        await ConfigureAsync(campaign, "2036-03-16", isAllowed: true);
+        Assert.False(await IsOfferedAsync(campaign, ticket));
+        await ConfigureAsync(campaign, "2020-03-16", isAllowed: false);
+        Assert.False(await IsOfferedAsync(campaign, ticket));
+        await ConfigureAsync(campaign, "2020-03-16", isAllowed: true);
+        Assert.True(await IsOfferedAsync(campaign, ticket));
+
+        using var undo = await PostAsync(campaign, $"{id}/scans/{scan}/undo");
+        Assert.False(await IsOfferedAsync(campaign, ticket));
+    }
+
+    [Fact]
+    public async Task Download_AfterReplacingTransferringAndArchiving_StaysWithThePersonWhoCame()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var lostId = await campaign.NewCertificateAsync();
+        var lost = await TestTicket.LoadAsync(campaign, lostId);
+        await CheckInAsync(campaign, lostId);
+        await ConfigureAsync(campaign, "2020-03-16", isAllowed: true);
+
+        using var replaced = await PostAsync(campaign, $"{lostId}/replace");
+        var ownId = (string)(await replaced.ReadJsonAsync())["id"]!;
+        var own = await TestTicket.LoadAsync(campaign, ownId);
+        Assert.True(await IsOfferedAsync(campaign, own));
+
+        using var transferred = await PostAsync(campaign, $"{ownId}/transfer", new { data = new { name = "Bo" } });
+        var other = await TestTicket.LoadAsync(campaign, (string)(await transferred.ReadJsonAsync())["id"]!);
+        await campaign.PutAsync("/archive", new { isArchived = true });
+        Assert.True(await IsOfferedAsync(campaign, own));
+        Assert.False(await IsOfferedAsync(campaign, lost));
+        Assert.False(await IsOfferedAsync(campaign, other));
+    }
+
+    private static async Task<string> CheckInAsync(TallyCampaign campaign, string certificate)
+    {
+        var scan = Guid.NewGuid().ToString();
+        var events = new[] { TallyCampaign.CreateScan(certificate, scan) };
+        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events });
+        return scan;
+    }
+
+    private static async Task<HttpResponseMessage> PostAsync(TallyCampaign campaign, string path, object? body = null)
+    {
+        using var content = body is null ? null : JsonContent.Create(body);
+        var url = $"/api/campaigns/{campaign.Slug}/certificates/{path}".ToUri();
+        return (await campaign.StaffClient.PostAsync(url, content, Cancellation)).EnsureSuccessStatusCode();
+    }
+
+    private static async Task<bool> IsOfferedAsync(TallyCampaign campaign, TestTicket ticket)
+    {
+        using var page = await campaign.AnonymousClient.GetAsync(ticket.Page, Cancellation);
+        using var file = await campaign.AnonymousClient.GetAsync(ticket.GetFileUrl("attendance.pdf"), Cancellation);
+        var html = await page.Content.ReadAsStringAsync(Cancellation);
+        var isPdf = file.Content.Headers.ContentType?.MediaType == "application/pdf";
+        Assert.Equal(isPdf, html.Contains("/attendance.pdf", StringComparison.Ordinal));
+        return isPdf;
+    }
+
+    private async Task ConfigureAsync(TallyCampaign campaign, string date, bool isAllowed)
+    {
+        await campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                startDate = date,
+                endDate = date,
+            }
+        );
+        var grain = api.Services.GetRequiredService<IGrainFactory>().GetGrain<ISignUpGrain>(campaign.Slug);
+        await grain.SaveSettingsAsync(new(AllowsCertificates: isAllowed), site: "");
+    }
+}
