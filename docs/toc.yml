@@ -16,6 +16,8 @@
       href: how-to/tickets.md
     - name: Other shops' tickets
       href: how-to/barcodes.md
+    - name: Connect pretix
+      href: how-to/pretix.md
     - name: Badges
       href: how-to/badges.md
     - name: Badges at check-in

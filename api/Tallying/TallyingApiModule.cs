@@ -37,6 +37,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ImportUndoService>();
         services.AddSingleton<WithdrawalService>();
         services.AddSingleton<GuessableBarcodeService>();
+        services.AddSingleton<ShopSetupService>();
+        services.AddSingleton<ShopStatusService>();
         services.AddSingleton<FontLibrary>();
         services.AddSingleton<BadgeRenderer>();
         services.AddSingleton<BadgeService>();
@@ -95,6 +97,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, PassReadiness>();
+        services.AddSingleton<IReadinessSource, ShopReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();
         services.AddSingleton<IReadinessSource, MailReadiness>();
         services.AddSingleton<BulkValidityService>();
@@ -134,6 +137,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapCertificates();
         app.MapPeopleImport();
         app.MapUndo();
+        app.MapShop();
         app.MapBadges();
         app.MapCodes();
         app.MapMailboxQuota();

@@ -29,6 +29,11 @@ internal static class TallyingAuditPhrases
             "DELETE /api/campaigns/*",
             "POST /api/campaigns/*/delete"
         ),
+        new(Translatable("Entered a shop’s set-up code"), "SetShopDevice", "PUT /api/campaigns/*/shop/device"),
+        new(Translatable("Previewed a shop’s tickets"), "POST /api/campaigns/*/shop/preview"),
+        new(Translatable("Connected a ticket shop"), "ConnectShop", "PUT /api/campaigns/*/shop"),
+        new(Translatable("Synchronised a ticket shop"), "SynchroniseShop", "POST /api/campaigns/*/shop/sync"),
+        new(Translatable("Disconnected a ticket shop"), "DisconnectShop", "DELETE /api/campaigns/*/shop"),
         new(Translatable("Saved a zone"), "SaveZone", "PUT /api/campaigns/*/zones/*"),
         new(Translatable("Closed a zone"), "CloseZone", "POST /api/campaigns/*/zones/*/close"),
         new(Translatable("Reopened a zone"), "ReopenZone", "POST /api/campaigns/*/zones/*/reopen"),

@@ -10,6 +10,7 @@ internal static class TallyingOperations
         services.AddSingleton<StatusCheck, RecoveryStatusCheck>();
         services.AddSingleton<StatusCheck, TicketMailStatusCheck>();
         services.AddSingleton<StatusCheck, CampaignStatusCheck>();
+        services.AddSingleton<StatusCheck, ShopStatusCheck>();
         services.AddSingleton<StatusCheck, WalletStatusCheck>();
         services.AddResponsePart<EpochStatus, RecoveryStatus>();
         services.AddResponsePart<StoredStatus, TicketMailQueueStatus>();

@@ -1,10 +1,10 @@
 // A draft is what the user has typed into a form so far. It is kept in session storage, so that the form can
-// be filled in again after a reload or a lost connection. Passwords and files are not saved.
+// be filled in again after a reload or a lost connection. Passwords, secrets and files are not saved.
 import { sessionData } from '../ui/site-data';
 
 type Drafts = Record<string, Record<string, string | boolean> | undefined>;
 
-const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=file])';
+const draftFieldSelector = 'form[data-draft] [name]:not([type=password], [type=file], [data-secret])';
 /** A draft gets this key, next to its field names, when its form is submitted. */
 const submittedMarker = '(sent)';
 const seenElements = new WeakSet<Element>();

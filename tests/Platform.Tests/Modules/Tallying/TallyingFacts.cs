@@ -57,6 +57,16 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/import/refused.xlsx
             tally.write               GET    /api/campaigns/{slug}/imports/latest
             tally.write               POST   /api/campaigns/{slug}/imports/{importId}/undo
+            tally.read                GET    /api/campaigns/{slug}/shop
+            tally.admin               PUT    /api/campaigns/{slug}/shop
+            tally.admin               DELETE /api/campaigns/{slug}/shop
+            tally.admin               PUT    /api/campaigns/{slug}/shop/device
+            tally.admin               GET    /api/campaigns/{slug}/shop/events
+            tally.admin               GET    /api/campaigns/{slug}/shop/events/{eventId}/lists
+            tally.admin               POST   /api/campaigns/{slug}/shop/preview
+            tally.write               POST   /api/campaigns/{slug}/shop/sync
+            tally.read                GET    /api/campaigns/{slug}/shop/order-problems
+            tally.read                GET    /api/campaigns/{slug}/shop/scan-problems
             tally.write               POST   /api/campaigns/{slug}/certificates/revoke
             tally.admin               POST   /api/campaigns/{slug}/certificates/delete
             tally.admin               POST   /api/campaigns/{slug}/anonymise
@@ -125,6 +135,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /console/campaigns/{slug}/messages
             tally.write               GET    /console/campaigns/{slug}/import
             tally.write               GET    /console/campaigns/{slug}/import/undo
+            tally.read                GET    /console/campaigns/{slug}/shop
             tally.read                GET    /console/campaigns/{slug}/people
             tally.read                GET    /console/campaigns/{slug}/people/{uuid}
             tally.read                GET    /console/campaigns/{slug}/readers
