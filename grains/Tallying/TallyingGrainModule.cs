@@ -57,6 +57,14 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<SignUpRetention>();
         services.AddSingleton<CounterCache>();
+        services.AddSingleton<ShopTicketMatcher>();
+        services.AddSingleton<ShopOrderPlanner>();
+        services.AddSingleton<ShopOrderWriter>();
+        services.AddSingleton<ShopRulesWriter>();
+        services.AddSingleton<ShopPreviewer>();
+        services.AddSingleton<ShopTicketRemover>();
+        services.AddTransient<ShopOrderFeed>();
+        services.AddTransient<ShopPace>();
         services.AddSingleton<PretixHttp>().AddSingleton<IShop, PretixShop>();
         services.AddSingleton<ShopScanSender>();
         services.AddSingleton<ShopScanReceiver>();
@@ -112,6 +120,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<TicketUsageStore>()
             .AddSingleton<TicketDeleter>()
             .AddSingleton<TicketUndoer>()
+            .AddSingleton(new SecretGrainState(ShopState.Name, typeof(ShopState)))
+            .AddSingleton<ShopTicketStore>()
             .AddSingleton<ShopOverviewStore>()
             .AddSingleton<DataGenerationStore>()
             .AddSingleton<DataGenerations>()

@@ -9,7 +9,7 @@ internal sealed record ImportedValue(string Key, LocalizableText Label, string I
     public const string TypeKey = "type";
     public const string StartKey = "start";
     public const string EndKey = "end";
-    public const string BlockedKey = "blocked";
+    public const string BlockedKey = ImportBaselineStore.BlockedKey;
     public const string BookingKey = "booking";
     public const string BuyerNameKey = "buyer";
     public const string BuyerEmailKey = "buyerEmail";

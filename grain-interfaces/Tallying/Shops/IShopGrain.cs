@@ -14,26 +14,26 @@ public interface IShopGrain : IGrainWithStringKey
     /// and the synchronisation continues. Repeating the last code changes nothing.
     /// </summary>
     /// <param name="setUpCode">The text of the shop's QR code, or its URL and its token with a space between.</param>
-    [Alias("connect"), Idempotent]
+    [Alias("connect"), ResponseTimeout("00:00:40"), Idempotent]
     Task<ShopFailure?> ConnectAsync(string setUpCode);
 
-    [Alias("list-events"), Idempotent, AlwaysInterleave]
+    [Alias("list-events"), ResponseTimeout("00:00:40"), Idempotent, AlwaysInterleave]
     Task<ShopAnswer<ShopEvent[]>> ListEventsAsync();
 
-    [Alias("list-lists"), Idempotent, AlwaysInterleave]
+    [Alias("list-lists"), ResponseTimeout("00:00:40"), Idempotent, AlwaysInterleave]
     Task<ShopAnswer<ShopList[]>> ListCheckInListsAsync(string eventId);
 
     /// <summary>Returns what <see cref="StartAsync"/> would do. It changes nothing, here or in the shop.</summary>
-    [Alias("preview"), Idempotent, AlwaysInterleave]
+    [Alias("preview"), ResponseTimeout("00:00:40"), Idempotent, AlwaysInterleave]
     Task<ShopAnswer<ShopPreview>> PreviewAsync(ShopChoice choice);
 
     /// <summary>Stores the choice. The tickets are loaded in the background, also after a crash.</summary>
-    [Alias("start"), Idempotent]
+    [Alias("start"), ResponseTimeout("00:00:40"), Idempotent]
     Task<ShopFailure?> StartAsync(ShopChoice choice);
 
     /// <summary>Starts a synchronisation for staff, even if the event is over. It does not wait for the end.</summary>
     /// <param name="readsEverything">Whether to read all orders again, which retries those with a problem.</param>
-    [Alias("refresh"), Idempotent]
+    [Alias("refresh"), ResponseTimeout("00:00:40"), Idempotent]
     Task<ShopFailure?> RefreshAsync(bool readsEverything);
 
     /// <summary>
@@ -47,7 +47,7 @@ public interface IShopGrain : IGrainWithStringKey
     /// <summary>Stops the synchronisation. Tickets are removed in the background, also after a crash.</summary>
     /// <param name="removesTickets">Whether to delete the tickets that the connection added. Adopted ones stay.</param>
     /// <param name="keepsDevice">Whether to keep the token, so that staff can choose another event or list.</param>
-    [Alias("disconnect"), Idempotent]
+    [Alias("disconnect"), ResponseTimeout("00:00:40"), Idempotent]
     Task DisconnectAsync(bool removesTickets, bool keepsDevice);
 
     /// <summary>Forgets everything about the shop, when the campaign is anonymised or deleted.</summary>

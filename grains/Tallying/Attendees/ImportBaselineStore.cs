@@ -4,7 +4,13 @@ namespace Actors.Tallying;
 /// <remarks>They are a column of the certificate's row, so that they are erased and deleted with it.</remarks>
 public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
 {
+    public const string BlockedKey = "blocked";
+
     private const int RowsPerRead = 5_000;
+
+    /// <summary>Returns whether the last import read a status that blocks the ticket.</summary>
+    internal static bool HasBlock(string? baseline) =>
+        baseline is not null && ColumnTypes.FromJson<Dictionary<string, string>>(baseline).ContainsKey(BlockedKey);
 
     /// <summary>Returns the baselines of a campaign, by certificate.</summary>
     public async Task<Dictionary<Guid, string>> ListAsync(string campaign, CancellationToken cancellationToken)

@@ -2,8 +2,9 @@ namespace Actors.Tallying;
 
 /// <summary>What a booking command does to one ticket.</summary>
 /// <param name="Current">The stored ticket or its latest replacement, or null for a new one.</param>
+/// <param name="Booking">The booking to put it into, or null to leave that to its change.</param>
 /// <param name="WasTransferred">Whether the command has the UUID of a former holder's ticket.</param>
-internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Booking Booking, bool WasTransferred)
+internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Booking? Booking, bool WasTransferred)
 {
     public Guid Id => Current?.Id ?? Wanted.Id;
 
@@ -53,6 +54,7 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
 
         var change = Wanted.Change ?? new TicketChange();
         change = change with { Booking = change.Booking ?? Booking };
-        return new(campaign, data, metadata, kept?.ValidityStart, kept?.ValidityEnd, Current?.Content, change);
+        var validity = Wanted.Validity ?? new(kept?.ValidityStart, kept?.ValidityEnd);
+        return new(campaign, data, metadata, validity.Start, validity.End, Current?.Content, change);
     }
 }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Actors.Tallying;
 
 /// <summary>
@@ -15,6 +17,8 @@ public sealed class BookingWriter(
     CertificateSecrets secrets
 )
 {
+    private const int TicketsPerIssue = 500;
+
     public async Task<SaveBookingOutcome> SaveAsync(SaveBooking command, CancellationToken cancellationToken)
     {
         var campaign = command.Campaign;
@@ -61,6 +65,55 @@ public sealed class BookingWriter(
         return new SaveBookingOutcome.Saved(booking, tickets, IsNew: stored.IsEmpty, sent);
     }
 
+    /// <summary>
+    /// Saves the tickets of any number of bookings, of any size, for a source that has compared them with the stored
+    /// ones. A rejected ticket does not stop the others, and nothing is emailed.
+    /// </summary>
+    /// <returns>The reason for each ticket that was rejected.</returns>
+    internal async Task<IReadOnlyDictionary<Guid, SaveCertificateStatus>> SaveEachAsync(
+        string campaign,
+        List<BookedTicketEdit> edits,
+        CancellationToken cancellationToken
+    )
+    {
+        var issued = new HashSet<Guid>();
+        foreach (var batch in edits.Where(edit => edit.Current is null).Chunk(TicketsPerIssue))
+        {
+            var saves = batch.Select(edit => new BatchedSave(edit.Id, edit.ToCommand(campaign)));
+            var stored = await grains.GetCertificateIssuerGrain(campaign).IssueAsync([.. saves]);
+            issued.UnionWith(stored.Select(certificate => certificate.Id));
+        }
+
+        var rejected = new ConcurrentDictionary<Guid, SaveCertificateStatus>();
+        await FanOut.RunAndCountAsync(
+            edits.FindAll(edit => !issued.Contains(edit.Id)),
+            FanOut.DefaultLimit,
+            SaveOneAsync,
+            cancellationToken
+        );
+        return rejected;
+
+        async Task<bool> SaveOneAsync(BookedTicketEdit edit)
+        {
+            var outcome = await SaveTicketAsync(campaign, edit);
+            if (outcome.Status != SaveCertificateStatus.Saved)
+            {
+                rejected[edit.Id] = outcome.Status;
+            }
+
+            return true;
+        }
+    }
+
+    private async Task<SaveCertificateOutcome> SaveTicketAsync(string campaign, BookedTicketEdit edit)
+    {
+        var save = edit.ToCommand(campaign);
+        CampaignHint.Set(edit.Id, campaign);
+        return edit.IsTransfer
+            ? await grains.GetAttendeeGrain(edit.Id).TransferAsync(save)
+            : await grains.GetCertificateGrain(edit.Id).SaveAsync(save);
+    }
+
     private static SaveBookingOutcome? Validate(List<BookedTicketEdit> edits)
     {
         if (edits.Count is 0 or > BookingRules.MaxTickets || edits.DistinctBy(edit => edit.Id).Count() != edits.Count)
@@ -75,11 +128,7 @@ public sealed class BookingWriter(
     {
         foreach (var edit in edits)
         {
-            var save = edit.ToCommand(campaign);
-            CampaignHint.Set(edit.Id, campaign);
-            var outcome = edit.IsTransfer
-                ? await grains.GetAttendeeGrain(edit.Id).TransferAsync(save)
-                : await grains.GetCertificateGrain(edit.Id).SaveAsync(save);
+            var outcome = await SaveTicketAsync(campaign, edit);
             if (outcome.Status != SaveCertificateStatus.Saved)
             {
                 return new SaveBookingOutcome.TicketRejected(outcome.Status);
@@ -95,7 +144,8 @@ public sealed class BookingWriter(
         return null;
     }
 
-    private async Task<Holder?> FindCurrentAsync(
+    /// <summary>Returns a ticket or its latest replacement, or null if it does not exist.</summary>
+    internal async Task<Holder?> FindCurrentAsync(
         string campaign,
         Guid id,
         CertificateSecret secret,

@@ -37,4 +37,8 @@ public sealed record BookedTicket(
     string? Email = null,
     TicketChange? Change = null,
     bool? IsTransfer = null
-);
+)
+{
+    /// <summary>The new validity period, or null to keep it.</summary>
+    internal OwnValidity? Validity { get; init; }
+}

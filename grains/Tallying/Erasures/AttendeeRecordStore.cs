@@ -118,7 +118,8 @@ public sealed class AttendeeRecordStore(Tables tables)
             UPDATE tally_attendee
             SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
               search_key = @nameKey
-            WHERE certificate = @certificate AND campaign = @campaign
+            WHERE certificate = @certificate AND campaign = @campaign;
+            UPDATE tally_shop_ticket SET person = NULL WHERE certificate = @certificate
             """,
             new
             {

@@ -16,9 +16,11 @@ internal sealed class BuyerDataHandler(
     IGrainFactory grains
 ) : IPersonalDataHandler
 {
+    public const string ErasureKind = "buyer";
+
     private const int MaxErasuresPerCall = 100;
 
-    public string Kind => "buyer";
+    public string Kind => ErasureKind;
 
     public LocalizableText Title { get; } = Translatable("Buyer");
 
@@ -104,7 +106,7 @@ internal sealed class BuyerDataHandler(
         return await EraseCopiesAsync(copies.FindAll(copy => copy.Certificate != ticket.Id), cancellationToken);
     }
 
-    private static string GetId(string campaign, Booking booking, CertificateSecret secret)
+    public static string GetId(string campaign, Booking booking, CertificateSecret secret)
     {
         var buyer = secret.GetBookingId(BookingRules.GetBuyerKey(booking.BuyerName, booking.BuyerEmail) ?? "");
         return $"{campaign}:{booking.Id:N}:{buyer:N}";

@@ -23,6 +23,7 @@ internal sealed class CampaignEraser(
     {
         var grain = grains.GetCampaignGrain(campaign);
         var run = new Run(campaign, await grain.CloseAsync(requested), time.GetTimestamp());
+        await grains.GetShopGrain(campaign).ClearAsync();
         await ClearBulkScansAsync(campaign);
         await EraseKnownReadersAsync(run, cancellationToken);
         if (run.IsDeletion)

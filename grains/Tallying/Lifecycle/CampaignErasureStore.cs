@@ -21,6 +21,9 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     private static readonly CampaignTable[] s_personalTables =
     [
         new("tally_barcode", "hash"),
+        new("tally_shop", "campaign"),
+        new("tally_shop_problem", "order_code"),
+        new("tally_shop_ticket", "certificate", IsKeyUnique: true),
         new("tally_shop_scan", "event_id"),
         new("tally_sign_up", "id", IsKeyUnique: true),
         new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),

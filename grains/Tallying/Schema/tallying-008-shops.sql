@@ -7,7 +7,7 @@ CREATE TABLE tally_shop (
 -- The certificate of each ticket of a shop. A row is written before its certificate, and outlives the connection.
 -- certificate: the first one. tally_replacement leads to the current one.
 -- is_adopted: the certificate existed before, for example from an import.
--- baseline: a ShopBaseline as JSON. person: keyed hashes of the attendee's details, or NULL after an erasure.
+-- baseline: the keyed hashes of a ShopBaseline. person: those of personal details, or NULL after an erasure.
 CREATE TABLE tally_shop_ticket (
   campaign    $key$   NOT NULL,
   source      $key$   NOT NULL,

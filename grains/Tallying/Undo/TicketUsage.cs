@@ -5,11 +5,13 @@ namespace Actors.Tallying;
 /// <param name="MailId">Its latest ticket email, if that is on its way or any has reached its address.</param>
 /// <param name="Baseline">See <see cref="ImportBaselineStore"/>.</param>
 /// <param name="BeforeImport">What it was before the last import that changed it, until that expires.</param>
+/// <param name="FollowsShop">Whether a connected shop keeps it up to date.</param>
 public sealed record TicketUsage(
     CertificateInfo Ticket,
     int Passages = 0,
     string? MailId = null,
     bool IsReplaced = false,
     string? Baseline = null,
-    TicketBeforeImport? BeforeImport = null
+    TicketBeforeImport? BeforeImport = null,
+    bool FollowsShop = false
 );

@@ -19,7 +19,9 @@ public sealed class TicketUsageStore(Tables tables)
               (SELECT m.mail FROM tally_code_mail m WHERE m.certificate = wanted
                 AND (m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})
                   OR m.sent_times IS NOT NULL)) AS mail_id,
-              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced
+              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced,
+              EXISTS (SELECT 1 FROM tally_shop_ticket t WHERE t.certificate = wanted
+                AND t.source = (SELECT s.source FROM tally_shop s WHERE s.campaign = t.campaign)) AS follows_shop
             FROM {WantedSql} CROSS JOIN tally_certificate WHERE certificate = wanted
             """,
             ToParameters(ids),
@@ -95,6 +97,8 @@ public sealed class TicketUsageStore(Tables tables)
 
         public required string? MailId { get; init; }
 
+        public required bool FollowsShop { get; init; }
+
         public required bool IsReplaced { get; init; }
 
         public required string? ImportBaseline { get; init; }
@@ -108,7 +112,8 @@ public sealed class TicketUsageStore(Tables tables)
                 MailId,
                 IsReplaced,
                 ImportBaseline,
-                ColumnTypes.FromJsonOrNull<TicketBeforeImport>(BeforeImport)
+                ColumnTypes.FromJsonOrNull<TicketBeforeImport>(BeforeImport),
+                FollowsShop
             );
     }
 }

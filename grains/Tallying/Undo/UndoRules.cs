@@ -11,7 +11,7 @@ public static class UndoRules
         {
             { Ticket.Deleted: true } => UndoOutcome.Unchanged,
             { Ticket.Erased: true } => UndoOutcome.Erased,
-            _ => FindObstacle(now, new(now.Ticket), isEdited: now.Ticket.Revision != FirstRevision)
+            _ => FindObstacle(now, new(now.Ticket), isEdited: now.Ticket.Revision != FirstRevision || now.FollowsShop)
                 ?? UndoOutcome.Removed,
         };
 

@@ -56,6 +56,25 @@ public sealed class ErasureStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Returns those of the IDs whose erasure was ever requested.</summary>
+    public async Task<HashSet<string>> ListRequestedAsync(
+        string kind,
+        IEnumerable<string> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = ids.Select(id => new { Wanted = id, Hash = ErasureFingerprint.Compute(kind, id) });
+        var found = await tables.ListAsync<string>(
+            $"""
+            SELECT item.wanted FROM {tables.JsonRowsSql("@items", "wanted text, hash text")} CROSS JOIN erasure
+            WHERE kind = @kind AND fingerprint = item.hash
+            """,
+            new { kind, items = ColumnTypes.ToJson(items) },
+            cancellationToken
+        );
+        return found.ToHashSet(StringComparer.Ordinal);
+    }
+
     /// <summary>Lists the erasures, newest first.</summary>
     public Task<ListPage<Erasure>> ListAsync(ListQuery query, CancellationToken cancellationToken) =>
         tables.PageAsync<Erasure>(s_list, query, parameters: null, cancellationToken);

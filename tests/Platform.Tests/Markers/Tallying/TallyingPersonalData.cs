@@ -26,6 +26,9 @@ internal sealed class TallyingPersonalData : ModulePersonalData
                 Pseudonymous,
                 "The latest import, and a keyed hash of an unfinished one's file"
             ),
+            new("tally_shop", NotPersonal, "Which event of a shop an event follows"),
+            new("tally_shop_ticket", Pseudonymous, "A shop's ticket IDs, and keyed hashes of what it last said"),
+            new("tally_shop_problem", Pseudonymous, "The codes of orders that could not be applied"),
             new("tally_import_batch", Pseudonymous, "Which tickets the latest import added"),
             new("tally_replacement", Pseudonymous, "Which ticket replaced which"),
             new("tally_shop_scan", Pseudonymous, "Which scans a ticket shop has received"),
@@ -49,6 +52,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("campaign-zone-counts", NotPlanted, "Names of scanners and gates, saved only periodically"),
             new("attendee-intent", NotPlanted, "A ticket that is being replaced, and the new holder during a transfer"),
             new("bulk-scan-intent", Pseudonymous, "A running check-out or void"),
+            new("shop", NotPersonal, "The token, list and cursors of a connection to a shop"),
             new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
             new("event-move-intent", NotPersonal, "The new dates of an event that is being moved"),
             new("campaign-copy-intent", NotPersonal, "An event that is being copied"),

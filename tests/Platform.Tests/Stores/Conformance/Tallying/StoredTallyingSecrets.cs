@@ -2,5 +2,5 @@ namespace Actors.Platform.Tests.Stores;
 
 internal sealed class StoredTallyingSecrets : ModuleSecrets
 {
-    public override string[] StateNames => ["campaign"];
+    public override string[] StateNames => ["campaign", "shop"];
 }

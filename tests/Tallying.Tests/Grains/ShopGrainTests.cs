@@ -1,0 +1,263 @@
+using Actors.Privacy;
+using Actors.Webhooks;
+
+namespace Actors.Tallying.Tests.Grains;
+
+public sealed class ShopGrainTests : IAsyncLifetime
+{
+    private const string Slug = TallyWorld.CampaignSlug;
+
+    private TallyWorld _world = null!;
+    private FakePretix _pretix = null!;
+    private CertificateSecret _secret = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private IShopGrain Shop => _world.Cluster.Grains.GetShopGrain(Slug);
+
+    private IEntryRulesGrain RulesGrain => _world.Cluster.Grains.GetEntryRulesGrain(Slug);
+
+    private FakePretixEvent Gala => _pretix.Event;
+
+    private ShopChoice Choice => new(Gala.Slug, $"{Gala.List.Id}");
+
+    public async ValueTask InitializeAsync()
+    {
+        _world = await TallyWorld.StartAsync(options =>
+            options.ConfigureServices = services =>
+                services.AddSingleton(Options.Create(new WebhookOptions { InternalHosts = [FakePretix.Host] }))
+        );
+        _pretix = await FakePretix.StartAsync(_world.Cluster.Clock);
+        _secret = (await Get<CertificateSecrets>().FindAsync(Slug))!;
+        Assert.Null(await Shop.ConnectAsync(_pretix.AddDevice().SetupCode));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _world.DisposeAsync();
+        await _pretix.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Order_PaidRenamedAndReissued_KeepsItsTicket()
+    {
+        var sold = Gala.Sell("Ada Lovelace", ticket => ticket.Order.Status = FakePretixOrder.Pending);
+        var oldCode = sold.Secret;
+        await StartAsync();
+        var unpaid = (await FindAsync(oldCode))!;
+        Assert.Equal((true, "Not yet paid or approved in the shop"), (unpaid.Blocked, unpaid.Note));
+
+        Gala.Change(sold, ticket =>
+        {
+            ticket.Order.Status = FakePretixOrder.Paid;
+            ticket.Name = "Alan Turing";
+            ticket.Secret = FakePretixTicket.NewSecret();
+            ticket.Product = Gala.AddProduct("VIP");
+        });
+        await PollAsync();
+        await PollAsync();
+
+        var paid = (await FindAsync(sold.Secret))!;
+        Assert.Equal(
+            (unpaid.Id, 2L, false, "Alan Turing"),
+            (paid.Id, paid.Revision, paid.Blocked, Attendee.FindName(paid.Data))
+        );
+        Assert.Null(paid.Note);
+        Assert.Equal("VIP", (await RulesGrain.GetAsync()).GetCurrent().FindType(paid.Type)!.Name);
+        Assert.Null(await FindAsync(oldCode));
+
+        var replacement = await _world.Cluster.Grains.GetAttendeeGrain(paid.Id).ReplaceAsync(Slug);
+        Gala.Change(sold, ticket => ticket.IsCanceled = true);
+        await PollAsync();
+        Assert.True((await _world.GetCertificateGrain(replacement!.Value).GetAsync())!.Blocked);
+    }
+
+    [Fact]
+    public async Task Load_BadAndLargeOrders_ReportsTheBadAndStoresTheRest()
+    {
+        var bad = Gala.Sell("Short", ticket => ticket.Secret = "1");
+        var group = Gala.Sell("Ada\0Lovelace");
+        for (var count = 0; count < BookingRules.MaxTickets; count++)
+        {
+            Gala.AddTicket(group.Order, name: null);
+        }
+
+        await StartAsync();
+
+        Assert.Equal(BookingRules.MaxTickets + 1, await CountAsync());
+        var problems = await Get<ShopOverviewStore>().ListProblemsAsync(Slug, new(), Cancellation);
+        Assert.Equal(new(bad.Order.Code, ShopProblemKind.Invalid), Assert.Single(problems.Items));
+    }
+
+    [Fact]
+    public async Task Load_SiloKilledHalfway_ResumesWithoutARequest()
+    {
+        _pretix.PageSize = 2;
+        var sold = Enumerable.Range(0, 5).Select(number => Gala.Sell($"Guest {number}")).ToList();
+        var pages = 0;
+        _pretix.Fault = request =>
+            request.Has("orders") && Interlocked.Increment(ref pages) > 1 ? FakePretixFault.Status(503) : null;
+        await Shop.StartAsync(Choice);
+        await AdvanceUntilAsync(status => status is { Failure: ShopFailure.Unreachable, OrdersRead: 2, Orders: 5 });
+
+        await _world.Cluster.StopAsync(graceful: false);
+        _pretix.Fault = null;
+        await _world.Cluster.StartAgainAsync();
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => await CountAsync() == sold.Count,
+            ShopPace.PollInterval,
+            Cancellation
+        );
+
+        Assert.Equal(1, (await FindAsync(sold[0].Secret))!.Revision);
+    }
+
+    [Fact]
+    public async Task Disconnect_RemovingTickets_LeavesWhatWasThereBefore()
+    {
+        var imported = await _world.CreateCertificateAsync();
+        await _world
+            .GetCertificateGrain(imported)
+            .ChangeAsync(Slug, new(Type: "guest", Barcodes: [_secret.HashBarcode(Gala.Sell("Ada").Secret)]));
+        Gala.Sell("Alan");
+        Gala.List.AllowEntryAfterExit = false;
+        var preview = (await Shop.PreviewAsync(Choice)).Value!;
+        Assert.Equal((2, 1), (preview.Valid, preview.Existing));
+        Assert.Equal((1, 0, EntryPolicy.AfterExit), await DescribeAsync());
+        await StartAsync();
+        Assert.Equal((2, 1, EntryPolicy.Once), await DescribeAsync());
+
+        await RemoveAsync();
+        Assert.Equal((1, 0, EntryPolicy.AfterExit), await DescribeAsync());
+
+        await StartAsync();
+        Assert.Equal((2, 1, EntryPolicy.Once), await DescribeAsync());
+
+        async Task<(int Tickets, int Types, EntryPolicy Policy)> DescribeAsync()
+        {
+            var rules = (await RulesGrain.GetAsync()).GetCurrent();
+            return (await CountAsync(), rules.Types.Length, rules.Zones[0].Policy);
+        }
+    }
+
+    [Fact]
+    public async Task ErasedAttendee_AfterReconnectingOrARestore_DoesNotReturn()
+    {
+        var erased = Gala.Sell("Ada Lovelace");
+        var lost = Gala.Sell("Alan Turing");
+
+        // A restore keeps the erasure of a ticket that the backup does not have.
+        var lostId = _secret.GetAttendeeId($"shop:0:{_pretix.Url} {FakePretix.Organizer} {Gala.Slug} {lost.Id}");
+        await Get<ErasureStore>().RequestAsync(AttendeeErasures.Kind, $"{lostId}", Cancellation);
+        await StartAsync();
+        await Get<CertificateEraser>()
+            .EraseAsync(Slug, (await FindAsync(erased.Secret))!.Id, revoke: true, Cancellation);
+
+        await RemoveAsync();
+        Gala.Change(erased, ticket => ticket.Secret = FakePretixTicket.NewSecret());
+        var addOn = Gala.AddTicket(erased.Order, name: null, ticket => ticket.AddonTo = erased);
+        await StartAsync();
+
+        Assert.Equal(1, await CountAsync());
+        var remaining = (await FindAsync(addOn.Secret))!;
+        Assert.Empty(remaining.Data);
+        Assert.Empty(remaining.Booking!.BuyerEmail);
+    }
+
+    [Fact]
+    public async Task Series_TicketMovedOrListChanged_FollowsTheListsDate()
+    {
+        Gala.List.Date = Gala.AddDate("First", _world.Now);
+        var second = Gala.AddDate("Second", _world.Now.AddDays(1));
+        var moved = Gala.Sell("Ada", ticket => ticket.Date = Gala.List.Date);
+        var later = Gala.Sell("Alan", ticket => ticket.Date = second);
+        _world.Advance(TimeSpan.FromMinutes(10));
+        await StartAsync();
+
+        Gala.Change(moved, ticket => ticket.Date = second);
+        await PollAsync();
+        Assert.True((await FindAsync(moved.Secret))!.Blocked);
+        Assert.Null(await FindAsync(later.Secret));
+
+        Gala.List.Date = second;
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => await CountAsync() == 2,
+            ShopPace.PollInterval,
+            Cancellation
+        );
+    }
+
+    [Fact]
+    public async Task Connect_AfterARevocation_ContinuesWithoutDuplicates()
+    {
+        Gala.Sell("Ada");
+        Assert.Null(await Shop.ConnectAsync(_pretix.Devices[0].SetupCode));
+        await StartAsync();
+        _pretix.Devices[0].IsRevoked = true;
+        await AdvanceUntilAsync(status => status.Failure == ShopFailure.Revoked);
+        Assert.False(await Shop.CatchUpAsync());
+        Assert.Equal(ShopFailure.CodeRefused, await Shop.ConnectAsync(_pretix.Devices[0].SetupCode));
+        Gala.Sell("Alan");
+
+        Assert.Null(await Shop.ConnectAsync(_pretix.AddDevice().SetupCode));
+        await PollAsync();
+
+        Assert.Equal(2, await CountAsync());
+    }
+
+    [Fact]
+    public async Task Polling_EventArchivedOverOrDeleted_Ends()
+    {
+        await StartAsync();
+        await _world.CampaignGrain.SetArchivedAsync(isArchived: true);
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Paused);
+        await _world.CampaignGrain.SetArchivedAsync(isArchived: false);
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Live);
+        await RulesGrain.ChangeAsync(new(Event: new("UTC", DateOnly.FromDateTime(_world.Now.UtcDateTime).AddDays(-2))));
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Paused);
+
+        await Get<CampaignEraser>().EraseAsync(Slug, CampaignErasure.Deletion, Cancellation);
+
+        Assert.False(await _world.Cluster.HasStoredStateAsync(Shop, ShopState.Name));
+        Assert.True(_pretix.Devices[0].IsRevoked);
+    }
+
+    private T Get<T>()
+        where T : notnull => _world.Cluster.Services.GetRequiredService<T>();
+
+    private async Task StartAsync()
+    {
+        Assert.Null(await Shop.StartAsync(Choice));
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Live);
+    }
+
+    private async Task RemoveAsync()
+    {
+        await Shop.DisconnectAsync(removesTickets: true, keepsDevice: true);
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Choosing);
+    }
+
+    /// <summary>Waits for two polls, because the first may have begun before the test's change.</summary>
+    private async Task PollAsync()
+    {
+        for (var poll = 0; poll < 2; poll++)
+        {
+            var start = _world.Now;
+            await AdvanceUntilAsync(status => status.SyncedAt > start);
+        }
+    }
+
+    private Task AdvanceUntilAsync(Func<ShopStatus, bool> condition) =>
+        _world.Cluster.AdvanceUntilAsync(
+            async () => condition(await Shop.GetStatusAsync()),
+            ShopPace.PollInterval / 2,
+            Cancellation
+        );
+
+    private ValueTask<int> CountAsync() => Get<HolderStore>().CountAsync(Slug, since: null, Cancellation);
+
+    private async Task<CertificateInfo?> FindAsync(string barcode) =>
+        await Get<BarcodeStore>().FindOwnerAsync(Slug, _secret.HashBarcode(barcode), Cancellation) is { } id
+            ? await _world.GetCertificateGrain(id).GetAsync()
+            : null;
+}
