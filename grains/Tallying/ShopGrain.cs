@@ -46,14 +46,16 @@ internal sealed partial class ShopGrain(
         return Task.CompletedTask;
     }
 
-    public Task ReceiveReminder(string reminderName, TickStatus status)
+    public async Task ReceiveReminder(string reminderName, TickStatus status)
     {
-        if (State.Subscription is not { IsPaused: false })
+        if (State.Subscription is { IsPaused: true } && await HasLateScansAsync())
+        {
+            await ResumeAsync(Subscription, CancellationToken.None);
+        }
+        else if (State.Subscription is not { IsPaused: false })
         {
             Schedule(TimeSpan.Zero);
         }
-
-        return Task.CompletedTask;
     }
 
     public async Task<ShopStatus> GetStatusAsync()
@@ -343,6 +345,16 @@ internal sealed partial class ShopGrain(
         await SaveAsync(Subscription with { ScanCursor = progress.Cursor });
         return progress.HasMore;
     }
+
+    /// <summary>A phone can upload its scans days after the event, and staff can still undo one.</summary>
+    private async Task<bool> HasLateScansAsync() =>
+        pace.Failure != ShopFailure.Revoked
+        && await FindLifecycleAsync() is { Stage: CampaignStage.Open, IsArchived: false }
+        && await sender.HasWorkAsync(
+            State.GetLink(Slug, Subscription.Choice),
+            Subscription.ScanCursor,
+            CancellationToken.None
+        );
 
     private void Fail(Exception exception)
     {

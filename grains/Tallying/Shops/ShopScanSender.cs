@@ -26,6 +26,11 @@ internal sealed class ShopScanSender(IShop shop, ITallyLog tallyLog, ShopScanSto
         return new ShopSendProgress(page.Cursor, hasMore);
     }
 
+    /// <summary>Returns whether <see cref="SendAsync"/> may have work to do. It does not call the shop.</summary>
+    public async Task<bool> HasWorkAsync(ShopLink link, long cursor, CancellationToken cancellationToken) =>
+        !(await tallyLog.ReadAsync(link.Campaign, cursor, limit: 1, cancellationToken)).Events.IsEmpty
+        || !(await store.ListDueAsync(link, time.GetUtcNow(), limit: 1, cancellationToken)).IsEmpty;
+
     private async Task EnqueueAsync(ShopLink link, EventPage page, CancellationToken cancellationToken)
     {
         var certificates = page
@@ -46,17 +51,22 @@ internal sealed class ShopScanSender(IShop shop, ITallyLog tallyLog, ShopScanSto
         var due = await store.ListDueAsync(link, time.GetUtcNow(), RequestsPerRound + 1, cancellationToken);
         var startedAt = time.GetTimestamp();
         var handled = 0;
-        foreach (var record in due.Take(RequestsPerRound))
+        var tickets = due.Take(RequestsPerRound).GroupBy(record => record.TicketId, StringComparer.Ordinal);
+        await Task.WhenAll(tickets.Select(SendInOrderAsync));
+        return handled < due.Length;
+
+        async Task SendInOrderAsync(IEnumerable<ShopScanRecord> records)
         {
-            await store.SaveAsync(link, [await DeliverAsync(link, record, cancellationToken)], cancellationToken);
-            handled++;
-            if (time.GetElapsedTime(startedAt) >= s_roundLength)
+            foreach (var record in records)
             {
-                break;
+                await store.SaveAsync(link, [await DeliverAsync(link, record, cancellationToken)], cancellationToken);
+                Interlocked.Increment(ref handled);
+                if (time.GetElapsedTime(startedAt) >= s_roundLength)
+                {
+                    break;
+                }
             }
         }
-
-        return handled < due.Length;
     }
 
     private async Task<ShopScanRecord> DeliverAsync(

@@ -14,5 +14,8 @@ public sealed class SharedApiFactory : TallyApi
 
         // All tests also share one token.
         Settings["Limits:Exports"] = "1000000";
+
+        // The double of pretix listens on the loopback address.
+        Settings["Webhooks:InternalHosts"] = "127.0.0.1";
     }
 }

@@ -45,7 +45,8 @@ public sealed class ShopGrainTests : IAsyncLifetime
         var oldCode = sold.Secret;
         await StartAsync();
         var unpaid = (await FindAsync(oldCode))!;
-        Assert.Equal((true, "Not yet paid or approved in the shop"), (unpaid.Blocked, unpaid.Note));
+        Assert.True(unpaid.Blocked);
+        Assert.Equal("En attente de paiement ou de validation dans la billetterie", unpaid.Note);
 
         Gala.Change(sold, ticket =>
         {
@@ -220,6 +221,26 @@ public sealed class ShopGrainTests : IAsyncLifetime
 
         Assert.False(await _world.Cluster.HasStoredStateAsync(Shop, ShopState.Name));
         Assert.True(_pretix.Devices[0].IsRevoked);
+    }
+
+    [Fact]
+    public async Task Scan_UploadedAfterPollingHasEnded_IsStillSent()
+    {
+        var sold = Gala.Sell("Ada");
+        await StartAsync();
+        await RulesGrain.ChangeAsync(new(Event: new("UTC", DateOnly.FromDateTime(_world.Now.UtcDateTime).AddDays(-2))));
+        await AdvanceUntilAsync(status => status.Stage == ShopStage.Paused);
+        var scan = Scan.CreateForStaff(Guid.NewGuid(), Slug, TallyEventType.Seen, _world.Now.AddDays(-2));
+        var certificate = _world.GetCertificateGrain((await FindAsync(sold.Secret))!.Id);
+
+        await certificate.ScanAsync(scan with { Answer = ScanAnswer.Admitted });
+        await _world.Cluster.AdvanceUntilAsync(
+            () => Task.FromResult(sold.Checkins.Count > 0),
+            TimeSpan.FromMinutes(1),
+            Cancellation
+        );
+
+        Assert.Equal(scan.Time, Assert.Single(sold.Checkins).Time, TimeSpan.FromMilliseconds(1));
     }
 
     private T Get<T>()
