@@ -4,6 +4,8 @@
   items:
     - name: Organise an event
       href: how-to/organise-an-event.md
+    - name: Sign-up
+      href: how-to/sign-up.md
     - name: Door guide
       href: how-to/door-guide.md
     - name: Door guide in French

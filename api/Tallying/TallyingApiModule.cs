@@ -98,6 +98,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<IReadinessSource, EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, PassReadiness>();
         services.AddSingleton<IReadinessSource, ShopReadiness>();
+        services.AddSingleton<IReadinessSource, SignUpReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();
         services.AddSingleton<IReadinessSource, MailReadiness>();
         services.AddSingleton<BulkValidityService>();
@@ -106,6 +107,10 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ReplacementService>();
         services.AddSingleton<AttendeeErasureService>();
         services.AddSingleton<BookingService>();
+        services.AddSingleton<SignUpReadiness>();
+        services.AddSingleton<SignUpMailHealth>();
+        services.AddSingleton<SignUpSettingsService>();
+        services.AddSingleton<SignUpListService>();
         services.AddSingleton<DeskAttendeeReader>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<PassService>();
@@ -159,6 +164,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapAttendeeErasure();
         app.MapBookings();
         app.MapDesk();
+        app.MapSignUpsForStaff();
         app.MapPasses();
         app.MapStatistics();
         app.MapCampaignCertificates();

@@ -121,7 +121,11 @@ internal sealed partial class EventMoveGrain(
             await campaign.PostponeAsync(until);
         }
 
-        await GrainFactory.GetSignUpGrain(Slug).FollowMoveAsync();
+        if (command.SignUp is { } times)
+        {
+            await GrainFactory.GetSignUpGrain(Slug).FollowMoveAsync(times);
+        }
+
         await this.StoreAsync(intent, new MoveIntent(command, AreRulesMoved: true));
         return outcome.Status;
     }

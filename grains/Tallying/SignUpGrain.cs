@@ -53,7 +53,7 @@ internal sealed partial class SignUpGrain(
         return SaveSignUpStatus.Saved;
     }
 
-    public Task FollowMoveAsync() => _places.ApplyAsync(ledger => ledger.FollowMove());
+    public Task FollowMoveAsync(SignUpTimes times) => _places.ApplyAsync(ledger => ledger.FollowMove(times));
 
     public Task<SignUpPlaces> PreviewAsync(SignUpSettings settings) => _places.PreviewAsync(settings);
 

@@ -137,6 +137,25 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             cancellationToken
         ) > 0;
 
+    /// <summary>Returns whether emails with this id prefix were attempted, and the latest of them all failed.</summary>
+    public async ValueTask<bool> AreLatestFailingAsync(string prefix, int limit, CancellationToken cancellationToken)
+    {
+        var states = await tables.ListAsync<MailKey>(
+            """
+            SELECT id, state FROM mail WHERE id >= @prefix AND id < @last AND (state = 2 OR last_error IS NOT NULL)
+            ORDER BY next_attempt_at DESC LIMIT @limit
+            """,
+            new
+            {
+                prefix,
+                last = prefix + LastCharacter,
+                limit,
+            },
+            cancellationToken
+        );
+        return !states.IsEmpty && states.All(row => row.State != MailState.Sent);
+    }
+
     public ValueTask<QueuedMail?> ReadAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<QueuedMail>($"SELECT {Columns} FROM mail WHERE id = @id", new { id }, cancellationToken);
 

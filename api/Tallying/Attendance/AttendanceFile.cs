@@ -13,7 +13,8 @@ internal sealed class AttendanceFile(
     IDisposable lease,
     EntryRules rules,
     Language language,
-    List<(bool IsData, string Key)> fields
+    List<(bool IsData, string Key)> fields,
+    List<string> questions
 ) : IDisposable
 {
     private const int MaxFields = 256;
@@ -51,6 +52,7 @@ internal sealed class AttendanceFile(
                 language.L("Buyer’s name"),
                 language.L("Buyer’s email")
             ),
+            .. questions.Select(question => language.L("Answer: {question}", question)),
         ];
 
     private string[] CommonHeader =>
@@ -81,7 +83,8 @@ internal sealed class AttendanceFile(
         {
             attendees = await store.TakeSnapshotAsync(slug, filter, cancellationToken);
             var fields = ListFields(attendees, cancellationToken);
-            return new AttendanceFile(attendees, lease, filter.Rules, language, fields);
+            var questions = attendees.HasBookings ? ListQuestions(attendees, cancellationToken) : [];
+            return new AttendanceFile(attendees, lease, filter.Rules, language, fields, questions);
         }
         catch
         {
@@ -180,6 +183,14 @@ internal sealed class AttendanceFile(
             .Take(MaxFields)
             .ToList();
 
+    private static List<string> ListQuestions(AttendeeSnapshot attendees, CancellationToken cancellationToken) =>
+        attendees
+            .Read(cancellationToken)
+            .SelectMany(person => person.Answers.Select(pair => pair.Key))
+            .Distinct(StringComparer.Ordinal)
+            .Take(MaxFields)
+            .ToList();
+
     private IEnumerable<object?[]> ReadRows(CancellationToken cancellationToken)
     {
         foreach (var line in attendees.Read(cancellationToken))
@@ -203,7 +214,15 @@ internal sealed class AttendanceFile(
                 line.Booking?.BuyerName,
                 line.Booking?.BuyerEmail
             );
-            yield return [.. row, .. SelectOptionalColumns(typeName, line.WalkInReaderName), .. nameParts, .. booking];
+            var answers = questions.Select(text => line.Answers.FirstOrDefault(pair => pair.Key == text)?.Value);
+            yield return
+            [
+                .. row,
+                .. SelectOptionalColumns(typeName, line.WalkInReaderName),
+                .. nameParts,
+                .. booking,
+                .. answers,
+            ];
         }
     }
 

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying;
 internal sealed class EventMoveService(
     IGrainFactory grains,
     MovePlanner planner,
+    SignUpStore signUps,
     CodeMailCounter mails,
     EarlyEntryReadiness earlyEntries,
     PollCache cache,
@@ -46,7 +47,8 @@ internal sealed class EventMoveService(
                 .. texts.ListWarnings(counts.Stranded),
                 .. texts.ListRevivals(counts, command),
                 .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
-            ]
+            ],
+            command.SignUp
         );
     }
 
@@ -104,6 +106,12 @@ internal sealed class EventMoveService(
         {
             var moved = MovedRules.MoveWithLastDay(until, current, schedule);
             command = command with { PostponedUntil = moved == until ? null : moved };
+        }
+
+        if (request.SignUp && await signUps.FindEventAsync(slug, CancellationToken.None) is { } page)
+        {
+            var times = MovedSignUpTimes.Find(page, history, schedule, time.GetUtcNow());
+            command = command with { SignUp = times };
         }
 
         return (history, command);

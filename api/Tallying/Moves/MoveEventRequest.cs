@@ -11,6 +11,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Readers">Whether the validity of readers moves. An expired reader stays expired.</param>
 /// <param name="Anonymisation">Whether a postponed anonymisation moves with the last day.</param>
 /// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
+/// <param name="SignUp">Whether the opening and closing times of sign-up move.</param>
 public sealed record MoveEventRequest(
     string? StartDate = null,
     string? EndDate = null,
@@ -22,7 +23,8 @@ public sealed record MoveEventRequest(
     bool Certificates = true,
     bool Readers = true,
     bool Anonymisation = true,
-    bool PastCertificates = false
+    bool PastCertificates = false,
+    bool SignUp = true
 )
 {
     /// <summary>Returns a request to save a campaign with these dates and times.</summary>

@@ -13,6 +13,7 @@ namespace Actors.Api.Tallying;
 /// The number of emailed tickets whose times would be out of date, before the certificates' own validity moves.
 /// </param>
 /// <param name="Warnings">What would be left without a day of the event, become valid again, or be refused.</param>
+/// <param name="SignUp">The new times of sign-up, or null if there is no change.</param>
 public sealed record MovePreview(
     string Before,
     string After,
@@ -23,11 +24,14 @@ public sealed record MovePreview(
     int Readers,
     DateOnly? PostponedUntil,
     int OutdatedTickets,
-    IReadOnlyList<string> Warnings
+    IReadOnlyList<string> Warnings,
+    SignUpTimes? SignUp
 )
 {
     internal bool MovesAnything =>
-        TicketTypes.Count + Zones.Count + Certificates + PastCertificates + Readers > 0 || PostponedUntil is not null;
+        TicketTypes.Count + Zones.Count + Certificates + PastCertificates + Readers > 0
+        || PostponedUntil is not null
+        || SignUp is not null;
 
     internal bool HasConsequences => MovesAnything || OutdatedTickets > 0 || Warnings.Count > 0;
 }

@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
-internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
+internal sealed class EntryRulesService(IGrainFactory grains, SignUpStore signUps, AuditTrail audit)
 {
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
@@ -75,6 +75,16 @@ internal sealed class EntryRulesService(IGrainFactory grains, AuditTrail audit)
                         "The zone “{zone}” admits this ticket type. Remove the type from that zone first.",
                         user.Name ?? user.Id
                     )
+                );
+            }
+
+            // A new type with the same ID would otherwise be public from the start.
+            var page = await signUps.FindEventAsync(slug, CancellationToken.None);
+            if (page is { IsPublic: true } && page.Settings.Types.Any(type => type.Id == id))
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable("The sign-up page offers this ticket type. Remove it from that page first.")
                 );
             }
 

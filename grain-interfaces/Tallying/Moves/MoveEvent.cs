@@ -4,6 +4,7 @@ namespace Actors.Tallying;
 /// <param name="Schedule">The new dates, times and time zone. They may be the current ones.</param>
 /// <param name="PostponedUntil">The new end of a postponed anonymisation, or null to keep it.</param>
 /// <param name="PastCertificates">Whether certificates for dates on which the event took place move.</param>
+/// <param name="SignUp">The new times of sign-up, or null to keep them.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.move-event")]
 public sealed record MoveEvent(
     EventDetails Schedule,
@@ -12,5 +13,6 @@ public sealed record MoveEvent(
     bool Certificates = true,
     bool Readers = true,
     DateTimeOffset? PostponedUntil = null,
-    bool PastCertificates = false
+    bool PastCertificates = false,
+    SignUpTimes? SignUp = null
 );

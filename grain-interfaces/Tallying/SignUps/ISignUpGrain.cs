@@ -8,19 +8,19 @@ namespace Actors.Tallying;
 public interface ISignUpGrain : IGrainWithStringKey
 {
     /// <summary>Saves the settings. A higher limit serves the waiting list, and a lower one cancels nothing.</summary>
-    /// <param name="site">The base URL of the organiser's request, for links in emails if Public:Url is not set.</param>
+    /// <param name="site">The base URL of the organiser's request, for emails if Public:Url is not set.</param>
     [Alias("save-settings"), Idempotent]
     Task<SaveSignUpStatus> SaveSettingsAsync(SignUpSettings settings, string site);
 
-    /// <summary>Moves the opening and closing times by as much as the event's start has moved.</summary>
+    /// <summary>Sets the opening and closing times for the event's new dates, and keeps the other settings.</summary>
     [Alias("follow-move"), Idempotent]
-    Task FollowMoveAsync();
+    Task FollowMoveAsync(SignUpTimes times);
 
     /// <summary>Returns the places as they would be with other settings, including the resulting offers.</summary>
     [Alias("preview"), Idempotent]
     Task<SignUpPlaces> PreviewAsync(SignUpSettings settings);
 
-    /// <summary>Returns the places from memory, for the public. Changes by staff can take five seconds to show.</summary>
+    /// <summary>Returns the places from memory. Changes by staff can take five seconds to show.</summary>
     [Alias("get-places"), Idempotent]
     Task<SignUpPlaces> GetPlacesAsync();
 

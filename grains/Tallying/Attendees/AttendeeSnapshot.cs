@@ -45,10 +45,13 @@ public sealed class AttendeeSnapshot : IDisposable
         {
             cancellationToken.ThrowIfCancellationRequested();
             var location = _locations[line.Certificate];
-            var json = new byte[location.DataLength + location.MetadataLength];
+            var json = new byte[location.DataLength + location.MetadataLength + location.AnswersLength];
             RandomAccess.Read(handle, json, location.Offset);
             var data = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(0, location.DataLength));
-            var metadata = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(location.DataLength));
+            var metadata = ColumnTypes.FromJson<ImmutableArray<TextPair>>(
+                json.AsSpan(location.DataLength, location.MetadataLength)
+            );
+            var answers = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(^location.AnswersLength));
             yield return new ExportedAttendee(
                 line.Certificate,
                 ColumnText.Truncate(Attendee.FindName(data) ?? ""),
@@ -59,7 +62,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 data,
                 metadata,
                 line.WalkInReaderName,
-                _bookings.GetValueOrDefault(line.Certificate)
+                _bookings.GetValueOrDefault(line.Certificate),
+                answers
             );
         }
     }
@@ -124,8 +128,10 @@ public sealed class AttendeeSnapshot : IDisposable
         {
             var page = await tables.ListAsync<CertificateFields>(
                 $"""
-                SELECT certificate, change, data, metadata, booking, booking_reference, buyer_name, buyer_email
-                FROM tally_certificate
+                SELECT certificate, change, data, metadata, booking, booking_reference, buyer_name, buyer_email,
+                  (SELECT s.answers FROM tally_sign_up s
+                    WHERE s.campaign = c.campaign AND s.booking = c.booking LIMIT 1) AS answers
+                FROM tally_certificate c
                 WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {PageSize}
                 """,
                 new { campaign, after },
@@ -136,7 +142,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 var offset = _file.Position + buffer.WrittenCount;
                 var dataLength = (int)Encoding.UTF8.GetBytes(fields.Data, buffer);
                 var metadataLength = (int)Encoding.UTF8.GetBytes(fields.Metadata, buffer);
-                _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength);
+                var answersLength = (int)Encoding.UTF8.GetBytes(fields.Answers ?? "[]", buffer);
+                _locations[fields.Certificate] = new FieldsLocation(offset, dataLength, metadataLength, answersLength);
                 if (fields.Booking is { } id)
                 {
                     _bookings[fields.Certificate] = new(
@@ -172,9 +179,10 @@ public sealed class AttendeeSnapshot : IDisposable
         Guid? Booking,
         string? BookingReference,
         string? BuyerName,
-        string? BuyerEmail
+        string? BuyerEmail,
+        string? Answers
     );
 
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct FieldsLocation(long Offset, int DataLength, int MetadataLength);
+    private readonly record struct FieldsLocation(long Offset, int DataLength, int MetadataLength, int AnswersLength);
 }

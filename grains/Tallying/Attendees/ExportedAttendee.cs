@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>A row of the attendance export. See <see cref="AttendeeLine"/> for the common properties.</summary>
 /// <param name="Name">The attendee's name, or an empty string if the certificate has none.</param>
+/// <param name="Answers">The questions and answers of the sign-up that the booking comes from.</param>
 public sealed record ExportedAttendee(
     Guid Uuid,
     string Name,
@@ -12,5 +13,6 @@ public sealed record ExportedAttendee(
     ImmutableArray<TextPair> Data,
     ImmutableArray<TextPair> Metadata,
     string? WalkInReaderName,
-    Booking? Booking
+    Booking? Booking,
+    ImmutableArray<TextPair> Answers
 );

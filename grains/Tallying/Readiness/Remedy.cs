@@ -10,6 +10,7 @@ public sealed record Remedy(string Label, string Page, RemedyForm Form = RemedyF
     public const string RulesPage = "rules";
     public const string SettingsPage = "settings";
     public const string TicketsPage = "tickets";
+    public const string SignUpPage = "sign-up";
 
     public static Remedy EditType(Language language, string type) =>
         new(language.L("Edit the ticket type"), RulesPage, RemedyForm.TicketType, type);

@@ -13,5 +13,8 @@ public sealed record SignUpEvent(
     EventDetails? Details
 )
 {
+    /// <summary>The start that the event had when the settings were saved, or null if it had no dates.</summary>
+    public DateTimeOffset? EventStart { get; init; }
+
     public bool IsPublic => IsActive && Settings.IsPublished;
 }

@@ -71,7 +71,7 @@ public static class SignUpRules
     public static bool IsValidAnswer(SignUpQuestion question, string answer) =>
         IsLine(answer, SignUpLimits.MaxAnswerLength, question.IsRequired);
 
-    /// <summary>Returns what the aliases of a valid address have in common: no plus tag, and no dots at Gmail.</summary>
+    /// <summary>Returns what the aliases of a valid address share: no plus tag, and no dots at Gmail.</summary>
     public static string GetMailbox(string email)
     {
         var address = Recipients.GetKey(email);
@@ -82,7 +82,7 @@ public static class SignUpRules
             : user + address[at..];
     }
 
-    /// <summary>An offer takes at most half of the time that is left, so that the next party has a chance too.</summary>
+    /// <summary>An offer takes at most half of the remaining time, so that the next party has a chance too.</summary>
     internal static DateTimeOffset GetOfferDeadline(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
     {
         var longest = TimeSpan.FromHours(settings.OfferHours);
@@ -94,17 +94,6 @@ public static class SignUpRules
         var left = (now < window.From ? window.From : window.Until) - now;
         var deadline = now.AddTicks(Math.Clamp(left.Ticks / 2, SignUpLimits.HoldTime.Ticks, longest.Ticks));
         return deadline < window.Until ? deadline : window.Until;
-    }
-
-    /// <summary>Moves the closing time, and the opening time unless it has passed.</summary>
-    internal static SignUpSettings Shift(SignUpSettings settings, TimeSpan distance, DateTimeOffset now)
-    {
-        var opensAt = settings.OpensAt > now ? Move(settings.OpensAt) : settings.OpensAt;
-        var closesAt = Move(settings.ClosesAt);
-        return settings with { OpensAt = closesAt <= opensAt ? null : opensAt, ClosesAt = closesAt };
-
-        DateTimeOffset? Move(DateTimeOffset? time) =>
-            time is { } set && !EventDays.IsUnlimited(set) ? set + distance : time;
     }
 
     private static bool IsValidLimit(int? limit) => limit is null or (>= 0 and <= SignUpLimits.MaxLimit);

@@ -17,7 +17,7 @@ public sealed class SignUpStore(Tables tables)
 
     private const int MaxListedEvents = 500;
     private const string SelectEventSql = $"""
-        SELECT l.slug, l.name, p.settings, p.site, {IsActiveSql} AS is_active, d.details
+        SELECT l.slug, l.name, p.settings, p.site, p.event_start, {IsActiveSql} AS is_active, d.details
         FROM tally_sign_up_page p JOIN tally_campaign_list l ON l.slug = p.campaign
           LEFT JOIN tally_campaign_details d ON d.campaign = p.campaign
         """;
@@ -68,7 +68,7 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns sign-ups in the order of the waiting list, except those whose tickets are all revoked.</summary>
+    /// <summary>Returns sign-ups in waiting list order, except those whose tickets are all revoked.</summary>
     /// <param name="states">The states to return, or none for all.</param>
     public Task<ListPage<SignUp>> ListAsync(
         string campaign,
@@ -96,6 +96,7 @@ public sealed class SignUpStore(Tables tables)
         string Name,
         string Settings,
         string Site,
+        DateTimeOffset? EventStart,
         bool IsActive,
         string? Details
     )
@@ -108,6 +109,9 @@ public sealed class SignUpStore(Tables tables)
                 Site,
                 IsActive,
                 ColumnTypes.FromJsonOrNull<EventDetails>(Details)
-            );
+            )
+            {
+                EventStart = EventStart,
+            };
     }
 }

@@ -84,8 +84,9 @@ public sealed class SignUpGrainTests : IAsyncLifetime
         await grains.GetEntryRulesGrain(Slug).ChangeAsync(new(Event: new("UTC", new(2037, 3, 17))));
         await Grain.SaveSettingsAsync(new(IsPublished: true, ClosesAt: closing), site: "");
 
-        await grains.GetEventMoveGrain(Slug).StartAsync(new MoveEvent(new("UTC", new(2037, 3, 19))));
-        await Grain.FollowMoveAsync();
+        var times = new SignUpTimes(OpensAt: null, closing.AddDays(2));
+        await grains.GetEventMoveGrain(Slug).StartAsync(new MoveEvent(new("UTC", new(2037, 3, 19)), SignUp: times));
+        await Grain.FollowMoveAsync(times);
         await grains.GetCampaignCopyGrain("next").CopyAsync(new(Slug, "Next", new(2037, 3, 26), WithReaders: false));
 
         Assert.Equal(closing.AddDays(2), (await Store.FindEventAsync(Slug, Cancellation))!.Settings.ClosesAt);

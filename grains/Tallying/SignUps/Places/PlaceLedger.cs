@@ -54,16 +54,7 @@ internal sealed class PlaceLedger
         ServeWaitingList();
     }
 
-    /// <summary>Keeps the closing time, and an opening time in the future, at their distance from the start.</summary>
-    public void FollowMove()
-    {
-        if (_stored.Version is null || SignUpRules.GetEventWindow(_rules)?.From is not { } start)
-        {
-            return;
-        }
-
-        Configure(SignUpRules.Shift(Settings, start - (Setup.EventStart ?? start), _now), Setup.Site);
-    }
+    public void FollowMove(SignUpTimes times) => Configure(times.ApplyTo(Settings), Setup.Site);
 
     public SubmitSignUpStatus Submit(SubmitSignUp form, CertificateSecret secret)
     {

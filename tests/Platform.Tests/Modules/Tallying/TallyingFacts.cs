@@ -91,6 +91,11 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/mailing/test
             tally.write               GET    /api/campaigns/{slug}/mails
             tally.write               POST   /api/campaigns/{slug}/mails/{certificateId}
+            tally.read                GET    /api/campaigns/{slug}/sign-up
+            tally.admin               PUT    /api/campaigns/{slug}/sign-up
+            tally.admin               POST   /api/campaigns/{slug}/sign-up/preview
+            tally.read                GET    /api/campaigns/{slug}/sign-ups
+            tally.write               DELETE /api/campaigns/{slug}/sign-ups/{id}
             tally.write               GET    /api/campaigns/{slug}/messages
             tally.write               GET    /api/campaigns/{slug}/messages/audience
             tally.write               POST   /api/campaigns/{slug}/messages/preview
@@ -138,6 +143,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}/shop
             tally.read                GET    /console/campaigns/{slug}/people
             tally.read                GET    /console/campaigns/{slug}/people/{uuid}
+            tally.read                GET    /console/campaigns/{slug}/sign-up
             tally.read                GET    /console/campaigns/{slug}/readers
             tally.read                GET    /console/campaigns/{slug}/reports
             tally.read                GET    /console/campaigns/{slug}/rules

@@ -18,6 +18,21 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task AreLatestFailing_CountsOnlyAttemptedMailWithThePrefix()
+    {
+        await Store.EnqueueAsync("a:1", [1], Now, Cancellation);
+        await Store.EnqueueAsync("a:2", [1], Now, Cancellation);
+        Assert.False(await Store.AreLatestFailingAsync("a:", limit: 2, Cancellation));
+
+        await Store.MarkFailedAsync("a:1", "refused", Now.AddMinutes(1), Cancellation);
+        Assert.True(await Store.AreLatestFailingAsync("a:", limit: 2, Cancellation));
+        Assert.False(await Store.AreLatestFailingAsync("b:", limit: 2, Cancellation));
+
+        await Store.MarkSentAsync("a:2", Cancellation);
+        Assert.False(await Store.AreLatestFailingAsync("a:", limit: 2, Cancellation));
+    }
+
+    [Fact]
     public async Task ClaimDue_ClaimsUpToTheLimit_EarliestFirst()
     {
         await Store.EnqueueAsync("later", [3], Now.AddMinutes(1), Cancellation);

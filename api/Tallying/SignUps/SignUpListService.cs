@@ -1,0 +1,48 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Shows staff who has signed up or is waiting, with their answers.</summary>
+internal sealed class SignUpListService(IGrainFactory grains, SignUpStore store, AuditTrail audit)
+{
+    private static readonly Problem s_booked = new(
+        "sign_up_booked",
+        409,
+        Translatable("This person already has tickets. Revoke them in the attendee list.")
+    );
+
+    /// <param name="states">The states to return, or none for all.</param>
+    public async Task<ListPage<SignUpLine>> ListSignUpsAsync(
+        Caller caller,
+        string slug,
+        SignUpState[] states,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var page = await store.ListAsync(slug, states, query, cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        return new([.. page.Items.Select(SignUpLine.From)], page.Total);
+    }
+
+    /// <summary>Returns the sign-up of an attendee's booking, or null. Reading the attendee is audited.</summary>
+    public async Task<SignUpLine?> FindByBookingAsync(
+        Caller caller,
+        string slug,
+        Guid booking,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var signUp = await store.FindByBookingAsync(slug, booking, cancellationToken);
+        return signUp is null ? null : SignUpLine.From(signUp);
+    }
+
+    /// <summary>Deletes a sign-up that has no tickets, if it exists.</summary>
+    public Task RemoveSignUpAsync(Caller caller, string slug, Guid id) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            await grains.GetCampaignOrThrowAsync(slug);
+            return await grains.GetSignUpGrain(slug).WithdrawAsync(id) ? id : throw new ProblemException(s_booked);
+        });
+}

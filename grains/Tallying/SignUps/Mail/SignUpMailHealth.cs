@@ -1,0 +1,11 @@
+namespace Actors.Tallying;
+
+/// <summary>Finds out whether the emails of a campaign's sign-up fail, which its visitors cannot see.</summary>
+public sealed class SignUpMailHealth(MailStore mails)
+{
+    /// <summary>Several emails are considered, because a single one can have a mistyped address.</summary>
+    private const int SampleSize = 5;
+
+    public ValueTask<bool> IsFailingAsync(string campaign, CancellationToken cancellationToken) =>
+        mails.AreLatestFailingAsync(SignUpNotice.GetIdPrefix(campaign), SampleSize, cancellationToken);
+}

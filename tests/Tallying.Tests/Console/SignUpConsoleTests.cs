@@ -1,0 +1,237 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withoutMail)
+{
+    private static readonly SignUpQuestion[] s_questions = [new("Diet")];
+    private readonly string _slug = $"talk-{Guid.NewGuid():N}";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private string Route => $"/api/campaigns/{_slug}";
+
+    [Fact]
+    public async Task Publish_WithTicketTypes_OffersOnlyTheTickedOneAndProtectsIt()
+    {
+        await CreateAsync(new { });
+        await host.PutAsync($"{Route}/ticket-types/visitor", new { name = "Visitor" });
+        await host.PutAsync($"{Route}/ticket-types/staff", new { name = "Staff" });
+        await using var page = await OpenAsync("sign-up");
+        await page.SetCheckboxAsync("Offer “Visitor”");
+
+        await page.SubmitAsync("Review and publish");
+        page.ShouldShow("Anyone can get a free “Visitor” ticket.");
+        page.ShouldShow("Sign-up emails are not going out");
+        Assert.False((bool)(await GetSettingsAsync())["isPublished"]!);
+        await page.SubmitAsync("Publish");
+
+        page.ShouldShow($"/events/{_slug}");
+        Assert.Equal("visitor", (string?)Assert.Single((await GetSettingsAsync())["types"]!.AsArray())!["id"]);
+        using var deletion = await host.AdminClient.DeleteAsync($"{Route}/ticket-types/visitor", Cancellation);
+        Assert.Equal(HttpStatusCode.Conflict, deletion.StatusCode);
+    }
+
+    [Fact]
+    public async Task Publish_WithoutAMailServer_IsRefused()
+    {
+        using var admin = withoutMail.CreateClientWithToken();
+        using var created = await admin.PutAsJsonAsync(Route, new { name = "Talk" }, Cancellation);
+
+        using var response = await admin.PutAsJsonAsync($"{Route}/sign-up", new { isPublished = true }, Cancellation);
+
+        var problem = await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation);
+        Assert.Equal("no_mail_server", (string?)problem!["code"]);
+    }
+
+    [Fact]
+    public async Task WaitingList_AfterARemovalAndAHigherLimit_OffersThePlaceToTheNextPerson()
+    {
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                limit = 0,
+                questions = s_questions,
+            }
+        );
+        await SignUpAsync("Ada");
+        await SignUpAsync("Bob");
+        await using var page = await OpenAsync("sign-up");
+
+        await page.ClickAndConfirmAsync("Remove", "Remove Ada", within: "Ada");
+        await page.FillAsync("Number of places", "1");
+        await page.SubmitAsync("Save");
+        page.ShouldShow("1 place is offered to the waiting list");
+        Assert.Empty(await host.ListItemsAsync($"{Route}/sign-ups?state=offered"));
+        await page.SubmitAsync("Save changes");
+
+        var offer = Assert.Single(await host.ListItemsAsync($"{Route}/sign-ups?state=offered"));
+        Assert.Equal("Bob", (string?)offer["name"]);
+        await page.ClickAndConfirmAsync("Unpublish", "1 place is held, offered or waited for.");
+        page.ShouldShow("The page is not published.");
+    }
+
+    [Fact]
+    public async Task Answers_AfterTheQuestionIsRemoved_StayInThePanelAndTheExport()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        var id = await SignUpAsync("Ada");
+        var change = new { isPublished = true, limit = 0 };
+
+        var preview = await host.PostAsync($"{Route}/sign-up/preview", change);
+        await host.PutAsync($"{Route}/sign-up", change);
+
+        Assert.Equal(
+            [
+                "The limit is already exceeded by 1 place. No ticket is cancelled.",
+                "“Diet” is no longer asked. Its answers are kept under that wording.",
+            ],
+            preview["consequences"]!.AsArray().GetValues<string>()
+        );
+        var csv = await host.AdminClient.GetStringAsync($"{Route}/attendance.csv?status=all", Cancellation);
+        Assert.Matches("\"Answer: Diet\"\r\n.+\"'=Vegan\"\r\n$", csv);
+        await using var page = await OpenAsync("people");
+        await page.ClickAsync("Ada");
+        await page.WaitUntilAsync(() => page.ShowsText("=Vegan"));
+        using var removal = await host.AdminClient.DeleteAsync($"{Route}/sign-ups/{id}", Cancellation);
+        Assert.Equal(HttpStatusCode.Conflict, removal.StatusCode);
+    }
+
+    [Fact]
+    public async Task Certificates_WithoutSignUp_AreAllowedWithoutPublishing()
+    {
+        await host.PutAsync(Route, new { name = "Talk", startDate = "2037-01-05" });
+        await using var page = await OpenAsync("settings");
+
+        await page.ClickAsync("Allow certificates");
+
+        page.ShouldShow("Certificates are allowed.");
+        Assert.False((bool)(await GetSettingsAsync())["isPublished"]!);
+    }
+
+    [Theory]
+    [InlineData("2020-01-01T09:00Z", true, "2020-01-01T09:00Z", "2037-07-04T16:00Z")]
+    [InlineData("2037-01-01T09:00Z", true, "2037-07-01T08:00Z", "2037-07-04T16:00Z")]
+    [InlineData("2037-01-01T09:00Z", false, "2037-01-01T09:00Z", "2037-01-04T17:00Z")]
+    public async Task Move_Repeated_MovesSignUpOnceAndKeepsItOpen(
+        string opensAt,
+        bool signUp,
+        string opens,
+        string closes
+    )
+    {
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                opensAt,
+                closesAt = "2037-01-04T18:00",
+            }
+        );
+
+        await host.PostAsync($"{Route}/move", new { startDate = "2037-07-05", signUp });
+        await host.PostAsync($"{Route}/move", new { startDate = "2037-07-05", signUp });
+
+        var settings = await GetSettingsAsync();
+        AssertTime(opens, settings["opensAt"]);
+        AssertTime(closes, settings["closesAt"]);
+    }
+
+    [Fact]
+    public async Task MovePage_AfterAPlainPut_MovesTheClosingTime()
+    {
+        await CreateAsync(new { closesAt = "2037-01-04T18:00" });
+        await host.PutAsync(
+            Route,
+            new
+            {
+                name = "Talk",
+                startDate = "2037-01-07",
+                startTime = "19:00",
+            }
+        );
+        await using var page = await OpenAsync("move");
+
+        await page.SubmitAsync("Apply the new dates");
+
+        page.ShouldShow("The new dates are applied.");
+        AssertTime("2037-01-06T17:00Z", (await GetSettingsAsync())["closesAt"]);
+    }
+
+    [Fact]
+    public async Task Copy_OfAPublishedEvent_IsUnpublishedAndHasMovedTimes()
+    {
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                limit = 7,
+                closesAt = "2037-01-04T18:00",
+            }
+        );
+
+        var copy = await host.PostAsync($"{Route}/copy", new { name = $"Next {_slug}", startDate = "2037-07-05" });
+
+        var overview = await host.GetAsync($"/api/campaigns/{copy["slug"]}/sign-up");
+        Assert.Equal("unpublished", (string?)overview["phase"]);
+        Assert.Equal(7, (int)overview["places"]!["free"]!);
+        AssertTime("2037-07-04T16:00Z", overview["settings"]!["closesAt"]);
+    }
+
+    [Theory]
+    [InlineData("""{"limit":-1}""", "limit")]
+    [InlineData("""{"types":[{"id":"vip"}]}""", "types[0].id")]
+    [InlineData("""{"questions":[{"text":"Diet"},{"text":"Diet "}]}""", "questions[1].text")]
+    [InlineData("""{"opensAt":"2037-01-02T09:00","closesAt":"2037-01-01T09:00"}""", "closesAt")]
+    public async Task Put_InvalidSettings_NamesTheField(string json, string field)
+    {
+        await CreateAsync(new { });
+
+        using var response = await host.AdminClient.PutAsJsonAsync(
+            $"{Route}/sign-up",
+            JsonNode.Parse(json),
+            Cancellation
+        );
+
+        var problem = await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation);
+        Assert.Equal(field, Assert.Single(problem!["errors"]!.AsObject()).Key);
+    }
+
+    private static void AssertTime(string expected, JsonNode? actual) =>
+        Assert.Equal(DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture), (DateTimeOffset)actual!);
+
+    private async Task CreateAsync(object settings)
+    {
+        await host.PutAsync(
+            Route,
+            new
+            {
+                name = "Talk",
+                startDate = "2037-01-05",
+                timeZone = "Europe/Paris",
+            }
+        );
+        await host.PutAsync($"{Route}/sign-up", settings);
+    }
+
+    private Task<ConsolePage> OpenAsync(string page) => host.OpenPageAsync($"/console/campaigns/{_slug}/{page}");
+
+    private async Task<JsonNode> GetSettingsAsync() => (await host.GetAsync($"{Route}/sign-up"))["settings"]!;
+
+    private async Task<Guid> SignUpAsync(string name)
+    {
+        var grain = host.Factory.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(_slug);
+        var form = new SubmitSignUp(
+            Guid.NewGuid(),
+            name,
+            $"{name}@{_slug}.example.org",
+            Type: null,
+            Places: 1,
+            ["=Vegan"],
+            name
+        );
+        Assert.Equal(SubmitSignUpStatus.Accepted, await grain.SubmitAsync(form));
+        await grain.ConfirmAsync(form.Id);
+        return form.Id;
+    }
+}
