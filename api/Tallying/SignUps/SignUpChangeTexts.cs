@@ -49,7 +49,7 @@ internal sealed class SignUpChangeTexts(
         foreach (var former in before.Types.Where(type => after.Types.All(kept => kept.Type != type.Type)))
         {
             yield return language.L(
-                "“{type}” leaves the form. Its tickets stay valid, and people who asked for it can still get it.",
+                "“{type}” leaves the form. Its tickets and held places stay, but its waiting list gets no new offers.",
                 GetName(former)
             );
         }

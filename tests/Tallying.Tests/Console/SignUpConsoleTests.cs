@@ -72,6 +72,28 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task WaitingList_OfATypeThatIsNoLongerPublic_GetsNoOffer()
+    {
+        await CreateAsync(new { });
+        await host.PutAsync($"{Route}/ticket-types/vip", new { name = "VIP" });
+        SignUpType[] types = [new("vip", Limit: 0)];
+        await host.PutAsync(
+            $"{Route}/sign-up",
+            new
+            {
+                isPublished = true,
+                types,
+                questions = s_questions,
+            }
+        );
+        await SignUpAsync("Ada", "vip");
+
+        await host.PutAsync($"{Route}/sign-up", new { isPublished = true });
+
+        Assert.Single(await host.ListItemsAsync($"{Route}/sign-ups?state=waiting"));
+    }
+
+    [Fact]
     public async Task Answers_AfterTheQuestionIsRemoved_StayInThePanelAndTheExport()
     {
         await CreateAsync(new { isPublished = true, questions = s_questions });
@@ -218,14 +240,14 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
 
     private async Task<JsonNode> GetSettingsAsync() => (await host.GetAsync($"{Route}/sign-up"))["settings"]!;
 
-    private async Task<Guid> SignUpAsync(string name)
+    private async Task<Guid> SignUpAsync(string name, string? type = null)
     {
         var grain = host.Factory.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(_slug);
         var form = new SubmitSignUp(
             Guid.NewGuid(),
             name,
             $"{name}@{_slug}.example.org",
-            Type: null,
+            type,
             Places: 1,
             ["=Vegan"],
             name

@@ -270,8 +270,11 @@ internal sealed class PlaceLedger
     private bool FitsLimits(PlaceClaim claim) =>
         !(claim.Places > Settings.Limit || claim.Places > GetLimit(claim.TicketType));
 
+    /// <summary>A type that has left the form has no places, so that its waiting list is not served.</summary>
     private int? GetLimit(string? type) =>
-        type is null ? Settings.Limit : Settings.Types.FirstOrDefault(offered => offered.Id == type)?.Limit;
+        type is null
+            ? Settings.Limit
+            : Settings.Types.FirstOrDefault(offered => offered.Id == type, new(type, Limit: 0)).Limit;
 
     private int CountFree(string? type) => CountFree(type, _saved);
 
