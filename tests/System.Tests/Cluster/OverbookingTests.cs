@@ -1,0 +1,130 @@
+using Actors.TestSilo;
+using Npgsql;
+
+namespace Actors.SystemTests.Cluster;
+
+/// <summary>Tests a rush on the public form. The silo that owns the places is killed in each step.</summary>
+[Collection(ExclusiveCollection.Name)]
+public sealed class OverbookingTests
+{
+    private const string Slug = "rush";
+    private const int Visitors = 2_000;
+    private const int Places = 300;
+    private const string CountSignUpsSql = "SELECT count(*) FROM tally_sign_up";
+    private const string CountTicketsSql = "SELECT count(*) FROM tally_certificate";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task SignUp_TwoThousandAtOnceWhileSilosAreKilled_IssuesExactlyTheLimit()
+    {
+        await using var mail = await MailServer.StartAsync();
+        await using var cluster = await ProcessCluster.StartAsync(
+            silos: 2,
+            apis: 1,
+            Cancellation,
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={mail.Port}",
+            "--Mail:Security=none",
+            "--Mail:From=library@example.org"
+        );
+        using var host = AlarmHost.Build(
+            ["--ConnectionStrings:Actors", cluster.DatabaseConnectionString, "--Logging:LogLevel:Default", "None"],
+            isSilo: false
+        );
+        await host.StartAsync(Cancellation);
+        var secret = await PublishAsync(host.Services.GetRequiredService<IGrainFactory>());
+        await host.StopAsync(Cancellation);
+
+        var forms = Task.WhenAll(
+            Enumerable.Range(0, Visitors).Select(visitor => PostAsync(cluster, visitor, SignUpLinks.GetPagePath(Slug)))
+        );
+        var killed = await KillOwnerAsync(cluster, CountSignUpsSql, forms);
+        await killed.StartAsync(Cancellation);
+        await cluster.WaitUntilHealthyAsync(Cancellation);
+
+        // Links from the emails would arrive one by one, and the confirmations would not be concurrent.
+        var ids = await QueryAsync<Guid>(cluster, "SELECT id FROM tally_sign_up ORDER BY id");
+        Assert.Equal(Visitors, ids.Length);
+        var confirmations = Task.WhenAll(
+            ids.Select((id, visitor) => PostAsync(cluster, visitor, SignUpLinks.GetPath(Slug, secret, id)))
+        );
+        await KillOwnerAsync(cluster, CountTicketsSql, confirmations);
+
+        Assert.Equal(Places, await CountAsync(cluster, CountTicketsSql));
+        Assert.Equal(Places, await CountAsync(cluster, "SELECT count(DISTINCT recipient) FROM tally_code_mail"));
+        Assert.Equal(
+            Visitors - Places,
+            await CountAsync(cluster, $"{CountSignUpsSql} WHERE state = {(int)SignUpState.Waiting}")
+        );
+    }
+
+    private static async Task<CertificateSecret> PublishAsync(IGrainFactory grains)
+    {
+        await grains.GetCampaignGrain(Slug).ApplyAsync(new CampaignChange("A free talk"));
+        await grains
+            .GetSignUpGrain(Slug)
+            .SaveSettingsAsync(new(IsPublished: true, Limit: Places), "https://example.org");
+        return new((await grains.GetCampaignGrain(Slug).GetSecretAsync())!.Value);
+    }
+
+    /// <summary>Kills the grain's silo once it has stored some rows, and waits for the requests to succeed.</summary>
+    private static async Task<ClusterSilo> KillOwnerAsync(ProcessCluster cluster, string progressSql, Task requests)
+    {
+        var startedAt = TimeProvider.System.GetTimestamp();
+        ClusterSilo? owner = null;
+        await Poll.UntilAsync(
+            async () =>
+            {
+                var names = await QueryAsync<string>(
+                    cluster,
+                    "SELECT application_name FROM pg_stat_activity WHERE query LIKE '%tally_sign_up s%'"
+                );
+                owner ??= cluster.Silos.FirstOrDefault(silo => names.Contains(silo.Name, StringComparer.Ordinal));
+                return requests.IsCompleted
+                    || (owner is not null && await CountAsync(cluster, progressSql) >= Places / 10);
+            },
+            Cancellation
+        );
+        Assert.False(requests.IsCompleted, $"The requests ended before the kill. {requests.Exception?.InnerException}");
+        await owner!.Process.KillAsync();
+        var stored = await CountAsync(cluster, progressSql);
+        await requests.WaitAsync(Cancellation);
+        var elapsed = TimeProvider.System.GetElapsedTime(startedAt);
+        TestContext.Current.TestOutputHelper!.WriteLine($"Killed at {stored} rows. All succeeded after {elapsed}.");
+        return owner;
+    }
+
+    /// <summary>Posts from the visitor's own address, and again while the page reports the outage.</summary>
+    private static async Task PostAsync(ProcessCluster cluster, int visitor, string path)
+    {
+        using var deadline = Deadline.Start();
+        using var client = cluster.Apis[0].Process.CreateClientFrom($"127.1.{visitor / 250}.{(visitor % 250) + 1}");
+        using var form = new FormUrlEncodedContent([
+            new("name", "Ada"),
+            new("email", $"visitor{visitor}@example.org"),
+            new("nonce", $"{Guid.NewGuid()}"),
+        ]);
+        while (true)
+        {
+            using var response = await client.PostAsync(new Uri(path, UriKind.Relative), form, deadline.Token);
+            if (response.StatusCode != HttpStatusCode.ServiceUnavailable)
+            {
+                Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+                return;
+            }
+
+            await Task.Delay(TimeSpan.FromSeconds(5 + (visitor % 10)), TimeProvider.System, deadline.Token);
+        }
+    }
+
+    private static async Task<long> CountAsync(ProcessCluster cluster, string sql) =>
+        (await QueryAsync<long>(cluster, sql))[0];
+
+    private static async Task<ImmutableArray<T>> QueryAsync<T>(ProcessCluster cluster, string sql)
+    {
+        await using var connection = new NpgsqlConnection(cluster.DatabaseConnectionString);
+        await connection.OpenAsync(Cancellation);
+        return await connection.QueryRowsAsync<T>(sql, parameters: null, Cancellation);
+    }
+}
