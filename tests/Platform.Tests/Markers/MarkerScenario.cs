@@ -93,6 +93,7 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
         };
         await PostAsync("/api/webhooks", webhook);
         await PlantAttendeesAsync();
+        await PlantSignUpsAsync();
         await PlantDossiersAsync();
         await PlantNotificationsAsync();
         foreach (var module in PersonalDataCatalog.Modules)
@@ -183,6 +184,17 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
 
     private Task<JsonNode> PostAsVisitorAsync(string path, object body) =>
         SendAsync(_visitor, HttpMethod.Post, path, body);
+
+    private async Task<string> WaitForMailTextAsync(string address)
+    {
+        JsonNode mail;
+        do
+        {
+            mail = await _smtp.WaitForNextMailAsync();
+        } while ((string?)mail["to"]![0] != address);
+
+        return (string)mail["text"]!;
+    }
 
     /// <summary>Waits for one event of every type for each user.</summary>
     private async Task WaitForEveryWebhookAsync()

@@ -102,13 +102,7 @@ internal sealed partial class MarkerScenario
     private async Task ConfirmAddressAsync(TestPrinter printer, string address)
     {
         await PostAsVisitorAsync($"{printer.PagePath}/mail/codes", new { address });
-        JsonNode mail;
-        do
-        {
-            mail = await _smtp.WaitForNextMailAsync();
-        } while ((string?)mail["to"]![0] != address);
-
-        var code = ConfirmationCodePattern.Match((string)mail["text"]!).Value;
+        var code = ConfirmationCodePattern.Match(await WaitForMailTextAsync(address)).Value;
         await SendAsync(_visitor, HttpMethod.Put, $"{printer.PagePath}/mail", new { code });
     }
 }
