@@ -41,6 +41,12 @@ export default defineConfig({
         meeting: 'meeting.html',
         notifications: 'notifications.html',
         permit: 'permit.html',
+        event: 'src/event/event.css',
+      },
+      output: {
+        // The API renders the pages that link to this style sheet, so it needs a fixed URL.
+        assetFileNames: ({ names }) =>
+          names.includes('event.css') ? '_ticket/event.css' : 'assets/[name]-[hash][extname]',
       },
     },
   },

@@ -95,7 +95,7 @@ public static class ApiHost
     private static void MapEndpoints(WebApplication app)
     {
         var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
-        app.MapPage("/", "index.html");
+        app.MapGet("/", (HttpContext http, PublicStartPage page) => page.ShowAsync(http)).ExcludeFromDescription();
         app.MapPrivacyNotice();
         app.MapTrustEndpoints();
         app.MapHealth();

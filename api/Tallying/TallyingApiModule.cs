@@ -130,6 +130,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddHostedService(provider => provider.GetRequiredService<SampleDoors>());
         services.AddTallyingConsole();
         services.AddTallyingOperations();
+        services.AddEventPages();
         services.AddSingleton<ICampaignSource, CampaignSource>();
         services.AddSingleton<ICredentialValidator, ReaderCredentialValidator>();
         services.AddSingleton(new ApiTopic("certificates, readers, tallying"));
@@ -149,6 +150,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapAttendeeMessages();
         app.MapTickets();
         app.MapTicketFiles();
+        app.MapEventPages();
         app.MapReaders();
         app.MapPasserelleReaders();
         app.MapCampaigns();

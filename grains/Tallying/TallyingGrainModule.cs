@@ -76,7 +76,7 @@ public sealed class TallyingGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
-            .AddSingleton(new MaskedPrefixes("/pointage/code/"))
+            .AddSingleton(new MaskedPrefixes("/pointage/code/", "/sign-ups/"))
             .AddSingleton(TallyingMailKinds.TestTicket)
             .AddSingleton<IWebhookFeed, TallyEvents>()
             .AddSingleton(

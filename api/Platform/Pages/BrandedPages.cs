@@ -65,11 +65,13 @@ public sealed class BrandedPages(
                     .Replace(HiddenPagesMarker, string.Join(' ', GetHiddenPages(profile)), StringComparison.Ordinal)
                 : template.Render(text)
         );
-        var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(content))}\"");
-        file = new RenderedFile(content, tag, profile, source.LastModified);
+        file = new RenderedFile(content, CreateTag(content), profile, source.LastModified);
         _files[name] = file;
         return file;
     }
+
+    internal static EntityTagHeaderValue CreateTag(byte[] content) =>
+        new($"\"{Convert.ToHexStringLower(SHA256.HashData(content))}\"");
 
     private IEnumerable<string> GetHiddenPages(OrganisationProfile profile) =>
         offlinePages.Where(page => !profile.IsEnabled(page.Module)).Select(page => page.Path);

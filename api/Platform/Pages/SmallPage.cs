@@ -41,13 +41,11 @@ public static class SmallPage
     /// The check looks for XHTML in the Accept header, which only browsers list. Looking for HTML would not work,
     /// because Java's HTTP client lists it by default.
     /// </remarks>
-    public static bool IsBrowserNavigation(HttpContext http)
-    {
-        if (!HttpMethods.IsGet(http.Request.Method))
-        {
-            return false;
-        }
+    public static bool IsBrowserNavigation(HttpContext http) =>
+        HttpMethods.IsGet(http.Request.Method) && AcceptsPage(http);
 
+    internal static bool AcceptsPage(HttpContext http)
+    {
         var accept = http.Request.Headers.Accept.ToString();
         return accept == "text/html" || accept.Contains("application/xhtml+xml", StringComparison.Ordinal);
     }

@@ -11,7 +11,8 @@ public static partial class StaticPages
     /// <summary>The web root. It is next to the executable, regardless of the working directory.</summary>
     public static string WebRootPath => Path.Combine(AppContext.BaseDirectory, "wwwroot");
 
-    public static void AddPages(this IServiceCollection services) => services.AddSingleton<BrandedPages>();
+    public static void AddPages(this IServiceCollection services) =>
+        services.AddSingleton<BrandedPages>().AddSingleton<PublicStartPage>();
 
     public static void UsePages(this WebApplication app)
     {

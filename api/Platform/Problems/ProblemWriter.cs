@@ -33,7 +33,7 @@ internal sealed class ProblemWriter(
             return;
         }
 
-        if (SmallPage.IsBrowserNavigation(http))
+        if (SmallPage.IsBrowserNavigation(http) || PublicForms.IsBrowserPost(http, FindEndpoint(http)))
         {
             // A value can come from the URL. A link must not put its author's text on a page of the organisation.
             var text = texts.Detail is { Values.Count: 0 } fixedDetail ? fixedDetail : texts.Title;

@@ -30,6 +30,9 @@ internal sealed record IssuedTicket(
     /// <summary>The certificate of attendance that the page offers, or null.</summary>
     public Attestation? Attestation { get; init; }
 
+    /// <summary>Whether the page lets the attendee cancel.</summary>
+    public bool CanBeCancelled { get; init; }
+
     /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
     public bool IsSample => Links.Certificate == Guid.Empty;
 

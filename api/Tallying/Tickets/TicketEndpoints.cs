@@ -39,10 +39,11 @@ internal static class TicketEndpoints
         return SmallPage.Create(http, language, title, content, status: StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IResult> ShowAsync(HttpContext http, string campaign, string uuid)
+    private static async Task<IResult> ShowAsync(HttpContext http, OwnTicketReader own, string campaign, string uuid)
     {
         var (ticket, language) = await GetTicketAsync(http, campaign, uuid);
-        return CreatePage(http, ticket, language);
+        var canBeCancelled = await own.CanCancelAsync(ticket, http.RequestAborted);
+        return CreatePage(http, ticket with { CanBeCancelled = canBeCancelled }, language);
     }
 
     private static async Task<IResult> GetPdfAsync(

@@ -16,6 +16,8 @@ internal sealed record TicketLinks(string Site, string Campaign, Guid Certificat
 
     public string Calendar => Create("/event.ics");
 
+    public string Cancellation => Create("/cancel");
+
     public string Wallet => Create("/ticket.pkpass");
 
     /// <summary>The absolute URL of the site's privacy notice, or null if the site's URL is unknown.</summary>

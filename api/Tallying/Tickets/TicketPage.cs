@@ -40,6 +40,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             </article>
             {(isValid ? RenderActions(ticket, language) : "")}
             {(isValid ? RenderDescription(ticket.Description) : "")}
+            {(ticket.CanBeCancelled ? RenderCancellation(ticket, language) : "")}
             </main>
             {RenderFooter(ticket, organisation, language)}
             </body>
@@ -110,6 +111,12 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
 
     private static string RenderDescription(string text) =>
         text.Length == 0 ? "" : $"<p class=\"description\" dir=\"auto\">{Encode(text)}</p>";
+
+    private static string RenderCancellation(IssuedTicket ticket, Language language) =>
+        $"""
+            <p class="note cancel"><a href="{WithLanguage(ticket.Links.Cancellation, language)}">
+            {Encode(language.L("Can’t come? Cancel this ticket"))}</a></p>
+            """;
 
     private static string RenderFact(string label, string mark, string value) =>
         value.Length == 0 ? "" : $"<div><dt>{Encode(label)}</dt><dd>{mark}<bdi>{Encode(value)}</bdi></dd></div>";

@@ -158,6 +158,10 @@ public sealed class CampaignOverviewStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Reads <c>tally_campaign_details.details</c>, whose format differs from other JSON columns.</summary>
+    internal static EventDetails? ReadDetails(string? json) =>
+        json is null ? null : s_serializer.Deserialize<EventDetails>(BinaryData.FromString(json));
+
     private sealed record ScheduleRow(
         string Slug,
         string Name,
@@ -170,9 +174,7 @@ public sealed class CampaignOverviewStore(Tables tables)
     {
         public CampaignSchedule ToSchedule(string defaultTimeZone)
         {
-            var details = Details is null
-                ? new EventDetails(defaultTimeZone)
-                : s_serializer.Deserialize<EventDetails>(BinaryData.FromString(Details));
+            var details = ReadDetails(Details) ?? new EventDetails(defaultTimeZone);
             return new CampaignSchedule(Slug, Name, CreatedAt, Stage, IsArchived, details, LastScanAt);
         }
     }

@@ -108,7 +108,7 @@ public sealed class SignUpStore(Tables tables)
                 ColumnTypes.FromJson<SignUpSettings>(Settings),
                 Site,
                 IsActive,
-                ColumnTypes.FromJsonOrNull<EventDetails>(Details)
+                CampaignOverviewStore.ReadDetails(Details)
             )
             {
                 EventStart = EventStart,

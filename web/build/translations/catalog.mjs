@@ -28,6 +28,7 @@ export const areas = [
   'notifications',
   'permit',
   'ticket',
+  'sign-up',
   'console',
   'console/print',
 ];

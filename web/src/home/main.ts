@@ -33,7 +33,11 @@ function setUpScanners(): void {
   import('./scanners').then(({ showSavedScanners }) => showSavedScanners()).catch(console.error);
 }
 
-await setUpLanguage(languages, show);
+await setUpLanguage(languages, () => {
+  // The API translates the sections that modules add.
+  if (document.querySelector('section[lang]')) location.reload();
+  else show();
+});
 show();
 // The API leaves out the elements of a module that is switched off.
 if (document.getElementById('join')) setUpMeetings();

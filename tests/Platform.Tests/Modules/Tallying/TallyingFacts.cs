@@ -173,8 +173,19 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /qrcode/{campaign}/save-reader
             tally.write               POST   /qrcode/{campaign}/save-reader/{uuid}
             reader                    POST   /qrcode/{campaign}/tally/{reader}
+            anyone                    GET    /events/{slug}
+            anyone                    POST   /events/{slug}
+            anyone                    GET    /events/{slug}/lost-ticket
+            anyone                    POST   /events/{slug}/lost-ticket
+            anyone                    GET    /events/{slug}/sign-ups/{token}
+            anyone                    POST   /events/{slug}/sign-ups/{token}
+            anyone                    GET    /events/{slug}/sign-ups/{token}/cancel
+            anyone                    POST   /events/{slug}/sign-ups/{token}/cancel
+            anyone                    POST   /events/{slug}/sign-ups/{token}/withdraw
             anyone                    GET    /scanner-check
             anyone                    GET    /ticket/{campaign}/{uuid}
+            anyone                    GET    /ticket/{campaign}/{uuid}/cancel
+            anyone                    POST   /ticket/{campaign}/{uuid}/cancel
             anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
             anyone                    GET    /ticket/{campaign}/{uuid}/attendance.pdf
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf

@@ -1,0 +1,78 @@
+using Microsoft.Net.Http.Headers;
+
+namespace Actors.Api.Pages;
+
+/// <summary>Serves the public start page with the modules' sections. The offline copy has none.</summary>
+internal sealed partial class PublicStartPage(
+    BrandedPages pages,
+    OrganisationProvider organisation,
+    IEnumerable<IStartPageSection> sections,
+    TimeProvider time,
+    ILogger<PublicStartPage> logger
+)
+{
+    private const string FileName = "index.html";
+
+    /// <summary>Must match web/index.html.</summary>
+    private const string SectionsMarker = "<!-- sections -->";
+
+    private static readonly TimeSpan s_sectionTimeout = TimeSpan.FromSeconds(2);
+
+    public async Task<IResult> ShowAsync(HttpContext http)
+    {
+        if (await pages.FindAsync(FileName, http.RequestAborted) is not { } file)
+        {
+            return Problem.NotFound.ToResult();
+        }
+
+        var language = http.GetLanguage(area: "home");
+        var enabled = sections.Where(section => organisation.Current.IsEnabled(section.Product));
+        var parts = await Task.WhenAll(enabled.Select(section => RenderAsync(section, language, http.RequestAborted)));
+        var page = Encoding.UTF8.GetString(file.Content);
+        var html = page.Replace(SectionsMarker, string.Concat<SafeHtml>(parts), StringComparison.Ordinal);
+        var content = Encoding.UTF8.GetBytes(html);
+        http.Response.Headers.CacheControl = "no-cache";
+        http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
+        return Results.Bytes(content, BrandedPages.HtmlContentType, entityTag: BrandedPages.CreateTag(content));
+    }
+
+    private static SafeHtml RenderCard(StartPageLink link) =>
+        $"""
+            <li class="card service"><div class="grow">
+            <h3><a href="{link.Path}"><bdi>{link.Title}</bdi></a></h3><p>{link.Detail}</p></div>
+            <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-7-7l7 7l-7 7"/></svg></li>
+            """;
+
+    private async Task<SafeHtml> RenderAsync(
+        IStartPageSection section,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var links = await section
+                .ListAsync(language, cancellationToken)
+                .WaitAsync(s_sectionTimeout, time, cancellationToken);
+            return SafeHtml.When(
+                links.Count > 0,
+                $"""
+                <section class="band stack known" lang="{language.Code}">
+                <h2>{language.Translate(section.Heading)}</h2>
+                <ul class="services">{links.Select(RenderCard)}</ul>
+                </section>
+                """
+            );
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            // Door staff open their saved scanners from this page, so it must work during an outage.
+            var level = Outages.IsOutage(exception) ? LogLevel.Debug : LogLevel.Error;
+            LogSectionFailed(level, exception, section.Product.Name);
+            return SafeHtml.Empty;
+        }
+    }
+
+    [LoggerMessage(EventId = 1, Message = "The start page was served without the section of {Product}.")]
+    private partial void LogSectionFailed(LogLevel level, Exception exception, string product);
+}

@@ -1,0 +1,40 @@
+namespace Actors.Api.Tallying;
+
+/// <summary>Finds the tickets that an attendee may open or cancel with a link.</summary>
+internal sealed class OwnTicketReader(
+    BookingStore bookings,
+    HolderStore holders,
+    SignUpStore signUps,
+    TimeProvider time
+)
+{
+    /// <summary>A ticket that was passed to another address stays in its booking, but is left out here.</summary>
+    public async Task<IReadOnlyList<IssuedTicket>> ListAsync(
+        EventVisit visit,
+        SignUp signUp,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = Recipients.GetKey(signUp.Email);
+        var tickets = await bookings.ListTicketsAsync(signUp.Campaign, signUp.Booking, cancellationToken);
+        return
+        [
+            .. tickets
+                .Where(holder => holder.CanBeIssued && Recipients.GetKey(holder.Recipient) == address)
+                .Select(holder => visit.Context.CreateTicket(holder, site: "")),
+        ];
+    }
+
+    /// <summary>Returns whether to offer a cancellation. The grain decides whether it takes place.</summary>
+    public async Task<bool> CanCancelAsync(IssuedTicket ticket, CancellationToken cancellationToken)
+    {
+        if (ticket.Status is not TicketStatus.Valid || SignUpRules.IsOver(ticket.Validity.Rules, time.GetUtcNow()))
+        {
+            return false;
+        }
+
+        var holder = await holders.FindAsync(ticket.Links.Campaign, ticket.Links.Certificate, cancellationToken);
+        return holder is { Booking: { } booking }
+            && await signUps.FindByBookingAsync(ticket.Links.Campaign, booking.Id, cancellationToken) is not null;
+    }
+}
