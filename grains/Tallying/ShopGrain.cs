@@ -259,8 +259,9 @@ internal sealed partial class ShopGrain(
 
     private async Task RunRoundAsync(CancellationToken cancellationToken)
     {
-        var doors = _waitingDoors;
-        _waitingDoors = null;
+        // A pass that has already begun may lack the ticket that a door is waiting for.
+        var isMidPass = feed.HasMoreChanges && State.Subscription is not null;
+        var doors = isMidPass ? null : Interlocked.Exchange(ref _waitingDoors, null);
         try
         {
             await AdvanceAsync(doors, cancellationToken);

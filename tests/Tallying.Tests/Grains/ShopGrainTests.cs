@@ -189,6 +189,26 @@ public sealed class ShopGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task CatchUp_BetweenPagesOfChanges_WaitsForTheNextPass()
+    {
+        await StartAsync();
+        var released = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _pretix.PageSize = 1;
+        _pretix.Fault = request => request.Query("page") == "2" ? FakePretixFault.SlowUntil(released.Task) : null;
+        Gala.Sell("Ada");
+        Gala.Sell("Alan");
+        await AdvanceUntilAsync(_ => _pretix.Requests.Any(request => request.Query("page") == "2"));
+        var sold = Gala.Sell("Grace");
+
+        var catchUp = Shop.CatchUpAsync();
+        await Shop.GetStatusAsync();
+        released.SetResult();
+
+        Assert.True(await catchUp);
+        Assert.NotNull(await FindAsync(sold.Secret));
+    }
+
+    [Fact]
     public async Task Connect_AfterARevocation_ContinuesWithoutDuplicates()
     {
         Gala.Sell("Ada");
