@@ -8,6 +8,7 @@ public static class SignUpLimits
     public const int MaxAnswerLength = 500;
     public const int MaxNameLength = 100;
     public const int MaxEmailLength = 254;
+    public const int MaxEmailUserLength = 64;
     public const int MaxPlacesPerSignUp = 20;
     public const int MaxOfferHours = 168;
 
@@ -16,7 +17,7 @@ public static class SignUpLimits
     public const int MaxUnconfirmed = 5_000;
     public const int MaxWaiting = 5_000;
 
-    /// <summary>The sign-ups that one network can always make in <see cref="CallerWindow"/>.</summary>
+    /// <summary>The sign-ups for one place that a network can always make in <see cref="CallerWindow"/>.</summary>
     public const int SignUpsPerCaller = 50;
 
     public static TimeSpan CallerWindow { get; } = TimeSpan.FromHours(1);

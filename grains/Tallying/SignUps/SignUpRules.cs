@@ -36,6 +36,9 @@ public static class SignUpRules
     public static IEnumerable<SignUpType> GetOfferedTypes(SignUpSettings settings, EntryRules rules) =>
         settings.Types.Where(type => rules.FindType(type.Id) is not null);
 
+    public static bool IsOffered(string? type, SignUpSettings settings, EntryRules rules) =>
+        type is null ? settings.Types.IsEmpty : GetOfferedTypes(settings, rules).Any(offered => offered.Id == type);
+
     public static bool IsValid(SignUpSettings settings) =>
         IsValidLimit(settings.Limit)
         && settings.MaxPlaces is >= 1 and <= SignUpLimits.MaxPlacesPerSignUp
@@ -52,11 +55,7 @@ public static class SignUpRules
         && IsValidEmail(form.Email)
         && form.Places >= 1
         && form.Places <= settings.MaxPlaces
-        && (
-            form.Type is null
-                ? settings.Types.IsEmpty
-                : GetOfferedTypes(settings, rules).Any(type => type.Id == form.Type)
-        )
+        && IsOffered(form.Type, settings, rules)
         && form.Answers.Length == settings.Questions.Length
         && settings.Questions.Zip(form.Answers).All(pair => IsValidAnswer(pair.First, pair.Second));
 
@@ -66,7 +65,9 @@ public static class SignUpRules
     public static bool IsValidEmail(string email) =>
         IsLine(email, SignUpLimits.MaxEmailLength, isRequired: true)
         && email.AsSpan().Trim().IndexOfAny("<(\" ") < 0
-        && Recipients.GetKey(email).Length > 0;
+        && Recipients.GetKey(email).Split('@') is [var user, var domain]
+        && IsPlainUser(user)
+        && IsDomainName(domain);
 
     public static bool IsValidAnswer(SignUpQuestion question, string answer) =>
         IsLine(answer, SignUpLimits.MaxAnswerLength, question.IsRequired);
@@ -95,6 +96,14 @@ public static class SignUpRules
         var deadline = now.AddTicks(Math.Clamp(left.Ticks / 2, SignUpLimits.HoldTime.Ticks, longest.Ticks));
         return deadline < window.Until ? deadline : window.Until;
     }
+
+    /// <summary>Mail servers resolve routes and encoded words, which would give a mailbox endless aliases.</summary>
+    private static bool IsPlainUser(string user) =>
+        user.Length <= SignUpLimits.MaxEmailUserLength && user.AsSpan().IndexOfAny("%!?|") < 0;
+
+    /// <summary>An IP address or a bare host name would reach into the mail server's own network.</summary>
+    private static bool IsDomainName(string domain) =>
+        !domain.StartsWith('[') && domain.Split('.') is [_, .., [>= 'a' and <= 'z', ..]];
 
     private static bool IsValidLimit(int? limit) => limit is null or (>= 0 and <= SignUpLimits.MaxLimit);
 

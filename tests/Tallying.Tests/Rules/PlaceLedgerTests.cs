@@ -65,6 +65,80 @@ public sealed class PlaceLedgerTests
     }
 
     [Fact]
+    public void Submit_LargePartiesFromOneNetwork_StopAtHalfOfThePlaces()
+    {
+        Publish(limit: 200);
+
+        for (var i = 0; i < 50; i++)
+        {
+            var form = SignUpForms.Create(places: 4, caller: "attacker");
+            _ledger.Submit(form, s_secret);
+            _ledger.Confirm(form.Id);
+        }
+
+        Assert.Equal(100, Total.Free);
+    }
+
+    [Theory]
+    [InlineData("ada%example.org@relay.example", false)]
+    [InlineData("example.org!ada@relay.example", false)]
+    [InlineData("=?utf-8?q?ada?=@example.org", false)]
+    [InlineData("|sh@example.org", false)]
+    [InlineData("ada@[127.0.0.1]", false)]
+    [InlineData("ada@10.0.0.1", false)]
+    [InlineData("root@localhost", false)]
+    [InlineData("ada+your.account.is.locked.so.call.us.today.or.visit.www.evil.example@example.org", false)]
+    [InlineData("Ada.O'Neil+talk@163.EXAMPLE", true)]
+    [InlineData("ada@école.example", true)]
+    public void Submit_UnusualAddress_IsAcceptedOnlyIfPlain(string email, bool isAccepted)
+    {
+        Publish(limit: 1);
+
+        var status = _ledger.Submit(SignUpForms.Create(email: email), s_secret);
+
+        Assert.Equal(isAccepted ? SubmitSignUpStatus.Accepted : SubmitSignUpStatus.Invalid, status);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("adult")]
+    public void Confirm_TypeThatHasLeftTheForm_GivesNoTicketAfterTheHold(string? type)
+    {
+        _ledger.Configure(new(IsPublished: true) { Types = type is null ? [] : [new(type)] }, site: "");
+        var form = SignUpForms.Create(type: type);
+        Assert.Equal(SubmitSignUpStatus.Accepted, _ledger.Submit(form, s_secret));
+
+        _ledger.Configure(new(IsPublished: true) { Types = [new("child", 1)] }, site: "");
+        Reload(SignUpLimits.HoldTime);
+
+        Assert.Equal(ConfirmSignUpStatus.Expired, _ledger.Confirm(form.Id));
+        Assert.Empty(_ledger.Claims);
+    }
+
+    [Theory]
+    [InlineData("adult", ConfirmSignUpStatus.Booked)]
+    [InlineData("deleted", ConfirmSignUpStatus.Expired)]
+    public void Confirm_HeldTypeThatHasLeftTheForm_IsHonouredIfItExists(string type, ConfirmSignUpStatus expected)
+    {
+        var hold = new PlaceClaim(Guid.NewGuid(), SignUpState.Held, type, 1, "ada", "home", _now, _now.AddMinutes(1));
+        var stored = new PlaceSnapshot(Guid.Empty, new(new SignUpSettings(IsPublished: true))) { Claims = [hold] };
+
+        Assert.Equal(expected, new PlaceLedger(stored, s_rules, _now).Confirm(hold.Id));
+    }
+
+    [Fact]
+    public void Hold_OfTheLastPlaces_CannotBeRenewedAtOnce()
+    {
+        Publish(limit: 4);
+        _ledger.Submit(SignUpForms.Create(places: 4, caller: "attacker"), s_secret);
+        Reload(SignUpLimits.HoldTime);
+
+        _ledger.Submit(SignUpForms.Create(places: 4, caller: "attacker"), s_secret);
+
+        Assert.Equal(4, Total.Free);
+    }
+
+    [Fact]
     public void Hold_NotConfirmed_GoesToTheWaitingListAndDisappears()
     {
         Publish(limit: 1);

@@ -14,6 +14,9 @@ internal sealed class SignUpMailer(
     /// <summary>Normally longer than the writes for a lost ticket, whose duration would reveal who has one.</summary>
     private static readonly TimeSpan s_lostTicketDuration = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Normally longer than queueing a notice, which a full quota skips sooner for a new address.</summary>
+    private static readonly TimeSpan s_noticeDuration = TimeSpan.FromMilliseconds(100);
+
     /// <summary>The expiry of an email without a deadline. The mail queue gives up at about the same time.</summary>
     private DateTimeOffset DefaultExpiry => time.GetUtcNow().AddDays(3);
 
@@ -97,10 +100,13 @@ internal sealed class SignUpMailer(
 
     private async Task SendWithinQuotaAsync(SignUpNotice notice, CancellationToken cancellationToken)
     {
+        var padding = Task.Delay(s_noticeDuration, TimeProvider.System, cancellationToken);
         var to = notice.Recipient;
         if (await quota.TryCountAsync(to.Campaign, to.Address, notice.MailId, cancellationToken) is { } key)
         {
             await notices.EnqueueAsync(notice with { ResetKey = key }, cancellationToken);
         }
+
+        await padding;
     }
 }

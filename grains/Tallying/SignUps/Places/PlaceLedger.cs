@@ -146,6 +146,12 @@ internal sealed class PlaceLedger
 
     private ConfirmSignUpStatus ConfirmAddress(PlaceClaim claim)
     {
+        if (!IsTypeAvailable(claim))
+        {
+            Withdraw(claim.Id);
+            return ConfirmSignUpStatus.Expired;
+        }
+
         var sameMailbox = Claims.Where(other => other.Mailbox == claim.Mailbox && other.Id != claim.Id).ToList();
         if (
             _bookedMailboxes.Contains(claim.Mailbox)
@@ -176,6 +182,12 @@ internal sealed class PlaceLedger
 
         return ConfirmSignUpStatus.Waiting;
     }
+
+    /// <summary>A hold outlasts its type's removal from the form, but not its deletion.</summary>
+    private bool IsTypeAvailable(PlaceClaim claim) =>
+        claim.State == SignUpState.Held
+            ? claim.TicketType is null || _rules.FindType(claim.TicketType) is not null
+            : SignUpRules.IsOffered(claim.TicketType, Settings, _rules);
 
     private ConfirmSignUpStatus Book(PlaceClaim claim)
     {
