@@ -315,7 +315,8 @@ internal sealed partial class ShopGrain(
             var link = State.GetLink(Slug, Subscription.Choice);
             if (Subscription.OrderCursor is not null)
             {
-                await SaveAsync(await feed.ReadChangesAsync(link, Subscription, cancellationToken));
+                var isUrgent = doors is not null;
+                await SaveAsync(await feed.ReadChangesAsync(link, Subscription, isUrgent, cancellationToken));
                 doors?.TrySetResult(true);
             }
 

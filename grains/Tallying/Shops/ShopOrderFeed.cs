@@ -22,12 +22,15 @@ internal sealed class ShopOrderFeed(
 
     public void ForgetCatalogue() => _catalogue = null;
 
+    /// <param name="isUrgent">Whether a door is waiting. It has no time for a routine reading of the catalogue.</param>
     public async Task<ShopSubscription> ReadChangesAsync(
         ShopLink link,
         ShopSubscription subscription,
+        bool isUrgent,
         CancellationToken cancellationToken
     )
     {
+        ExpireCatalogue(isUrgent ? 2 * s_catalogueMaxAge : s_catalogueMaxAge);
         var page = await shop.ReadOrdersAsync(link, subscription.OrderCursor, cancellationToken);
         subscription = await ApplyAsync(link, subscription, page, addsDeleted: false, cancellationToken);
         HasMoreChanges = page.HasMore;
@@ -46,6 +49,7 @@ internal sealed class ShopOrderFeed(
         CancellationToken cancellationToken
     )
     {
+        ExpireCatalogue(s_catalogueMaxAge);
         var load = subscription.Load!;
         var page = await shop.ReadOrdersAsync(link, load.Cursor, cancellationToken);
         subscription = await ApplyAsync(link, subscription, page, load.IsRequested, cancellationToken);
@@ -96,6 +100,14 @@ internal sealed class ShopOrderFeed(
         };
     }
 
+    private void ExpireCatalogue(TimeSpan maxAge)
+    {
+        if (time.GetElapsedTime(_catalogueReadAt) >= maxAge)
+        {
+            ForgetCatalogue();
+        }
+    }
+
     private async Task<ShopCatalogue> GetCatalogueAsync(
         ShopLink link,
         ShopOrderPage page,
@@ -104,7 +116,6 @@ internal sealed class ShopOrderFeed(
     {
         if (
             _catalogue is { } cached
-            && time.GetElapsedTime(_catalogueReadAt) < s_catalogueMaxAge
             && page.Orders.SelectMany(order => order.Tickets).All(ticket => cached.FindProduct(ticket) is not null)
         )
         {

@@ -36,7 +36,6 @@ internal sealed record ShopSubscription(
     {
         (bool Applies, ShopLimitation Limitation)[] own =
         [
-            (Event.IsSeries && List.DateId is null, ShopLimitation.AllDates),
             (!policy.Matches(List, rules), ShopLimitation.PolicyDiffers),
             (Types.Values.Any(type => type.TypeId is null), ShopLimitation.TooManyProducts),
             (!access.CanAnnul, ShopLimitation.CannotUndo),

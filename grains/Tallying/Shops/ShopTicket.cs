@@ -29,5 +29,4 @@ public sealed record ShopTicket(string Id, string Barcode, string ProductId, Sho
 
 /// <summary>An entry or exit that a shop has recorded.</summary>
 /// <param name="DeviceId">Null if it was not made by a device.</param>
-/// <param name="IsAutomatic">Whether the shop made it by itself, as in a nightly check-out.</param>
-public sealed record ShopScan(string Id, bool IsExit, DateTimeOffset Time, string? DeviceId, bool IsAutomatic = false);
+public sealed record ShopScan(string Id, bool IsExit, DateTimeOffset Time, string? DeviceId);

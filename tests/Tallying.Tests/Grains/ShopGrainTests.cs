@@ -209,6 +209,28 @@ public sealed class ShopGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task CatchUp_CatalogueIsDue_PostponesReadingItForAMinute()
+    {
+        var access = await Get<IShop>().ConnectAsync(_pretix.AddDevice().SetupCode, Cancellation);
+        var link = new ShopState { Access = access }.GetLink(Slug, Choice);
+        var (subscription, _) = await Get<ShopPreviewer>().PrepareAsync(link, Choice, Cancellation);
+        var feed = Get<ShopOrderFeed>();
+        subscription = await feed.LoadAsync(link, subscription, Cancellation);
+
+        Assert.False(await ReadsCatalogueAfterAMinuteAsync(isUrgent: true));
+        Assert.True(await ReadsCatalogueAfterAMinuteAsync(isUrgent: true));
+        Assert.True(await ReadsCatalogueAfterAMinuteAsync(isUrgent: false));
+
+        async Task<bool> ReadsCatalogueAfterAMinuteAsync(bool isUrgent)
+        {
+            _world.Advance(TimeSpan.FromMinutes(1));
+            var before = _pretix.Requests.Count(request => request.Has("items"));
+            await feed.ReadChangesAsync(link, subscription, isUrgent, Cancellation);
+            return _pretix.Requests.Count(request => request.Has("items")) > before;
+        }
+    }
+
+    [Fact]
     public async Task Connect_AfterARevocation_ContinuesWithoutDuplicates()
     {
         Gala.Sell("Ada");

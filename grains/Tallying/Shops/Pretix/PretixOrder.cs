@@ -98,17 +98,9 @@ internal sealed record PretixOrder(
 
     /// <summary>A successful scan on any list.</summary>
     /// <param name="DeviceId">Required, because our own scans would count twice without it.</param>
-    internal sealed record Checkin(
-        long Id,
-        long List,
-        string Type,
-        DateTimeOffset Datetime,
-        long? DeviceId,
-        bool AutoCheckedIn = false
-    )
+    internal sealed record Checkin(long Id, long List, string Type, DateTimeOffset Datetime, long? DeviceId)
     {
-        public ShopScan ToScan() =>
-            new($"{Id}", Type == "exit", Datetime.ToUniversalTime(), DeviceId?.ToString(), AutoCheckedIn);
+        public ShopScan ToScan() => new($"{Id}", Type == "exit", Datetime.ToUniversalTime(), DeviceId?.ToString());
     }
 
     /// <summary>The invoice address.</summary>
