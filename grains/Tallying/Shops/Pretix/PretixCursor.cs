@@ -15,6 +15,8 @@ internal sealed record PretixCursor(
     int Page = 1
 )
 {
+    private const int PagesPerLookBack = 10;
+
     private static readonly TimeSpan s_quickOverlap = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_thoroughOverlap = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_thoroughInterval = TimeSpan.FromSeconds(15);
@@ -31,6 +33,9 @@ internal sealed record PretixCursor(
             ? $"page={Page}&ordering=-last_modified&modified_since={time.UtcDateTime:s}Z"
             : $"page={Page}&ordering=datetime";
     }
+
+    /// <summary>A long pass of changes rereads its first page now and then, so that new sales need not wait.</summary>
+    public bool LooksBack() => Since is not null && Page % PagesPerLookBack == 0;
 
     public PretixCursor Advance(DateTimeOffset generatedAt, bool hasMore)
     {

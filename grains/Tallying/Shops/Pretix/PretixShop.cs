@@ -94,14 +94,23 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
         if (response.Status == HttpStatusCode.NotFound && response.Has("detail") && position.Page > 1)
         {
             // The page no longer exists, for example because pretix was restored from a backup.
-            return await ReadOrdersAsync(link, PretixJson.Write(position with { Page = 1 }), cancellationToken);
+            return await ReadFirstPageAsync();
         }
 
         var page = response.Expect<PretixPage>();
         var generatedAt = response.GeneratedAt ?? throw new ShopException(ShopFailure.InvalidAnswer);
         var hasMore = page is { Next: not null, Results.Length: > 0 };
         var orders = page.Results.Select(order => PretixOrder.Read(order, link.ListId)).ToList();
+        if (position.LooksBack())
+        {
+            var newest = await ReadFirstPageAsync();
+            orders = [.. newest.Orders.UnionBy(orders, order => order.Code, StringComparer.Ordinal)];
+        }
+
         return new(orders, PretixJson.Write(position.Advance(generatedAt, hasMore)), hasMore, page.Count);
+
+        Task<ShopOrderPage> ReadFirstPageAsync() =>
+            ReadOrdersAsync(link, PretixJson.Write(position with { Page = 1 }), cancellationToken);
     }
 
     public async Task<bool> SendScanAsync(ShopLink link, OutgoingShopScan scan, CancellationToken cancellationToken)

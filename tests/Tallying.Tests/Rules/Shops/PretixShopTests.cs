@@ -178,6 +178,25 @@ public sealed class PretixShopTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ReadOrders_SoldDuringALongPass_ArrivesBeforeItsEnd()
+    {
+        _pretix.PageSize = 1;
+        var cursor = PretixCursor.Parse((await ReadAsync()).Cursor) with { Page = 10 };
+        for (var number = 0; number < 12; number++)
+        {
+            Gala.Sell($"Guest {number}");
+            _time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Gala.Sell("Ada");
+
+        var page = await ReadAsync(PretixJson.Write(cursor));
+
+        Assert.Equal(["Ada", "Guest 3"], page.Orders.Select(order => order.Tickets[0].Name));
+        Assert.Equal(11, PretixCursor.Parse(page.Cursor).Page);
+    }
+
+    [Fact]
     public async Task ReadOrders_PageIsGone_RestartsThePass()
     {
         Gala.Sell("Ada");
