@@ -6,6 +6,7 @@ internal sealed class TicketMailSender(
     CodeMailQueueStore store,
     CodeMailStore mails,
     SignUpStore signUps,
+    OwnTicketReader ownTickets,
     TicketMail ticketMail,
     OrganisationProvider organisations,
     PublicOptions publicOptions
@@ -34,10 +35,30 @@ internal sealed class TicketMailSender(
         {
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
+        if (await HasSignUpAsync(requested, context.Campaign.Slug, cancellationToken))
+        {
+            List<IssuedTicket> tickets = [];
+            foreach (var ticket in bundle.Tickets)
+            {
+                tickets.Add(await ownTickets.AddCancellationAsync(ticket, cancellationToken));
+            }
+
+            bundle = bundle with { Tickets = tickets };
+        }
+
         var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
             ? DefaultCodeMail.Translate(requested.Template, language)
             : requested.Template;
         var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle);
         await store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
+
+    /// <summary>Spares the mailings of other events a lookup for each ticket.</summary>
+    private async Task<bool> HasSignUpAsync(
+        RequestedMail requested,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        requested.Tickets.Any(ticket => ticket.Holder.Booking is not null)
+        && await signUps.FindEventAsync(slug, cancellationToken) is not null;
 }

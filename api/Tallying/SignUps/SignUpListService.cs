@@ -38,6 +38,16 @@ internal sealed class SignUpListService(IGrainFactory grains, SignUpStore store,
         return signUp is null ? null : SignUpLine.From(signUp);
     }
 
+    public async Task<bool> IsSelfCancelledAsync(
+        Caller caller,
+        CertificateInfo ticket,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, ticket.Campaign);
+        return ticket.Revoked && await store.IsSelfCancelledAsync(ticket.Id, cancellationToken);
+    }
+
     /// <summary>Deletes a sign-up that has no tickets, if it exists.</summary>
     public Task RemoveSignUpAsync(Caller caller, string slug, Guid id) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>

@@ -30,8 +30,14 @@ internal sealed record IssuedTicket(
     /// <summary>The certificate of attendance that the page offers, or null.</summary>
     public Attestation? Attestation { get; init; }
 
-    /// <summary>Whether the page lets the attendee cancel.</summary>
+    /// <summary>Whether the page and the email let the attendee cancel.</summary>
     public bool CanBeCancelled { get; init; }
+
+    /// <summary>Whether it was the attendee who cancelled.</summary>
+    public bool IsSelfCancelled { get; init; }
+
+    /// <summary>Whether the attendee cancelled, and sign-up is still open.</summary>
+    public bool CanSignUpAgain { get; init; }
 
     /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
     public bool IsSample => Links.Certificate == Guid.Empty;

@@ -42,8 +42,7 @@ internal static class TicketEndpoints
     private static async Task<IResult> ShowAsync(HttpContext http, OwnTicketReader own, string campaign, string uuid)
     {
         var (ticket, language) = await GetTicketAsync(http, campaign, uuid);
-        var canBeCancelled = await own.CanCancelAsync(ticket, http.RequestAborted);
-        return CreatePage(http, ticket with { CanBeCancelled = canBeCancelled }, language);
+        return CreatePage(http, await own.AddCancellationAsync(ticket, http.RequestAborted), language);
     }
 
     private static async Task<IResult> GetPdfAsync(

@@ -49,6 +49,12 @@ internal sealed class TicketMail(
             sections.AddRange([closing, .. byTimes.Select(group => ListTickets([.. group], language))]);
         }
 
+        if (tickets.Count > MaxShownTickets && tickets.Any(ticket => ticket.CanBeCancelled))
+        {
+            var hint = language.L("Can’t come? Open a ticket to cancel it.");
+            sections.Add(new(hint, MailLayout.ConvertToHtml(hint)));
+        }
+
         if (bundle.HasNewTimes)
         {
             var notice = language.L(
@@ -195,6 +201,11 @@ internal sealed class TicketMail(
         if (wallet.IsOffered)
         {
             links.Add((language.L("Add to wallet"), ticket.Links.Wallet));
+        }
+
+        if (ticket.CanBeCancelled)
+        {
+            links.Add((language.L("Can’t come? Cancel this ticket"), ticket.Links.Cancellation));
         }
 
         return links;

@@ -13,7 +13,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
     {
         var organisation = organisations.Current;
         var isValid = ticket.Status is TicketStatus.Valid;
-        var body = isValid ? RenderQrCode(ticket, language) : RenderStatus(ticket.Status, language);
+        var body = isValid ? RenderQrCode(ticket, language) : RenderStatus(ticket, language);
         return $"""
             <!doctype html>
             <html lang="{language.Code}">
@@ -38,7 +38,8 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             {(isValid ? RenderBalance(ticket, language) : "")}
             {body}
             </article>
-            {(isValid ? RenderActions(ticket, language) : "")}
+            {(ticket.CanSignUpAgain ? RenderSignUpLink(ticket, language) : "")}
+            {(isValid ? RenderActions(ticket, language) : RenderContact(organisation))}
             {(isValid ? RenderDescription(ticket.Description) : "")}
             {(ticket.CanBeCancelled ? RenderCancellation(ticket, language) : "")}
             </main>
@@ -118,12 +119,25 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             {Encode(language.L("Can’t come? Cancel this ticket"))}</a></p>
             """;
 
+    private static string RenderSignUpLink(IssuedTicket ticket, Language language) =>
+        $"""
+            <div class="actions">
+            <a class="button" href="{Encode(SignUpLinks.GetPagePath(ticket.Links.Campaign))}?language={language.Code}">
+            {Encode(language.L("Sign up again"))}</a></div>
+            """;
+
+    private static string RenderContact(OrganisationProfile organisation)
+    {
+        var email = organisation.ContactEmail is { } address ? $"<br>{Encode(address)}" : "";
+        return $"<p class=\"note contact\">{Encode(MailLayout.FormatImprint(organisation))}{email}</p>";
+    }
+
     private static string RenderFact(string label, string mark, string value) =>
         value.Length == 0 ? "" : $"<div><dt>{Encode(label)}</dt><dd>{mark}<bdi>{Encode(value)}</bdi></dd></div>";
 
-    private static string RenderStatus(TicketStatus status, Language language)
+    private static string RenderStatus(IssuedTicket ticket, Language language)
     {
-        var (title, advice) = status switch
+        var (title, advice) = ticket.Status switch
         {
             TicketStatus.Blocked => (
                 language.L("This ticket is blocked"),
@@ -136,6 +150,10 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             TicketStatus.Transferred => (
                 language.L("This ticket has been transferred"),
                 language.L("If you think this is a mistake, contact the organiser.")
+            ),
+            TicketStatus.Revoked when ticket.IsSelfCancelled => (
+                language.L("This ticket has been cancelled"),
+                language.L("Thank you for freeing your place.")
             ),
             TicketStatus.Revoked => (
                 language.L("This ticket has been cancelled"),

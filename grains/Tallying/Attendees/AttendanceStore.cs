@@ -218,7 +218,8 @@ public sealed class AttendanceStore(Tables tables)
                     FindCompany(found.Metadata),
                     found.IsEmailUndelivered,
                     found.Booking,
-                    found.ValidityEnd
+                    found.ValidityEnd,
+                    found.IsSelfCancelled
                 )
                 : new AttendeeListItem(line, Company: null, IsEmailUndelivered: false)
         );
@@ -391,7 +392,8 @@ public sealed class AttendanceStore(Tables tables)
             c.validity_end, EXISTS (
               SELECT 1 FROM tally_code_mail m
               WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
-                AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered
+                AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered,
+              c.is_self_cancelled
             FROM tally_certificate c WHERE c.certificate IN (SELECT wanted FROM {WantedIdsSql})
             """,
             ToIdsParameter(certificates),
@@ -403,7 +405,8 @@ public sealed class AttendanceStore(Tables tables)
         string Metadata,
         string? Booking,
         DateTimeOffset? ValidityEnd,
-        bool IsEmailUndelivered
+        bool IsEmailUndelivered,
+        bool IsSelfCancelled
     );
 
     private sealed record Totals(long People, long Came, long NoShows);

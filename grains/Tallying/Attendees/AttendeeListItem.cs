@@ -9,5 +9,6 @@ public sealed record AttendeeListItem(
     string? Company,
     bool IsEmailUndelivered,
     string? Booking = null,
-    DateTimeOffset? ValidityEnd = null
+    DateTimeOffset? ValidityEnd = null,
+    bool IsSelfCancelled = false
 );

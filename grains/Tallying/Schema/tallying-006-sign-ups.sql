@@ -11,6 +11,9 @@ CREATE TABLE tally_sign_up_page (
   event_start bigint
 );
 
+-- Whether it was the attendee, and not staff, who had the ticket revoked.
+ALTER TABLE tally_certificate ADD COLUMN is_self_cancelled boolean NOT NULL DEFAULT FALSE;
+
 -- One row for each submitted form. Only the grain adds and changes rows, but erasure and retention may delete any.
 -- state: a SignUpState. due_at: when that state ends. queue_number: the order of the waiting list.
 -- recipient: the normalised address. mailbox: a keyed hash of it without its plus tag.

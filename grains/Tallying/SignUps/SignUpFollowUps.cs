@@ -30,7 +30,7 @@ internal sealed class SignUpFollowUps(
         else if (signUp.State < SignUpState.Waiting)
         {
             var until = signUp.CreatedAt + SignUpLimits.UnconfirmedLifetime;
-            await mailer.SendConfirmationAsync(ToRecipient(signUp), path, until, cancellationToken);
+            await mailer.SendConfirmationAsync(ToRecipient(signUp), path, until, signUp.ExpiresAt, cancellationToken);
         }
     }
 

@@ -12,6 +12,10 @@ public static class SignUpRules
 
     public static bool IsOver(EntryRules rules, DateTimeOffset now) => now >= GetEventWindow(rules)?.Until;
 
+    /// <summary>Returns a deadline, or the event's end if that is earlier. Nothing can be confirmed later.</summary>
+    public static DateTimeOffset LimitToEvent(DateTimeOffset deadline, EntryRules rules) =>
+        GetEventWindow(rules) is { } window && window.Until < deadline ? window.Until : deadline;
+
     /// <summary>Returns the phase of an event that is neither archived nor anonymised.</summary>
     public static SignUpPhase GetPhase(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
     {

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Reads sign-ups and their settings without activating a grain.</summary>
+/// <summary>Reads sign-ups and their settings without activating a grain, and records who cancelled.</summary>
 public sealed class SignUpStore(Tables tables)
 {
     /// <summary>The SQL condition that the sign-up <c>s</c> has an unrevoked ticket.</summary>
@@ -90,6 +90,21 @@ public sealed class SignUpStore(Tables tables)
         };
         return tables.PageAsync(list, query, new { campaign }, (SignUpRow row) => row.ToSignUp(), cancellationToken);
     }
+
+    public async Task<bool> IsSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.FindAsync<int>(
+            "SELECT count(*) FROM tally_certificate WHERE certificate = @certificate AND is_self_cancelled",
+            new { certificate },
+            cancellationToken
+        ) > 0;
+
+    /// <summary>Records that it was the attendee, and not staff, who had a ticket revoked.</summary>
+    internal async Task MarkSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_self_cancelled = TRUE WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
 
     private sealed record EventRow(
         string Slug,

@@ -82,6 +82,11 @@ internal sealed class SignUpTickets(
         }
 
         var isRevoked = await grains.GetCertificateGrain(certificate).RevokeUnusedAsync(campaign);
+        if (isRevoked && !ticket.Revoked)
+        {
+            await signUps.MarkSelfCancelledAsync(certificate, cancellationToken);
+        }
+
         return isRevoked ? CancelTicketStatus.Cancelled : CancelTicketStatus.CheckedIn;
     }
 }

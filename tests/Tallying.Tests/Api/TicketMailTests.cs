@@ -56,6 +56,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         var confirmation = await shared.Smtp.WaitForNextMailAsync();
         Assert.StartsWith("Confirmez", (string?)confirmation["subject"], StringComparison.Ordinal);
+        Assert.Contains("expire le", (string?)confirmation["text"], StringComparison.Ordinal);
         Assert.DoesNotContain(form.Name, confirmation.ToJsonString(), StringComparison.Ordinal);
         var lines = ((string)confirmation["text"]!).Split('\n', StringSplitOptions.TrimEntries);
         var reset = new Uri(lines.Single(line => line.Contains("/emails?", StringComparison.Ordinal)));
@@ -68,6 +69,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         var ticket = await shared.Smtp.WaitForNextMailAsync();
         Assert.Contains("billet", (string?)ticket["subject"], StringComparison.Ordinal);
+        Assert.Contains("/cancel?key=", (string?)ticket["text"], StringComparison.Ordinal);
         Assert.Contains("https://town.example/ticket/", (string?)ticket["text"], StringComparison.Ordinal);
     }
 

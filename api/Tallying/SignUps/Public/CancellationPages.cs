@@ -60,8 +60,7 @@ internal sealed class CancellationPages(EventVisit visit, string formPath, strin
     private EventPageLayout ShowForm(string heading, SafeHtml tickets, string button)
     {
         var consequence = Language.L(
-            "A cancelled ticket stops working, and its place can go to another person. You cannot undo this. "
-                + "Your other tickets stay valid."
+            "A cancelled ticket stops working, and its place can go to another person. You cannot undo this."
         );
         SafeHtml form = $"""
             <form method="post" action="{visit.GetUrl(formPath)}">

@@ -25,6 +25,23 @@ internal sealed class OwnTicketReader(
         ];
     }
 
+    /// <summary>Adds whether the attendee can cancel the ticket, or has done so and can sign up again.</summary>
+    public async Task<IssuedTicket> AddCancellationAsync(IssuedTicket ticket, CancellationToken cancellationToken)
+    {
+        if (
+            ticket.Status is not TicketStatus.Revoked
+            || !await signUps.IsSelfCancelledAsync(ticket.Links.Certificate, cancellationToken)
+        )
+        {
+            return ticket with { CanBeCancelled = await CanCancelAsync(ticket, cancellationToken) };
+        }
+
+        var isOpen =
+            await signUps.FindEventAsync(ticket.Links.Campaign, cancellationToken) is { IsPublic: true } page
+            && SignUpRules.GetPhase(page.Settings, ticket.Validity.Rules, time.GetUtcNow()) == SignUpPhase.Open;
+        return ticket with { IsSelfCancelled = true, CanSignUpAgain = isOpen };
+    }
+
     /// <summary>Returns whether to offer a cancellation. The grain decides whether it takes place.</summary>
     public async Task<bool> CanCancelAsync(IssuedTicket ticket, CancellationToken cancellationToken)
     {

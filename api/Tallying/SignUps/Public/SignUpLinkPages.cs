@@ -10,7 +10,7 @@ internal sealed class SignUpLinkPages(EventVisit visit)
         var free = (places.Types.FirstOrDefault(count => count.Type == signUp.Type) ?? places.Total).Free;
         var advice = signUp.ExpiresAt switch
         {
-            { } until when until > visit.Now => Language.L("Reserved for you until {time}.", visit.FormatTime(until)),
+            { } until when until > visit.Now => DescribeHold(until),
             _ when free < signUp.Places && visit.Event.Settings.HasWaitingList => Language.L(
                 "There are not enough places at the moment. Confirm to join the waiting list."
             ),
@@ -46,7 +46,7 @@ internal sealed class SignUpLinkPages(EventVisit visit)
             visit,
             Language.L("It’s your turn"),
             $"""
-            <p>{Language.L("Reserved for you until {time}.", visit.FormatTime(until))}</p>
+            <p>{DescribeHold(until)}</p>
             {RenderFacts(signUp)}
             {RenderConfirm(Language.L("Accept the offer"))}
             <p class="help">{Language.L("If you decline, you also leave the waiting list.")}</p>
@@ -61,7 +61,7 @@ internal sealed class SignUpLinkPages(EventVisit visit)
     {
         if (tickets.Count == 0)
         {
-            var advice = Language.L("If you think this is a mistake, contact the organiser.");
+            var advice = Language.L("You can sign up again while sign-up is open.");
             return EventPageLayout.ForMessage(visit, Language.L("This booking has no tickets left"), advice);
         }
 
@@ -109,6 +109,12 @@ internal sealed class SignUpLinkPages(EventVisit visit)
         var status = outcome is ConfirmSignUpStatus.Expired ? StatusCodes.Status410Gone : StatusCodes.Status409Conflict;
         return EventPageLayout.ForMessage(visit, heading, advice, status);
     }
+
+    private string DescribeHold(DateTimeOffset until) =>
+        Language.L(
+            "Reserved for you until {time}.",
+            visit.FormatTime(SignUpRules.LimitToEvent(until, visit.Context.Rules))
+        );
 
     private SafeHtml RenderTicketLink(IssuedTicket ticket) =>
         $"""

@@ -12,6 +12,7 @@ public interface ISignUpMailer
         SignUpRecipient recipient,
         string path,
         DateTimeOffset until,
+        DateTimeOffset? heldUntil,
         CancellationToken cancellationToken
     );
 

@@ -24,8 +24,13 @@ internal sealed class SignUpMailer(
         SignUpRecipient recipient,
         string path,
         DateTimeOffset until,
+        DateTimeOffset? heldUntil,
         CancellationToken cancellationToken
-    ) => SendWithinQuotaAsync(new(SignUpNoticeKind.Confirmation, recipient, path, until), cancellationToken);
+    ) =>
+        SendWithinQuotaAsync(
+            new(SignUpNoticeKind.Confirmation, recipient, path, until) { HeldUntil = heldUntil },
+            cancellationToken
+        );
 
     public Task SendAlreadySignedUpAsync(SignUpRecipient recipient, string path, CancellationToken cancellationToken)
     {

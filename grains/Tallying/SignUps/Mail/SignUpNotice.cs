@@ -10,6 +10,9 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>The key that resets the mailbox's quota, or null if the email does not count against it.</summary>
     public Guid? ResetKey { get; init; }
 
+    /// <summary>When the hold of an unconfirmed sign-up ends, or null if it has none.</summary>
+    public DateTimeOffset? HeldUntil { get; init; }
+
     public string MailId => $"{GetIdPrefix(Recipient.Campaign, Recipient.SignUp)}{Kind}:{Number}";
 
     public static string GetIdPrefix(string campaign) => $"sign-up:{campaign}:";

@@ -52,17 +52,14 @@ internal sealed class SignUpNoticeWriter(
 
     private Wording GetWording(SignUpNotice notice, Language language)
     {
-        var deadline = $"{new RuleSentences(rules, language).FormatDateTime(notice.Until)} ({rules.Event.TimeZone})";
+        var deadline = FormatDeadline(notice.Until, language);
         return notice.Kind switch
         {
             SignUpNoticeKind.Confirmation => new(
                 language.L("Confirm your email address"),
                 language.L("To complete your sign-up for {event}, confirm it by {time}.", eventName, deadline)
                     + " "
-                    + language.L(
-                        "It is best to do so now, because places are kept for {minutes} minutes at most.",
-                        (int)SignUpLimits.HoldTime.TotalMinutes
-                    ),
+                    + DescribeHold(notice, language),
                 language.L("Review and confirm")
             ),
             SignUpNoticeKind.AlreadySignedUp => new(
@@ -85,6 +82,17 @@ internal sealed class SignUpNoticeWriter(
                 language.L("Accept or decline")
             ),
         };
+    }
+
+    private string DescribeHold(SignUpNotice notice, Language language) =>
+        notice.HeldUntil is { } until
+            ? language.L("Do so now, because your reservation ends on {time}.", FormatDeadline(until, language))
+            : language.L("No place is reserved for you yet, so it is best to confirm now.");
+
+    private string FormatDeadline(DateTimeOffset deadline, Language language)
+    {
+        var time = SignUpRules.LimitToEvent(deadline, rules);
+        return $"{new RuleSentences(rules, language).FormatDateTime(time)} ({rules.Event.TimeZone})";
     }
 
     private sealed record Wording(string Title, string Text, string Action);

@@ -1,4 +1,6 @@
 using System.IO.Compression;
+using Actors.Api.Tallying;
+using Actors.Organisations;
 
 namespace Actors.Tallying.Tests.Api;
 
@@ -131,7 +133,70 @@ public sealed class EventPublicPageTests(ConsoleHost host, SharedApiFactory with
 
         Assert.Equal((HttpStatusCode.Gone, "This ticket has been cancelled"), (cancelled.Status, cancelled.Heading));
         Assert.Equal("This link has expired", (await _talk.OpenAsync(links[1])).Heading);
+        Assert.Equal($"{_talk.Path}?language=en", cancelled.GetLink("Sign up again"));
+        Assert.DoesNotContain("other tickets", question.Html, StringComparison.Ordinal);
         Assert.NotNull(accepted.Document.GetElementById("qr-code"));
+    }
+
+    [Theory]
+    [InlineData(false, "The attendee cancelled this ticket.")]
+    [InlineData(true, "This ticket is revoked.")]
+    public async Task Cancel_ByTheAttendeeOrStaff_TellsBothWhoDidIt(bool byStaff, string note)
+    {
+        await _talk.PublishAsync();
+        var link = (await _talk.ConfirmAsync(await _talk.SubmitAsync("ada"))).GetLink("Cancel this ticket");
+        var question = await _talk.OpenAsync(link);
+        var route = _talk.GetTicketRoute(link);
+        if (byStaff)
+        {
+            await host.PostAsync($"{route}/revoke", new { });
+        }
+
+        var gone = await question.PressAsync("Cancel this ticket");
+
+        Assert.Equal(byStaff, gone.Html.Contains("contact the organiser", StringComparison.Ordinal));
+        Assert.NotNull(gone.Document.QuerySelector(".contact"));
+        await using var page = await host.OpenPageAsync(
+            $"/console/campaigns/{_talk.Slug}/people/{route.Split('/')[^1]}"
+        );
+        await page.WaitUntilAsync(() => page.ShowsText(note));
+        Assert.Equal(!byStaff, page.ShowsText("Cancelled by the attendee"));
+    }
+
+    [Fact]
+    public async Task Form_NotConfirmed_IsListedInTheConsoleWithOrWithoutAHold()
+    {
+        await _talk.PublishAsync(PublishedTalk.Defaults with { Limit = 1 });
+        await _talk.SubmitAsync("Ivy");
+        await _talk.SubmitAsync("Tom");
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{_talk.Slug}/sign-up");
+
+        await page.ClickAndConfirmAsync("Remove", "Remove the sign-up of Ivy", within: "Ivy");
+
+        page.ShouldHaveRow(_talk.GetEmail("Tom"));
+        Assert.Equal("Tom", Assert.Single(await _talk.ListAsync()).Name);
+        Assert.Contains("Settings", page.GetTexts(".tabs .active"), StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task Confirmation_WithoutAHold_PromisesNoPlaceAndNoTimeAfterTheEvent()
+    {
+        await _talk.PublishAsync();
+        var services = host.Factory.Services;
+        var rules = await services.GetRequiredService<EntryRulesLookup>().GetCurrentAsync(_talk.Slug);
+        var writer = new SignUpNoticeWriter(
+            services.GetRequiredService<OrganisationProvider>().Current,
+            "",
+            "Talk",
+            rules
+        );
+        var end = SignUpRules.GetEventWindow(rules)?.Until ?? default;
+        var to = new SignUpRecipient(_talk.Slug, Guid.NewGuid(), "ada@example.org", "en");
+
+        var text = writer.Write(new(SignUpNoticeKind.Confirmation, to, "/link", end.AddHours(20))).Text;
+
+        Assert.Contains("No place is reserved", text, StringComparison.Ordinal);
+        Assert.Contains(new RuleSentences(rules, Language.English).FormatDateTime(end), text, StringComparison.Ordinal);
     }
 
     [Fact]
