@@ -13,6 +13,7 @@ public sealed class FirstAdministratorTests
         var file = Path.Combine(api.DataPath, InitialAdminLink.FileName);
         var secret = StaffBrowser.GetSecret((await File.ReadAllTextAsync(file, Cancellation)).Trim());
         using var browser = new StaffBrowser(api.CreateClient(admin: false));
+        browser.Client.DefaultRequestHeaders.Add("Accept-Language", "en-GB");
 
         Assert.Equal("invalid_link", await TrySetUpAsync(browser, "", "mallory@example.org"));
         Assert.Null(await TrySetUpAsync(browser, secret, "ada@example.org"));
@@ -21,6 +22,8 @@ public sealed class FirstAdministratorTests
         Assert.DoesNotContain(secret, api.Log, StringComparison.Ordinal);
 
         using var admin = api.CreateClient();
+        var profile = await admin.GetFromJsonAsync<JsonNode>("/api/organisation/profile", Cancellation);
+        Assert.Equal("en", (string?)profile!["language"]);
         var team = await admin.GetFromJsonAsync<JsonNode>("/api/staff", Cancellation);
         var path = $"/api/staff/{Assert.Single(team!["items"]!.AsArray())!["id"]}";
         using var demoted = await admin.PutAsJsonAsync($"{path}/roles", new SetStaffRolesRequest([]), Cancellation);
@@ -47,6 +50,18 @@ public sealed class FirstAdministratorTests
         Assert.False(File.Exists(file));
         Assert.Equal(HttpStatusCode.Unauthorized, await browser.GetStatusAsync());
         Assert.Equal("accounts_disabled", await browser.TrySignInAsync("ada@example.org"));
+    }
+
+    [Theory]
+    [InlineData(0, true, false)]
+    [InlineData(30, false, false)]
+    [InlineData(30, true, true)]
+    public void Language_OfAnInstallationThatRanOnTokens_IsKept(int ageInDays, bool isUsed, bool isKept)
+    {
+        var start = DateTimeOffset.UnixEpoch;
+        var token = new ApiToken("id", "admin", [], [], start, RevokedAt: null, UsedAt: isUsed ? start : null);
+
+        Assert.Equal(isKept, InitialLanguage.IsInService([token], start.AddDays(ageInDays)));
     }
 
     private static Task<string?> TrySetUpAsync(StaffBrowser browser, string secret, string email) =>

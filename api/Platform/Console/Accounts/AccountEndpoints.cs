@@ -116,7 +116,11 @@ internal static class AccountEndpoints
         return GetNextPage(http);
     }
 
-    private static async Task<NextPage> CreateFirstAdminAsync(HttpContext http, AccountService accounts)
+    private static async Task<NextPage> CreateFirstAdminAsync(
+        HttpContext http,
+        AccountService accounts,
+        InitialLanguage initialLanguage
+    )
     {
         await accounts.CreateFirstAdminAsync(
             http,
@@ -125,6 +129,11 @@ internal static class AccountEndpoints
             http.GetField("name"),
             http.GetField("password")
         );
+        if (http.FindRequestedLanguage(ConsoleState.GeneralArea) is { } language)
+        {
+            await initialLanguage.AdoptAsync(language, CancellationToken.None);
+        }
+
         return GetNextPage(http);
     }
 
