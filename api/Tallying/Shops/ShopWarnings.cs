@@ -56,13 +56,24 @@ internal static class ShopWarnings
     public static IEnumerable<ShopNotice> CompareDates(ShopEvent theirs, EventDetails ours, Language language)
     {
         // The start of a series says nothing about its dates.
-        if (theirs is not { IsSeries: false, StartsAt: { } start } || ours.StartDate is not { } ourDay)
+        if (theirs is not { IsSeries: false, StartsAt: { } start })
         {
             yield break;
         }
 
         var theirDay = EventDays.GetDate(start, ours);
-        if (theirDay != ourDay)
+        if (ours.StartDate is not { } ourDay)
+        {
+            yield return new(
+                "shop_date_missing",
+                language.L(
+                    "The event starts on {date} in pretix, but has no date here.",
+                    language.FormatLongDate(theirDay)
+                ),
+                language.L("Check that it is the right event, and enter its dates in the settings.")
+            );
+        }
+        else if (theirDay != ourDay)
         {
             yield return new(
                 "shop_dates_differ",

@@ -48,7 +48,9 @@ internal sealed class ShopOrderTranslator(
     private string GetNote(ShopTicket ticket, ShopTicketState state) =>
         state switch
         {
-            ShopTicketState.Unpaid => language.L("Not yet paid or approved in the shop"),
+            ShopTicketState.Unpaid => language.L(
+                "Not yet paid or approved in the shop. If it was just paid, scan it again in 15 seconds."
+            ),
             ShopTicketState.Expired => language.L("Not paid in time in the shop"),
             ShopTicketState.Cancelled => language.L("Cancelled in the ticket shop"),
             ShopTicketState.Blocked => language.L("Blocked in the ticket shop"),

@@ -124,6 +124,35 @@ public sealed class ShopConsoleTests(ConsoleHost host) : IAsyncLifetime
         Assert.Equal("0", page.GetDefinitionValue("Tickets already here"));
     }
 
+    [Fact]
+    public async Task UnpaidTicket_InTheAttendeePanel_PointsToPretix()
+    {
+        _pretix.Event.Sell("Ned Late").Order.Status = FakePretixOrder.Pending;
+        await ConnectAsync();
+        var found = await host.AdminClient.GetUntilAsync($"{Route}/certificates?search=Ned", list =>
+            (int)list["total"]! == 1
+        );
+        var id = found["items"]![0]!["id"];
+
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{_slug}/people/{id}");
+
+        await page.WaitUntilAsync(() => page.ShowsText("in pretix, change that there"));
+    }
+
+    [Fact]
+    public async Task Preview_OfAnUndatedEvent_NamesTheDateInPretix()
+    {
+        var undated = $"{Route}-undated";
+        await host.PutAsync(undated, new { name = "Gala" });
+        await host.PutAsync($"{undated}/shop/device", new { setUpCode = _pretix.AddDevice().SetupCode });
+        var choice = new { eventId = _pretix.Event.Slug, listId = $"{_pretix.Event.List.Id}" };
+
+        var preview = await host.PostAsync($"{undated}/shop/preview", choice);
+
+        using var disconnected = await host.AdminClient.DeleteAsync($"{undated}/shop".ToUri(), Cancellation);
+        Assert.Contains(preview["warnings"]!.AsArray(), warning => (string?)warning!["code"] == "shop_date_missing");
+    }
+
     private async Task ConnectAsync(string profile = FakePretixDevice.FullProfile)
     {
         await host.PutAsync($"{Route}/shop/device", new { setUpCode = _pretix.AddDevice(profile).SetupCode });

@@ -46,7 +46,11 @@ public sealed class ShopGrainTests : IAsyncLifetime
         await StartAsync();
         var unpaid = (await FindAsync(oldCode))!;
         Assert.True(unpaid.Blocked);
-        Assert.Equal("En attente de paiement ou de validation dans la billetterie", unpaid.Note);
+        Assert.Equal(
+            "En attente de paiement ou de validation dans la billetterie. "
+                + "S’il vient d’être payé, scannez à nouveau le billet dans 15 secondes.",
+            unpaid.Note
+        );
 
         Gala.Change(sold, ticket =>
         {

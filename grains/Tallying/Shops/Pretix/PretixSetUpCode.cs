@@ -21,6 +21,7 @@ internal sealed record PretixSetUpCode(string Url, string Token, int HandshakeVe
             return null;
         }
 
+        address = RemoveControlPage(address);
         return address is { Scheme: "https" or "http", UserInfo: "", Query: "", Fragment: "" }
             ? code with
             {
@@ -34,4 +35,13 @@ internal sealed record PretixSetUpCode(string Url, string Token, int HandshakeVe
 
     /// <summary>Leaves out the token.</summary>
     public override string ToString() => Url;
+
+    /// <summary>Staff often copy the URL from the address bar, which shows a page below <c>/control/</c>.</summary>
+    private static Uri RemoveControlPage(Uri address)
+    {
+        var start = $"{address.AbsolutePath}/".IndexOf("/control/", StringComparison.Ordinal);
+        return start >= 0 && address.Scheme is "https" or "http"
+            ? new(address.GetLeftPart(UriPartial.Authority) + address.AbsolutePath[..start])
+            : address;
+    }
 }

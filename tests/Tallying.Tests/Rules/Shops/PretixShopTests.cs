@@ -56,6 +56,13 @@ public sealed class PretixShopTests : IAsyncLifetime
     public Task Connect_BadCode_Fails(string code, ShopFailure expected) =>
         AssertFailsAsync(expected, () => _shop.ConnectAsync(code, Cancellation));
 
+    [Theory]
+    [InlineData("https://shop.example/control", "https://shop.example")]
+    [InlineData("https://shop.example:8443/control/organizer/a/devices?page=2#top", "https://shop.example:8443")]
+    [InlineData("https://control/controller/control/", "https://control/controller")]
+    public void SetUpCode_CopiedFromTheAddressBar_KeepsOnlyTheSystemUrl(string copied, string expected) =>
+        Assert.Equal(expected, PretixSetUpCode.Parse($"{copied} abc")?.Url);
+
     [Fact]
     public async Task Revoke_Repeated_LeavesAWorthlessToken()
     {
