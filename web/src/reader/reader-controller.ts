@@ -289,6 +289,7 @@ export class ReaderController {
     this.session.notifyDatabaseChanged();
     this.reloadLists();
     void this.bookingSheet.handleResult(result).catch(console.warn);
+    void this.showName(result).catch(console.warn);
     // Metadata is for staff, and a kiosk faces the attendees.
     if (result.tone !== 'refused' && !this.resultView.isKioskMode)
       void this.showMetadata(result.certificate.certificate);
@@ -300,6 +301,13 @@ export class ReaderController {
     if (!(await this.session.hasUnfinishedScans())) return;
     this.session.syncLoop.requestSync();
     await requestBackgroundSync();
+  }
+
+  private async showName(result: ScanResult): Promise<void> {
+    const named = await this.session.evaluator.downloadName(result);
+    if (!named) return;
+    this.resultView.showName(named);
+    this.reloadRecentScans();
   }
 
   private async showMetadata(certificate: string): Promise<void> {

@@ -1,6 +1,7 @@
 import { L, P } from '../i18n';
 import type { RecentScan } from '../shared/tally/recent-scans';
 import { button, byId, create } from '../ui/dom';
+import { splitNameFromData } from './attendee-name';
 import { BadgeReprinter, canReprintBadge } from './badge-reprinter';
 import type { ReaderSession } from './reader-session';
 import {
@@ -11,7 +12,7 @@ import {
   type RefusalContext,
 } from './refusal-texts';
 import type { Sheets } from './sheets';
-import { createIcon, createRowText, getDisplayName, updateRows, type RowStatus } from './ticket-rows';
+import { createIcon, createRowText, updateRows, type RowStatus } from './ticket-rows';
 
 const maxExpandedScans = 30;
 
@@ -127,7 +128,7 @@ export class RecentScansView {
 
 function getName({ certificate, record }: RecentScan): string {
   if (!record.certificate_uuid) return L('Unknown code');
-  return getDisplayName(certificate ?? { certificate: record.certificate_uuid, data: null });
+  return splitNameFromData(certificate?.data).name || L('Ticket');
 }
 
 /** @param context Its time is that of the scan, so that a refusal is explained as it was then. */

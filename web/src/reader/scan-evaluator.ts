@@ -61,6 +61,8 @@ export class ScanEvaluator {
     () => this.session.reader,
     () => this.getDatabase(),
   );
+  /** The barcodes by which the tickets of current scans were found on this device. They are never stored. */
+  private readonly barcodes = new WeakMap<StoredCertificate, string>();
   private cachedVerifier: { keys: readonly SigningKey[]; verifier: CertificateVerifier } | null = null;
 
   constructor(
@@ -111,6 +113,19 @@ export class ScanEvaluator {
     }
   }
 
+  /**
+   * Downloads the name for a scanned barcode, which unlike a QR code contains none. Call it once the result is shown.
+   * @returns The ticket with its name, or null if nothing was downloaded.
+   */
+  async downloadName({ attempt, certificate }: ScanResult): Promise<StoredCertificate | null> {
+    const barcode = attempt && this.barcodes.get(attempt.certificate);
+    if (!barcode || certificate?.data || !this.session.reader.searchesOnline) return null;
+    const found = await this.session.findByBarcode(barcode, true);
+    if (typeof found === 'string') return null;
+    const db = await this.getDatabase();
+    return rememberCertificate(db, await loadSnapshot(db, this.session.reader), found);
+  }
+
   /** @param problem Why the code is not one of the campaign's signed QR codes. */
   private async evaluateBarcode(
     readings: readonly string[],
@@ -137,7 +152,9 @@ export class ScanEvaluator {
         const hash = await hashBarcode(reader.lookupKey, reading);
         const find = (db: ActorsDb) => findCertificateByBarcode(db, reader, hash);
         const certificate = await runWithDatabase(find, this.getDatabase);
-        if (certificate) return certificate;
+        if (!certificate) continue;
+        this.barcodes.set(certificate, reading);
+        return certificate;
       }
     } catch (error) {
       // The API can still look up the barcode.

@@ -1,6 +1,6 @@
 import { L, N, P } from '../i18n';
 import { getZoneFor } from '../shared/admission/rules';
-import type { StoredReader } from '../shared/database';
+import type { StoredCertificate, StoredReader } from '../shared/database';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
 import {
@@ -20,7 +20,6 @@ import {
   type ScanAttempt,
   type ScanResult,
 } from './scan-result';
-import { getDisplayName } from './ticket-rows';
 import { createTicketTypeLabel } from './ticket-type-label';
 import { formatAgo } from './time-format';
 
@@ -133,8 +132,8 @@ export class ScanResultView {
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
-    setText(byId('answer-name'), certificate ? getDisplayName(certificate) : '');
-    const { entries } = splitNameFromData(certificate?.data);
+    const { name, entries } = splitNameFromData(certificate?.data);
+    setText(byId('answer-name'), name);
     const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
     byId('answer-data').replaceChildren(...createDefinitionRows(fields));
     const lines = [tone === 'admitted' ? this.getCapacityWarning() : '', ...getRemarks(result, context)];
@@ -165,6 +164,12 @@ export class ScanResultView {
       create('p', '', metadata ? L('Staff-only details') : L('Staff-only details are unavailable right now')),
       ...(metadata ? [create('dl', '', ...createDefinitionRows(entries))] : []),
     );
+  }
+
+  /** Adds a name that arrived after the result, if that ticket is still on the screen. */
+  showName({ certificate, data }: StoredCertificate): void {
+    if (this.result?.certificate?.certificate !== certificate) return;
+    setText(byId('answer-name'), splitNameFromData(data).name);
   }
 
   /** Adds the button for the rest of the booking, if the result is still on the screen. */

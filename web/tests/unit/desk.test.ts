@@ -235,6 +235,30 @@ describe('a barcode of another shop', () => {
     expect(await scan(barcode)).toMatchObject({ tone: 'admitted', local: false });
   });
 
+  it.each([
+    [true, { name: 'Anna' }, 1],
+    [false, null, 0],
+  ])(
+    'gets its name after the result if the scanner searches online (%s)',
+    async (searchesOnline, data, lookups) => {
+      const ticket = await createSoldTicket();
+      await download({ certificate: ticket.certificate, barcodes: ticket.barcodes ?? [] });
+      const found = { ...scanOf(ticket.certificate).certificate, data: { name: 'Anna' } };
+      const lookUp = vi.fn(() => Promise.resolve(found));
+      scanner.session.findByBarcode = lookUp;
+      scanner.session.reader = { ...scanner.session.reader, searchesOnline };
+
+      const result = await scan(barcode);
+      expect(lookUp).not.toHaveBeenCalled();
+      await scanner.evaluator.downloadName(result);
+      const again = await scan(barcode);
+      await scanner.evaluator.downloadName(again);
+
+      expect(again.certificate?.data).toEqual(data);
+      expect(lookUp).toHaveBeenCalledTimes(lookups);
+    },
+  );
+
   it('waits for a connected shop only once, however many readings it has', async () => {
     const lookups: boolean[] = [];
     scanner.session.findByBarcode = (_, immediate) => {
