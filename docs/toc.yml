@@ -96,6 +96,7 @@
         - href: ../bench/reports/notifications.md
         - href: ../bench/reports/permits.md
         - href: ../bench/reports/phones.md
+        - href: ../bench/reports/pretix.md
         - href: ../bench/reports/printing.md
         - href: ../bench/reports/push.md
         - href: ../bench/reports/rehearsal.md
