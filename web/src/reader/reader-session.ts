@@ -47,15 +47,13 @@ import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally
 import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
 import { ScanEvaluator } from './scan-evaluator';
-import type { BarcodeProblem } from './scan-result';
+import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
 import { Synchroniser } from './synchroniser';
 import { throttle } from './throttle';
 
 export type SessionStatus = Awaited<ReturnType<ReaderSession['loadStatus']>>;
-
-export type ShortCodeProblem = 'not-found' | 'offline' | 'limited';
 
 // How long to wait for SignalR's response before sending a scan again over HTTP. The wait is short, because a
 // dead connection gives no error. Sending twice is safe: both requests have the same event ID.

@@ -82,6 +82,10 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
   switch (reason) {
     case 'malformed':
       return L('This code is not a ticket.');
+    case 'offline-code':
+      return L('Typed codes need an internet connection. Scan the QR code or try again.');
+    case 'limited-code':
+      return L('Too many attempts. Wait a moment and try again.');
     case 'too-large':
       return L('This code is too long to be a ticket.');
     case 'forged':

@@ -1,7 +1,12 @@
 import { isRefusal, type Refusal } from '../shared/admission/answers';
 import { getHighestLimit } from '../shared/admission/rules';
 import { findObjection } from '../shared/admission/terms';
-import { CertificateVerifier, type VerificationResult, type SigningKey } from '../shared/certificate';
+import {
+  CertificateVerifier,
+  parseShortCode,
+  type VerificationResult,
+  type SigningKey,
+} from '../shared/certificate';
 import { estimateApiTime } from '../shared/clock';
 import {
   openDatabase,
@@ -31,6 +36,7 @@ import type {
   RejectionReason,
   ScanAttempt,
   ScanResult,
+  ShortCodeProblem,
 } from './scan-result';
 
 /** The members of `ReaderSession` that `ScanEvaluator` uses. */
@@ -48,6 +54,7 @@ export interface ReaderSessionView {
    * @param immediate Whether to skip the wait for a connected shop. Only the first reading of a scan waits.
    */
   findByBarcode(barcode: string, immediate: boolean): Promise<StoredCertificate | BarcodeProblem>;
+  findByShortCode(code: string): Promise<StoredCertificate | ShortCodeProblem>;
   /**
    * Sends a question to the API. Returns the hub's reply for the caller to store, `asked` if any reply is stored
    * already, or `offline` if this device should answer by itself.
@@ -71,7 +78,7 @@ export class ScanEvaluator {
   ) {}
 
   /**
-   * Evaluates a scanned code: a signed QR code, or another shop's barcode.
+   * Evaluates a scanned code: a signed QR code, a short code, or another shop's barcode.
    * @param alternatives Other readings of the same keystrokes, if a hand scanner may use another keyboard layout.
    */
   async evaluateCode(text: string, alternatives: readonly string[] = []): Promise<ScanResult> {
@@ -134,14 +141,28 @@ export class ScanEvaluator {
     const known = await this.findKnownBarcode(readings);
     if (known) return this.evaluateCertificate(known);
     if (problem !== 'malformed') return this.refuseCode(problem, isRefusal(problem) ? problem : null);
+    const [text = ''] = readings;
     // Malformed codes are not recorded, because the camera often sees QR codes that are not tickets.
-    if (!this.session.reader.barcodes) return this.refuseCode(problem, null);
+    if (!this.session.reader.barcodes)
+      return (await this.evaluateShortCode(text)) ?? this.refuseCode(problem, null);
 
     let found: StoredCertificate | BarcodeProblem = 'unknown-barcode';
     for (const [index, reading] of readings.entries()) {
       if (found === 'unknown-barcode') found = await this.session.findByBarcode(reading, index > 0);
     }
-    return typeof found === 'string' ? this.refuseCode(found, 'unknown') : this.evaluateCertificate(found);
+    if (typeof found !== 'string') return this.evaluateCertificate(found);
+    // Failed lookups are limited, so a serial number of eight digits is not tried as a short code.
+    const mayBeShortCode = found === 'unknown-barcode' && /\D/.test(text);
+    return (mayBeShortCode ? await this.evaluateShortCode(text) : null) ?? this.refuseCode(found, 'unknown');
+  }
+
+  /** Returns null if the text is not the short code of a ticket. */
+  private async evaluateShortCode(text: string): Promise<ScanResult | null> {
+    const code = parseShortCode(text);
+    if (code === null) return null;
+    const found = this.session.isApiDown ? 'offline' : await this.session.findByShortCode(code);
+    if (typeof found !== 'string') return this.evaluateCertificate(found);
+    return found === 'not-found' ? null : this.refuseCode(`${found}-code`, null);
   }
 
   private async findKnownBarcode(readings: readonly string[]): Promise<StoredCertificate | undefined> {

@@ -3,7 +3,14 @@ import type { StoredCertificate, StoredReader } from '../shared/database';
 import type { Scan } from '../shared/tally/scans';
 
 export type RejectionReason =
-  Exclude<Refusal, 'duplicate'> | 'absent' | 'malformed' | 'too-large' | 'not-saved' | BarcodeProblem;
+  | Exclude<Refusal, 'duplicate'>
+  | 'absent'
+  | 'malformed'
+  | 'too-large'
+  | 'not-saved'
+  | 'offline-code'
+  | 'limited-code'
+  | BarcodeProblem;
 
 /**
  * Why another shop's barcode led to no ticket.
@@ -12,6 +19,8 @@ export type RejectionReason =
  * - `too-many-barcodes`: the API refuses lookups for a while, after too many unknown codes.
  */
 export type BarcodeProblem = 'unknown-barcode' | 'unsynced-barcode' | 'too-many-barcodes';
+
+export type ShortCodeProblem = 'not-found' | 'offline' | 'limited';
 
 /** A scan, with the choices that the operator has made about it so far. */
 export interface ScanAttempt extends Scan {

@@ -5,8 +5,8 @@ import { byId, setText } from '../ui/dom';
 import { createAttendeeRow } from './attendee-row';
 import type { OnlineSearchProblem, SearchResult } from './attendee-search';
 import { minBarcodeLength } from './keyboard-scanner';
-import type { ReaderSession, ShortCodeProblem } from './reader-session';
-import type { BarcodeProblem } from './scan-result';
+import type { ReaderSession } from './reader-session';
+import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import {
   describeSearchLimit,
   isEmailOrNumber,

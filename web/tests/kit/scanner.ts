@@ -24,6 +24,7 @@ export async function createScanner(keys: readonly SigningKey[] = []) {
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: async () =>
       void (await syncCertificates(db, session.reader, { isForScan: true })),
+    findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve(session.isApiDown ? 'unsynced-barcode' : 'unknown-barcode'),
     ask: async (question) => {
       if (session.isApiDown) return 'offline';

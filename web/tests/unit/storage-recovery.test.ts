@@ -73,6 +73,7 @@ describe.each(['hub', 'HTTP', 'offline'])('a scan that loses its connection (%s)
     isApiDown: route === 'offline',
     refreshKeys: () => Promise.resolve(false),
     refreshRulesAndCertificates: () => Promise.resolve(),
+    findByShortCode: () => Promise.resolve('not-found'),
     findByBarcode: () => Promise.resolve('unknown-barcode'),
     async ask(question) {
       // Like the page, use HTTP if an undo has to go with the question.
