@@ -3,7 +3,8 @@ namespace Actors.Api.Tallying;
 /// <summary>
 /// The request to email tickets to a campaign's attendees. The subject and text can contain <c>{name}</c>,
 /// <c>{first_name}</c>, <c>{last_name}</c>, <c>{company}</c>, <c>{ticket_type}</c>, <c>{event}</c>, <c>{date}</c>,
-/// <c>{place}</c> and <c>{organisation}</c>. Any other placeholder is an error. The ticket follows the text, and is
+/// <c>{place}</c>, <c>{organisation}</c> and <c>{ticket_link}</c>. Any other placeholder is an error.
+/// The ticket follows the text, and is
 /// attached as a PDF.
 /// </summary>
 /// <param name="RetryFailed">Whether to resend emails that failed.</param>

@@ -8,7 +8,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     public Language GetLanguage(CodeMailTemplate template) =>
         Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
 
-    /// <summary>Returns an email with only the organiser's words. It has no code and no link to a ticket.</summary>
+    /// <summary>Returns an email with only the organiser's words. No ticket is attached.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
     public OutgoingMail CreateMessage(string id, CodeMailTemplate template, TicketBundle bundle) =>
         Frame(Fill(id, template, bundle), kind: "", bundle, GetLanguage(template));
@@ -28,7 +28,14 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
             subject = ticket.EventName;
         }
 
-        var text = TicketPlaceholders.Fill(template.Text, ticket, address, organisation.Name, language);
+        var text = TicketPlaceholders.Fill(
+            template.Text,
+            ticket,
+            address,
+            organisation.Name,
+            language,
+            bundle.FormatLinks()
+        );
         return new OutgoingMail(id, [bundle.Recipient], subject, text)
         {
             Language = language.Code,

@@ -44,6 +44,12 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
         };
     }
 
+    /// <summary>Lists the tickets' pages on lines of their own, so that no other text joins a link.</summary>
+    public string FormatLinks() =>
+        string.Concat(
+            Tickets.Select(ticket => $"\n{$"{ticket.Code} {ticket.Name.Full}".Trim()}\n{ticket.Links.Page}\n")
+        );
+
     private static string Join(IEnumerable<string> values)
     {
         var distinct = values.Where(value => value.Length > 0).Distinct(StringComparer.Ordinal).ToList();

@@ -10,6 +10,7 @@ internal static partial class TicketPlaceholders
     public const string Event = "{event}";
     public const string Date = "{date}";
     public const string Place = "{place}";
+    public const string Link = "{ticket_link}";
 
     private const int MaxQuotedLength = 60;
     private const string LastName = "{last_name}";
@@ -44,6 +45,7 @@ internal static partial class TicketPlaceholders
         (Date, Translatable("Dates and times of the ticket")),
         (Place, Translatable("Place of the event")),
         (Organisation, Translatable("Name of your organisation")),
+        (Link, Translatable("Link to each ticket’s page (not in the subject)")),
     ];
 
     /// <summary>Returns the first text that looks like a placeholder but is not a valid one, or null.</summary>
@@ -83,12 +85,14 @@ internal static partial class TicketPlaceholders
 
     /// <summary>Fills the placeholders in one pass, so that braces in a value are never taken for one.</summary>
     /// <param name="address">Stands in for a missing name, so that the sentences stay complete.</param>
+    /// <param name="links">The value of <see cref="Link"/>. It is secret, so a subject gets none.</param>
     public static string Fill(
         string template,
         IssuedTicket ticket,
         string address,
         string organisation,
-        Language language
+        Language language,
+        string links = ""
     )
     {
         var standIn = ticket.WasTypedAtDoor ? language.P("in place of a name", "visitor") : address;
@@ -105,6 +109,7 @@ internal static partial class TicketPlaceholders
                     Date => ticket.FormatDates(language),
                     Place => ticket.Place,
                     Organisation => organisation,
+                    Link => links,
                     _ => throw new FormatException("The template has an unknown placeholder."),
                 });
     }

@@ -81,6 +81,18 @@ public sealed class TicketPlaceholdersTests
         );
     }
 
+    [Fact]
+    public void Fill_Link_PutsEachTicketOnItsOwnLine()
+    {
+        IssuedTicket[] tickets = [CreateTicket(new("", "", "Ada")), CreateTicket(new("", "", ""))];
+        var links = new TicketBundle(Recipients.Parse("ada@example.org"), tickets).FormatLinks();
+
+        var text = TicketPlaceholders.Fill("See:{ticket_link}Bye", tickets[0], "", "", Language.English, links);
+
+        Assert.Null(TicketPlaceholders.FindUnknown("{ticket_link}"));
+        Assert.Equal($"See:\nCODE Ada\n{tickets[0].Links.Page}\n\nCODE\n{tickets[1].Links.Page}\nBye", text);
+    }
+
     private static IssuedTicket CreateTicket(PersonName name) =>
         new(
             "Gala",
