@@ -145,7 +145,7 @@ public sealed class MailLayout(OrganisationProvider organisations)
     public static string FormatImprint(OrganisationProfile organisation)
     {
         string?[] parts = [organisation.Name, organisation.Address, organisation.Phone];
-        return string.Join(" · ", parts.OfType<string>());
+        return string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
     }
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);

@@ -25,14 +25,16 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
     /// <summary>More periods do not fit, so only the number of days and their span are stated.</summary>
     private const int MaxListedPeriods = 24;
 
-    public byte[] Write(Attestation attestation, string eventName, string place, Language language)
+    public byte[] Write(Attestation attestation, IssuedTicket ticket, Language language)
     {
-        var organisation = organisations.Current;
+        // The default name is the product's, which certifies nothing.
+        var current = organisations.Current;
+        var organisation = current.IsNamed ? current : current with { Name = "" };
         var palette = organisation.Palette;
         var title = language.L("Certificate of attendance");
         using var document = new PdfDocument
         {
-            Info = { Title = $"{title} – {eventName}", Author = organisation.Name },
+            Info = { Title = $"{title} – {ticket.EventName}", Author = organisation.Name },
         };
         using var text = new PdfTextWriter(fonts, document, language.Code);
         var page = document.AddPage();
@@ -50,7 +52,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
             new Block(language.L("This is to certify that"), soft, MaxHeight: 18, Gap: 4),
             new Block(attestation.Name, strong with { Size = 30 }, MaxHeight: 66, Gap: 16),
             new Block(language.L("attended the event"), soft, MaxHeight: 18, Gap: 4),
-            new Block(eventName, strong, MaxHeight: 53, Gap: 10),
+            new Block(ticket.EventName, strong, MaxHeight: 53, Gap: 10),
             new Block(
                 DescribeDays(attestation, language),
                 strong with
@@ -61,7 +63,8 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
                 MaxHeight: 62,
                 Gap: 2
             ),
-            new Block(place, soft, MaxHeight: 34, Gap: 0)
+            new Block(Attestation.FormatHours(ticket.Validity.Rules, language), soft, MaxHeight: 18, Gap: 2),
+            new Block(ticket.Place, soft, MaxHeight: 34, Gap: 0)
         );
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);
         sheet.DrawFooter(language.L("Issued on {date}, from the check-ins recorded at the entrance.", issuedOn));

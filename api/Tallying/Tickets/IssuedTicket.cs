@@ -30,6 +30,11 @@ internal sealed record IssuedTicket(
     /// <summary>The certificate of attendance that the page offers, or null.</summary>
     public Attestation? Attestation { get; init; }
 
+    public AttestationObstacle? AttestationObstacle { get; init; }
+
+    /// <summary>Whether the ticket has no name of its own, so <see cref="Name"/> is the buyer's or empty.</summary>
+    public bool IsNameless { get; init; }
+
     /// <summary>Whether the page and the email let the attendee cancel.</summary>
     public bool CanBeCancelled { get; init; }
 
@@ -62,6 +67,8 @@ internal sealed record IssuedTicket(
 
     public string GetFileName(string extension) => $"ticket-{Links.Campaign}.{extension}";
 
+    public string GetNameLabel(Language language) => IsNameless ? language.L("Booked by") : language.L("Attendee");
+
     public string FormatDates(Language language) => Times.Describe(language);
 
     /// <summary>Describes the limits of the ticket, and names the time zone unless its dates already do.</summary>
@@ -78,7 +85,7 @@ internal sealed record IssuedTicket(
     {
         (string Label, string Value)[] facts =
         [
-            (language.L("Attendee"), Name.Full),
+            (GetNameLabel(language), Name.Full),
             (language.L("Ticket type"), TypeName),
             (language.P("on a ticket", "When"), FormatDates(language)),
             (language.P("on a ticket", "Where"), Place),

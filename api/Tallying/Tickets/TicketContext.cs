@@ -31,7 +31,10 @@ internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Ce
             holder.Code,
             new TicketValidity(Rules, type, holder.ValidityStart, holder.ValidityEnd),
             CreateLinks(holder.Id, site)
-        );
+        )
+        {
+            IsNameless = holder.NameOrEmpty.Length == 0,
+        };
         if (!holder.IsWalkIn)
         {
             return ticket;

@@ -85,7 +85,7 @@ internal static class TicketEndpoints
         var content = await limiter.RunAsync(
             QueueCaller.ForRequest(http),
             ticket.Links.Certificate,
-            () => pdf.Write(attestation, ticket.EventName, ticket.Place, language),
+            () => pdf.Write(attestation, ticket, language),
             http.RequestAborted
         );
         return Results.File(content, "application/pdf", $"attendance-{campaign}.pdf");

@@ -14,6 +14,8 @@ internal sealed record TicketLinks(string Site, string Campaign, Guid Certificat
 
     public string Attestation => Create("/attendance.pdf");
 
+    public string Naming => Create("/name");
+
     public string Calendar => Create("/event.ics");
 
     public string Cancellation => Create("/cancel");

@@ -57,10 +57,12 @@ internal sealed class TicketLookup(
             return ticket;
         }
 
+        var (attestation, obstacle) = await attestations.FindAsync(slug, id, context.Rules, cancellationToken);
         return ticket with
         {
             EntriesLeft = await FindEntriesLeftAsync(id, context.Rules),
-            Attestation = await attestations.FindAsync(slug, id, context.Rules, cancellationToken),
+            Attestation = attestation,
+            AttestationObstacle = obstacle,
         };
     }
 

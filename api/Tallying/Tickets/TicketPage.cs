@@ -78,15 +78,31 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
     }
 
     /// <summary>It precedes the ticket, because after the event it is the reason to open the page.</summary>
-    private static string RenderAttestation(IssuedTicket ticket, Language language) =>
-        ticket.Attestation is null
-            ? ""
-            : $"""
-                <div class="actions">
-                <a class="button primary" href="{WithLanguage(ticket.Links.Attestation, language)}">
-                {RenderIcon("download")}{Encode(language.L("Certificate of attendance"))}</a>
-                </div>
+    private static string RenderAttestation(IssuedTicket ticket, Language language)
+    {
+        var content = ticket.AttestationObstacle switch
+        {
+            AttestationObstacle.NotCheckedIn => Encode(
+                language.L("There is no certificate of attendance, because no check-in is on record for this ticket.")
+            ),
+            AttestationObstacle.DayNotOver => Encode(
+                language.L("Your certificate of attendance will be here tomorrow.")
+            ),
+            AttestationObstacle.Nameless => RenderButton(
+                ticket.Links.Naming,
+                language.L("Add your name to get your certificate")
+            ),
+            _ when ticket.Attestation is null => "",
+            _ => RenderButton(ticket.Links.Attestation, language.L("Certificate of attendance")),
+        };
+        return content.Length == 0 ? "" : $"<p class=\"attestation\">{content}</p>";
+
+        string RenderButton(string url, string label) =>
+            $"""
+                <a class="button primary" href="{WithLanguage(url, language)}">
+                {RenderIcon("download")}{Encode(label)}</a>
                 """;
+    }
 
     private static string RenderQrCode(IssuedTicket ticket, Language language)
     {
@@ -96,7 +112,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
                 + $"<rect width=\"12\" height=\"12\" rx=\"3\" fill=\"{Encode(colour)}\"/></svg>"
             : "";
         var facts =
-            RenderFact(language.L("Attendee"), mark: "", ticket.Name.Full)
+            RenderFact(ticket.GetNameLabel(language), mark: "", ticket.Name.Full)
             + RenderFact(language.L("Ticket type"), swatch, ticket.TypeName);
         var stub = facts.Length == 0 ? "" : $"<dl class=\"stub\">{facts}</dl>";
         return $"""

@@ -130,7 +130,7 @@ internal sealed class WalletPass(
             {
                 primaryFields = CreateFields(("event", kind, ticket.EventName)),
                 secondaryFields = CreateFields(
-                    ("attendee", language.L("Attendee"), ticket.Name.Full),
+                    ("attendee", ticket.GetNameLabel(language), ticket.Name.Full),
                     ("type", language.L("Ticket type"), ticket.TypeName)
                 ),
                 auxiliaryFields = CreateFields(

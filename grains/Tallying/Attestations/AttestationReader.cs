@@ -8,12 +8,12 @@ public sealed class AttestationReader(
     TimeProvider time
 )
 {
-    /// <summary>Returns the attestation of a certificate's holder, or null if there is none yet.</summary>
+    /// <summary>Returns the attestation of a certificate's holder, or why there is none, or neither.</summary>
     /// <remarks>
     /// After a transfer, each holder gets only their own days. A lost certificate gets none, because another person
     /// may have its link.
     /// </remarks>
-    public async Task<Attestation?> FindAsync(
+    public async Task<(Attestation? Attestation, AttestationObstacle? Obstacle)> FindAsync(
         string campaign,
         Guid certificate,
         EntryRules rules,
@@ -27,7 +27,7 @@ public sealed class AttestationReader(
             || await signUps.FindEventAsync(campaign, cancellationToken) is not { Settings.AllowsCertificates: true }
         )
         {
-            return null;
+            return default;
         }
 
         var chain = await records.ReadChainAsync(certificate, cancellationToken);
@@ -35,18 +35,31 @@ public sealed class AttestationReader(
             chain is not [.., { Blocked: false } latest]
             || latest.Certificate != certificate
             || latest is { Revoked: true, IsTransferred: false }
-            || Attendee.FindName(latest.ToCertificate().Data) is not { } name
         )
         {
-            return null;
+            return default;
         }
 
         var current = await attendance.FindReplacementAsync(certificate, cancellationToken) ?? certificate;
         var rows = await attendance.ReadRowsAsync([current], cancellationToken);
         var history = new AttendeeHistory([.. rows[current]]);
         var own = chain.Select(ticket => ticket.Certificate).ToHashSet();
-        var entries = history.GetEntries(current).Where(entry => own.Contains(history.GetScannedCertificate(entry)));
+        var entries = history
+            .GetEntries(current)
+            .Where(entry => own.Contains(history.GetScannedCertificate(entry)))
+            .ToList();
         var days = AttestationRules.GetDays(rules, entries.Select(entry => entry.Scan.Time), now);
-        return days.IsEmpty ? null : new Attestation(name, days, EventDays.GetDate(now, rules.Event));
+        if (days.IsEmpty)
+        {
+            return (null, entries.Count == 0 ? AttestationObstacle.NotCheckedIn : AttestationObstacle.DayNotOver);
+        }
+
+        if (Attendee.FindName(latest.ToCertificate().Data) is not { } name)
+        {
+            // A transferred ticket can no longer be changed.
+            return (null, latest.Revoked ? null : AttestationObstacle.Nameless);
+        }
+
+        return (new Attestation(name, days, EventDays.GetDate(now, rules.Event)), null);
     }
 }

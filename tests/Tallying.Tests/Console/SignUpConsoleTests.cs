@@ -128,6 +128,8 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await page.ClickAsync("Allow certificates");
 
         page.ShouldShow("Certificates are allowed.");
+        page.ShouldShow("Write to those who came");
+        page.ShouldShow("certificates name no issuer");
         Assert.False((bool)(await GetSettingsAsync())["isPublished"]!);
     }
 

@@ -30,6 +30,15 @@ public sealed class AttestationRulesTests
             Assert.Single(AttestationRules.GetDays(CreateRules(new("UTC")), [At(16, 9), At(17, 9)], At(17, 20)))
         );
 
+    [Fact]
+    public void FormatHours_StatesThemOnlyIfTheEventHasAny()
+    {
+        var rules = CreateRules(new("UTC", s_first, s_first.AddDays(1), null, new(14, 0), new(18, 0)));
+
+        Assert.Equal("Time of the event: 14:00–18:00", Attestation.FormatHours(rules, Language.English));
+        Assert.Empty(Attestation.FormatHours(CreateRules(new("UTC", s_first)), Language.English));
+    }
+
     private static DateTimeOffset At(int day, int hour) => new(2027, 3, day, hour, 0, 0, TimeSpan.Zero);
 
     private static EntryRules CreateRules(EventDetails details) =>

@@ -11,6 +11,7 @@ internal static class EventPageEndpoints
         services.AddSingleton<SignUpLinkHandler>();
         services.AddSingleton<LostTicketHandler>();
         services.AddSingleton<CancellationHandler>();
+        services.AddSingleton<TicketNameHandler>();
         services.AddSingleton<IStartPageSection, ListedEventsSection>();
     }
 
@@ -46,7 +47,16 @@ internal static class EventPageEndpoints
             .LimitAttempts(TallyGuesses.Tickets, Problem.NotFound);
         ticket.MapGet("cancel", HandleTicketAsync);
         ticket.MapPost("cancel", HandleTicketAsync);
+        ticket.MapGet("name", HandleNameAsync);
+        ticket.MapPost("name", HandleNameAsync);
     }
+
+    private static Task<IResult> HandleNameAsync(
+        HttpContext http,
+        TicketNameHandler form,
+        string campaign,
+        string uuid
+    ) => form.HandleAsync(http, campaign, uuid);
 
     private static Task<IResult> HandleBookingAsync(
         HttpContext http,

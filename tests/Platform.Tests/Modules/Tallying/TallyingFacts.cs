@@ -186,6 +186,8 @@ internal sealed class TallyingFacts : ModuleFacts
             anyone                    GET    /ticket/{campaign}/{uuid}
             anyone                    GET    /ticket/{campaign}/{uuid}/cancel
             anyone                    POST   /ticket/{campaign}/{uuid}/cancel
+            anyone                    GET    /ticket/{campaign}/{uuid}/name
+            anyone                    POST   /ticket/{campaign}/{uuid}/name
             anyone                    GET    /ticket/{campaign}/{uuid}/event.ics
             anyone                    GET    /ticket/{campaign}/{uuid}/attendance.pdf
             anyone                    GET    /ticket/{campaign}/{uuid}/ticket.pdf

@@ -46,6 +46,35 @@ public sealed class AttestationTests(SharedApiFactory api)
         Assert.False(await IsOfferedAsync(campaign, other));
     }
 
+    [Fact]
+    public async Task Name_OfANamelessTicketThatCame_IsTakenOnce()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var id = await campaign.NewCertificateAsync(new { data = new { category = "Guest" } });
+        var ticket = await TestTicket.LoadAsync(campaign, id);
+        await ConfigureAsync(campaign, "2020-03-16", isAllowed: true);
+        Assert.Contains("no check-in is on record", await NameAsync("Too Early"), StringComparison.Ordinal);
+
+        await CheckInAsync(campaign, id);
+        Assert.Contains("Add your name", await NameAsync(" "), StringComparison.Ordinal);
+        Assert.False(await IsOfferedAsync(campaign, ticket));
+
+        Assert.Contains("Noah Petit", await NameAsync("Noah Petit"), StringComparison.Ordinal);
+        Assert.Contains("Noah Petit", await NameAsync("Kim Lee"), StringComparison.Ordinal);
+        Assert.True(await IsOfferedAsync(campaign, ticket));
+
+        async Task<string> NameAsync(string name)
+        {
+            using var form = new FormUrlEncodedContent([new("name", name)]);
+            using var response = await campaign.AnonymousClient.PostAsync(
+                ticket.GetFileUrl("name"),
+                form,
+                Cancellation
+            );
+            return await campaign.AnonymousClient.GetStringAsync(new Uri($"{ticket.Page}&language=en"), Cancellation);
+        }
+    }
+
     private static async Task<string> CheckInAsync(TallyCampaign campaign, string certificate)
     {
         var scan = Guid.NewGuid().ToString();
