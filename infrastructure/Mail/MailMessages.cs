@@ -1,11 +1,15 @@
 using MimeKit;
 using MimeKit.Text;
+using MimeKit.Utils;
 
 namespace Actors.Mail;
 
 /// <summary>Builds MIME messages. The output is deterministic: the same email produces the same bytes.</summary>
 public static class MailMessages
 {
+    /// <summary>An ID cannot be folded, and a line has at most 998 characters (RFC 5322).</summary>
+    private const int MaxMessageIdLength = 900;
+
     public static MimeMessage Create(OutgoingMail mail, MailParty from, DateTimeOffset date)
     {
         var idHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
@@ -26,10 +30,21 @@ public static class MailMessages
         // Derive the Message-ID from the email's id. If an email is sent twice because an SMTP response was lost, the
         // recipient can then detect the duplicate.
         message.MessageId = $"{idHash}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
-        message.Headers.Add("Auto-Submitted", "auto-generated");
+        if (ParseMessageId(mail.InReplyTo) is { } original)
+        {
+            message.InReplyTo = original;
+            message.References.Add(original);
+        }
+
+        message.Headers.Add("Auto-Submitted", mail.InReplyTo is null ? "auto-generated" : "auto-replied");
         message.Prepare(EncodingConstraint.SevenBit);
         return message;
     }
+
+    private static string? ParseMessageId(string? text) =>
+        text is { Length: <= MaxMessageIdLength } && text.All(c => c is > ' ' and < '\x7F')
+            ? MimeUtils.EnumerateReferences($"<{text.Trim('<', '>')}>").FirstOrDefault()
+            : null;
 
     private static MimeEntity CreateBody(OutgoingMail mail, string idHash)
     {

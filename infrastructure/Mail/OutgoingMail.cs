@@ -12,6 +12,15 @@ public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, strin
     /// <summary>The address for replies, or null if they go to the sender.</summary>
     public MailParty? ReplyTo { get; init; }
 
+    /// <summary>The Message-ID of the email that this one answers, or null. A malformed one is left out.</summary>
+    public string? InReplyTo { get; init; }
+
+    /// <summary>
+    /// The name of the mailing that the email is part of, or null if a person is waiting for it. Awaited emails are
+    /// sent first, and mailings take turns.
+    /// </summary>
+    public string? Mailing { get; init; }
+
     /// <summary>The HTML alternative to the plain text, or null. See <see cref="MailLayout.Apply"/>.</summary>
     public string? Html { get; init; }
 

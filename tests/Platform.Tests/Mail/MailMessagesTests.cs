@@ -77,6 +77,20 @@ public sealed class MailMessagesTests
         return format;
     }
 
+    [Theory]
+    [InlineData("a1@example.org", "a1@example.org")]
+    [InlineData("<a1@example.org>", "a1@example.org")]
+    [InlineData("a1@example.org>\r\nBcc: eve@example.org", null)]
+    [InlineData("", null)]
+    public void Create_Reply_NamesAWellFormedOriginal(string original, string? expected)
+    {
+        using var message = MailMessages.Create(s_mail with { InReplyTo = original }, s_from, s_date);
+
+        Assert.Equal(expected, message.InReplyTo);
+        Assert.Equal(expected, message.References.SingleOrDefault());
+        Assert.Equal("auto-replied", message.Headers["Auto-Submitted"]);
+    }
+
     private static string WriteMimeText(OutgoingMail mail, MailParty from)
     {
         using var bytes = new MemoryStream();
