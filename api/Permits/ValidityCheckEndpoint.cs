@@ -46,6 +46,9 @@ internal static class ValidityCheckEndpoint
             return Results.Ok(PermitCheckResponse.Invalid);
         }
 
+        var now = time.GetUtcNow();
+        var today = calendar.GetLocalDate(now);
+
         // Rate limit failed lookups to prevent guessing. Guessing would be easy, because dossier numbers are sequential
         // and there are few possible birth dates.
         var client = limiter.GetRequester(http, PermitGuesses.Permits);
@@ -53,11 +56,7 @@ internal static class ValidityCheckEndpoint
             PermitGuesses.Permits,
             client,
             target: number.ToString(CultureInfo.InvariantCulture),
-            async () =>
-            {
-                var candidate = await permits.FindAsync(number, http.RequestAborted);
-                return candidate?.BirthDate == birthDate ? candidate : null;
-            },
+            async () => PermitRules.Choose(await permits.ListAsync(number, http.RequestAborted), birthDate, today),
             static permit => permit is null,
             http.RequestAborted
         );
@@ -67,8 +66,7 @@ internal static class ValidityCheckEndpoint
             return http.CreateTooManyAttemptsResult(wait);
         }
 
-        var now = time.GetUtcNow();
-        var isValid = guess.Value?.IsValidOn(calendar.GetLocalDate(now)) == true;
+        var isValid = guess.Value?.IsValidOn(today) == true;
         await permits.AddLookupAsync(new PermitLookup(now, number, isValid, client.Key), http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
         return Results.Ok(isValid ? PermitCheckResponse.From(guess.Value!) : PermitCheckResponse.Invalid);

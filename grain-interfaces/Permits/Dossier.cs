@@ -123,4 +123,8 @@ public sealed record Dossier
     /// <summary>Identifies the source from which the dossier was imported. Null if it came through the API.</summary>
     [Id(25)]
     public string? Origin { get; init; }
+
+    /// <summary>The office's own identifier of a permit that staff have entered, or null.</summary>
+    [Id(26)]
+    public string? Reference { get; init; }
 }

@@ -81,4 +81,23 @@ public interface IDossierGrain : IGrainWithStringKey
     /// <returns>True if this call deleted the dossier.</returns>
     [Alias("delete-version"), Idempotent]
     Task<bool> DeleteVersionAsync(long version);
+
+    /// <summary>
+    /// Creates or corrects a permit that has no source. The grain's key must be one of <c>ManualPermits</c>, which holds
+    /// the permit's number and marks a sample. <see cref="DeleteAsync"/> deletes the permit.
+    /// </summary>
+    [Alias("enter"), Idempotent]
+    Task<SaveDossierStatus> EnterAsync(EnterPermit command);
+
+    /// <summary>
+    /// Withdraws the permit and revokes its certificate, or reinstates the permit. A withdrawal outlasts corrections,
+    /// imports and new versions from the source.
+    /// </summary>
+    [Alias("set-withdrawn"), Idempotent]
+    Task SetWithdrawnAsync(bool isWithdrawn);
+
+    /// <summary>Deletes the permit if the import created it, or restores the values that the import replaced.</summary>
+    /// <returns>False if the permit's current values do not come from this import.</returns>
+    [Alias("undo-import"), Idempotent]
+    Task<bool> UndoImportAsync(Guid importId);
 }

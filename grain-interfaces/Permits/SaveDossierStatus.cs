@@ -21,4 +21,7 @@ public enum SaveDossierStatus
     /// written.
     /// </summary>
     Expired,
+
+    /// <summary>Staff have entered another permit with this number, so nothing was written.</summary>
+    NumberTaken,
 }

@@ -52,18 +52,7 @@ internal sealed partial class DossierGrain(
                 old is not null && DossierUpdateRules.DiffersOnlyInOrigin(old.Record, record)
                     ? old.SavedAt
                     : time.GetUtcNow();
-            var staleCertificate = old?.Certificate is { } certificate ? certificate with { IsStale = true } : null;
-            return ApplyAlertRules(
-                new StoredDossier(
-                    record,
-                    Version: 0,
-                    savedAt,
-                    NextLook: null,
-                    staleCertificate,
-                    old?.Alerts ?? [],
-                    PermitRules.CreatePermit(record)
-                )
-            );
+            return ApplyAlertRules(StoredDossier.From(old, record, savedAt));
         });
         instruments.ReceivedDossierCounter.Increment(status.ToString());
         if (status is SaveDossierStatus.Saved)
@@ -78,6 +67,58 @@ internal sealed partial class DossierGrain(
         }
 
         return status;
+    }
+
+    public async Task<SaveDossierStatus> EnterAsync(EnterPermit command)
+    {
+        var record = ManualPermits.ToDossier(Key, command.Entry);
+        var status = SaveDossierStatus.Unchanged;
+        await StoreAsync(async old =>
+        {
+            status = old is null
+                ? await persistence.GetCreateStatusAsync(Key, record)
+                : DossierUpdateRules.GetStatus(old, command);
+            var entered = StoredDossier.From(old, record, time.GetUtcNow()).WithImport(command.ImportId, old?.Record);
+            return status is SaveDossierStatus.Saved ? ApplyAlertRules(entered) : old;
+        });
+        await SyncCertificateAsync();
+        if (command.ImportId is not null)
+        {
+            DeactivateOnIdle();
+        }
+
+        return status;
+    }
+
+    public async Task SetWithdrawnAsync(bool isWithdrawn)
+    {
+        var now = time.GetUtcNow();
+        await ChangeAsync(old =>
+        {
+            var changed = StoredDossier.From(old with { WithdrawnAt = isWithdrawn ? now : null }, old.Record, now);
+            return old.WithdrawnAt.HasValue == isWithdrawn ? old : ApplyAlertRules(changed);
+        });
+        await SyncCertificateAsync();
+    }
+
+    public async Task<bool> UndoImportAsync(Guid importId)
+    {
+        if (_dossier is not { Imports: [.. var earlier, var last] } stored || last.ImportId != importId)
+        {
+            return false;
+        }
+
+        if (last.Replaced is null)
+        {
+            return await DeleteVersionAsync(stored.Version);
+        }
+
+        var record = ManualPermits.ToDossier(Key, last.Replaced);
+        var restored = StoredDossier.From(stored with { Imports = earlier }, record, time.GetUtcNow());
+        await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
+        await SyncCertificateAsync();
+        DeactivateOnIdle();
+        return ReferenceEquals(_dossier?.Record, record);
     }
 
     public async Task<bool> DeleteAsync()

@@ -56,6 +56,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DossierSourceStore>()
             .AddSingleton<AlertStore>()
             .AddSingleton<PermitStore>()
+            .AddSingleton<PermitRegister>()
             .AddSingleton<ReportStore>()
             .AddSingleton<ScheduleRunStore>()
             .AddSingleton<DossierCopies>()

@@ -25,7 +25,9 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
 
     private readonly TimeZoneInfo _zone = organisation.Value.Zone;
 
-    public static bool IsValidKey(string text) =>
+    public static bool IsValidKey(string text) => IsSourceKey(text) || ManualPermits.IsKey(text);
+
+    internal static bool IsSourceKey(string text) =>
         text.Length is > 2 and <= MaxKeyLength
         && text.IndexOf('-', StringComparison.Ordinal) is > 0 and var dash
         && dash < text.Length - 1
@@ -43,7 +45,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
 
         var faults = new DossierFaultCollector();
         var source = new LenientJsonValue(record, "", faults);
-        if (GetIdentifier(source["ds_key"], MaxKeyLength) is not { } key || !IsValidKey(key))
+        if (GetIdentifier(source["ds_key"], MaxKeyLength) is not { } key || !IsSourceKey(key))
         {
             return (null, Translatable("ds_key is missing or invalid. Use a key such as 123-456789."));
         }

@@ -13,10 +13,12 @@ public sealed class DossierStore(Tables tables)
     private const int KeyPageSize = 5_000;
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
-        + "processed_at, starts, ends, nationality, faults, origin, record";
+        + "processed_at, starts, ends, nationality, faults, origin, record, "
+        + "permit_number, search_text, withdrawn, import_id, imported_at";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
-        + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record";
+        + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
+        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -57,7 +59,7 @@ public sealed class DossierStore(Tables tables)
             return null;
         }
 
-        var (record, certificate) = DossierCodec.Decode<Document>(first.Record);
+        var (record, certificate, withdrawnAt, imports) = DossierCodec.Decode<Document>(first.Record);
         return new StoredDossier(
             record,
             first.Version,
@@ -66,7 +68,11 @@ public sealed class DossierStore(Tables tables)
             certificate,
             [.. parts.Where(part => part.Part == 1).Select(part => DossierCodec.Decode<PermitAlert>(part.Record))],
             parts[^1] is { Part: 2 } permit ? DossierCodec.Decode<Permit>(permit.Record) : null
-        );
+        )
+        {
+            WithdrawnAt = withdrawnAt,
+            Imports = [.. imports ?? []],
+        };
     }
 
     /// <summary>Writes a dossier and replaces its alerts and its permit, in one transaction.</summary>
@@ -81,6 +87,9 @@ public sealed class DossierStore(Tables tables)
     {
         var record = changed.Record;
         var permit = changed.Permit;
+        var listedNumber = PermitRules.CreatePermit(record)?.Number;
+        var lastImport = changed.Imports.LastOrDefault();
+        PermitImportStep[]? imports = lastImport is null ? null : [.. changed.Imports];
         var alerts = changed.Alerts.Select(alert => new
         {
             code = alert.Code,
@@ -126,7 +135,12 @@ public sealed class DossierStore(Tables tables)
                 ends = record.Ends?.DayNumber,
                 nationality = Truncate(record.Nationality),
                 faults = record.Faults.IsEmpty ? null : DossierCodec.Encode(record.Faults),
-                record = DossierCodec.Encode(new Document(record, changed.Certificate)),
+                record = DossierCodec.Encode(new Document(record, changed.Certificate, changed.WithdrawnAt, imports)),
+                listedNumber,
+                searchText = listedNumber is null ? null : PermitRegister.GetSearchText(record),
+                withdrawn = changed.WithdrawnAt is not null,
+                importId = lastImport?.ImportId.ToString(),
+                importedAt = lastImport?.At,
                 alerts = JsonSerializer.Serialize(alerts),
                 events = ColumnTypes.ToJson(events),
                 number = permit?.Number ?? 0,
@@ -393,17 +407,21 @@ public sealed class DossierStore(Tables tables)
         );
 
     /// <summary>
-    /// Returns the number of dossiers for each department and state, ordered by department and then state.
+    /// Returns the number of dossiers for each department and state, ordered by department and then state. Manual
+    /// permits are not applications, so they are left out.
     /// </summary>
     public ValueTask<ImmutableArray<DossierCount>> CountByGroupAndStateAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
             SELECT c.group_id, c.state, c.cases,
               (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1) AS group_label
-            FROM (SELECT group_id, state, count(*) AS cases FROM permit_case GROUP BY group_id, state) AS c
+            FROM (
+              SELECT group_id, state, count(*) AS cases FROM permit_case
+              WHERE group_id <> '' OR substr(key, 1, 7) NOT IN (@KeyPrefix, @SampleKeyPrefix)
+              GROUP BY group_id, state) AS c
             ORDER BY c.group_id, c.state
             """,
-            parameters: null,
+            new { ManualPermits.KeyPrefix, ManualPermits.SampleKeyPrefix },
             (CountRow row) => new DossierCount(new DossierGroup(row.GroupId, row.GroupLabel), row.State, row.Cases),
             cancellationToken
         );
@@ -413,7 +431,12 @@ public sealed class DossierStore(Tables tables)
     private static string? Truncate(string? text) => text is null ? null : ColumnText.Truncate(text);
 
     /// <summary>The JSON stored in <c>permit_case.record</c>.</summary>
-    private sealed record Document(Dossier Case, DossierCertificate? Certificate);
+    internal sealed record Document(
+        Dossier Case,
+        DossierCertificate? Certificate,
+        DateTimeOffset? WithdrawnAt,
+        PermitImportStep[]? Imports
+    );
 
     private sealed record PartRow(
         int Part,

@@ -17,6 +17,16 @@ internal static class DossierUpdateRules
         return DossierCodec.AreSame(stored.Record, incoming) ? SaveDossierStatus.Unchanged : SaveDossierStatus.Saved;
     }
 
+    public static SaveDossierStatus GetStatus(StoredDossier stored, EnterPermit command)
+    {
+        if (ManualPermits.ToEntry(stored.Record) == command.Entry)
+        {
+            return SaveDossierStatus.Unchanged;
+        }
+
+        return command.MayReplace ? SaveDossierStatus.Saved : SaveDossierStatus.NumberTaken;
+    }
+
     public static bool DiffersOnlyInOrigin(Dossier stored, Dossier incoming) =>
         stored.Origin != incoming.Origin && DossierCodec.AreSame(stored with { Origin = incoming.Origin }, incoming);
 }

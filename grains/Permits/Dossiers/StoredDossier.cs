@@ -14,4 +14,46 @@ internal sealed record StoredDossier(
     DossierCertificate? Certificate,
     ImmutableArray<PermitAlert> Alerts,
     Permit? Permit
-);
+)
+{
+    private const int MaxImportSteps = 5;
+
+    /// <summary>When staff withdrew the permit, or null.</summary>
+    public DateTimeOffset? WithdrawnAt { get; init; }
+
+    /// <summary>The latest imports since the last correction by hand, oldest first.</summary>
+    public ImmutableArray<PermitImportStep> Imports { get; init; } = [];
+
+    /// <summary>Returns the dossier with new data. It keeps the alerts and the withdrawal of the old one.</summary>
+    public static StoredDossier From(StoredDossier? old, Dossier record, DateTimeOffset savedAt)
+    {
+        var stored = old ?? new(record, Version: 0, savedAt, NextLook: null, Certificate: null, [], Permit: null);
+        var isPublic = !ManualPermits.IsSampleKey(record.Key);
+        return stored with
+        {
+            Record = record,
+            SavedAt = savedAt,
+            NextLook = null,
+            Certificate = stored.Certificate is { } certificate ? certificate with { IsStale = true } : null,
+            Permit =
+                isPublic && PermitRules.CreatePermit(record) is { } permit
+                    ? permit with
+                    {
+                        IsWithdrawn = stored.WithdrawnAt is not null,
+                    }
+                    : null,
+        };
+    }
+
+    /// <summary>Records the import that supplied the current values. Without one, no import can be undone.</summary>
+    public StoredDossier WithImport(Guid? importId, Dossier? replaced)
+    {
+        if (importId is not { } id)
+        {
+            return this with { Imports = [] };
+        }
+
+        var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced));
+        return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
+    }
+}

@@ -14,5 +14,6 @@ public sealed record Permit(
     string? Siret,
     string FirstName,
     string LastName,
-    ImmutableArray<DossierField> Fields
+    ImmutableArray<DossierField> Fields,
+    bool IsWithdrawn = false
 );

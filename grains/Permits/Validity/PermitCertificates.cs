@@ -14,7 +14,8 @@ internal sealed class PermitCertificates(
     public const string MetadataKey = "dossier";
 
     public Permit? GetValidPermit(StoredDossier stored) =>
-        stored.Permit is { } permit && (permit.IsIntroduction || permit.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
+        stored.Permit is { IsWithdrawn: false } permit
+        && (permit.IsIntroduction || permit.Ends >= calendar.GetLocalDate(time.GetUtcNow()))
             ? permit
             : null;
 

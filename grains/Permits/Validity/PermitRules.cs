@@ -38,10 +38,22 @@ public static class PermitRules
 
     /// <summary>
     /// Returns whether the permit is valid on a day. An introduction permit (for a worker recruited outside France) has
-    /// no dates and is always valid.
+    /// no dates and is valid until it is withdrawn.
     /// </summary>
     public static bool IsValidOn(this Permit permit, DateOnly day) =>
-        permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
+        !permit.IsWithdrawn && (permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends));
+
+    /// <summary>Chooses the permit that answers a public check, or null if the birth date matches none.</summary>
+    /// <param name="permits">The permits that have the requested number, highest key first.</param>
+    /// <remarks>
+    /// A source can reuse the number of a manual permit. If the birth date is also the same, both describe one permit,
+    /// so withdrawing either must end it.
+    /// </remarks>
+    public static Permit? Choose(IEnumerable<Permit> permits, DateOnly birthDate, DateOnly day) =>
+        permits
+            .DistinctBy(permit => ManualPermits.IsKey(permit.Key))
+            .Where(permit => permit.BirthDate == birthDate)
+            .MaxBy(permit => (permit.IsWithdrawn, permit.IsValidOn(day)));
 
     /// <summary>
     /// Replaces each character with an asterisk, except the second character and spaces. <c>Jean Paul</c> becomes

@@ -6,12 +6,10 @@ namespace Actors.Permits;
 /// </summary>
 public sealed class PermitStore(Tables tables)
 {
-    /// <summary>
-    /// Returns the permit with this number, or null. If several match, returns the one with the highest dossier key.
-    /// </summary>
-    public ValueTask<Permit?> FindAsync(long number, CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 1",
+    /// <summary>Returns the permits with this number, highest dossier key first. Normally there is one.</summary>
+    public ValueTask<ImmutableArray<Permit>> ListAsync(long number, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            "SELECT record FROM permit WHERE number = @number ORDER BY key DESC LIMIT 100",
             new { number },
             (byte[] record) => DossierCodec.Decode<Permit>(record),
             cancellationToken

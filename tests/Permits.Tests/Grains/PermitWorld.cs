@@ -84,11 +84,11 @@ internal sealed class PermitWorld : IAsyncDisposable
     public async Task<PermitAlert> GetAlertAsync(SampleDossier dossier, AlertCode code) =>
         (await GetDossierGrain(dossier).GetAsync())!.Alerts.Single(alert => alert.Code == code);
 
-    public Task<Permit?> FindPermitAsync(long number) =>
-        Cluster
-            .Services.GetRequiredService<PermitStore>()
-            .FindAsync(number, TestContext.Current.CancellationToken)
-            .AsTask();
+    public async Task<Permit?> FindPermitAsync(long number)
+    {
+        var permits = Cluster.Services.GetRequiredService<PermitStore>();
+        return (await permits.ListAsync(number, TestContext.Current.CancellationToken)).FirstOrDefault();
+    }
 
     /// <summary>
     /// Advances the clock by the given time, and then far enough for the periodic dossier check to run.

@@ -62,14 +62,14 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         Assert.True(await Dossiers.WriteAsync(second, Cancellation));
         Assert.Equal(PermitSample.ToJson(second), PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
-        Assert.Equal(8, (await Storage.GetService<PermitStore>().FindAsync(8, Cancellation))?.Number);
-        Assert.Null(await Storage.GetService<PermitStore>().FindAsync(first.Permit!.Number, Cancellation));
+        Assert.Equal(8, (await Storage.GetService<PermitStore>().ListAsync(8, Cancellation))[0].Number);
+        Assert.Empty(await Storage.GetService<PermitStore>().ListAsync(first.Permit!.Number, Cancellation));
         Assert.True(await Dossiers.WriteAsync(third, Cancellation));
         Assert.Equal(PermitSample.ToJson(third), PermitSample.ToJson(await Dossiers.ReadAsync("1-1", Cancellation)));
         Assert.Empty(
             await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation)
         );
-        Assert.Null(await Storage.GetService<PermitStore>().FindAsync(8, Cancellation));
+        Assert.Empty(await Storage.GetService<PermitStore>().ListAsync(8, Cancellation));
     }
 
     [Theory]
@@ -109,10 +109,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
         Assert.Empty(
             await Storage.GetService<AlertStore>().ListAsync(new AlertFilter(), after: null, 10, Cancellation)
         );
-        Assert.Null(
+        Assert.Empty(
             await Storage
                 .GetService<PermitStore>()
-                .FindAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
+                .ListAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
         );
     }
 
@@ -209,8 +209,8 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             (
                 await Storage
                     .GetService<PermitStore>()
-                    .FindAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
-            )?.Key
+                    .ListAsync(PermitSample.CreateFullDossier("1-1").Permit!.Number, Cancellation)
+            )[0].Key
         );
         Assert.True(await Dossiers.WriteAsync(PermitSample.CreateMinimalDossier("1-1"), Cancellation));
         Assert.Equal(

@@ -6,15 +6,15 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     private PermitStore Permits => Storage.GetService<PermitStore>();
 
     [Fact]
-    public async Task Find_SeveralPermitsWithOneNumber_ReturnsTheOneWithTheHighestDossierKey()
+    public async Task List_SeveralPermitsWithOneNumber_StartsWithTheHighestDossierKey()
     {
         var permit = PermitSample.CreatePermit("b", 7, new DateOnly(2026, 12, 31));
         await AddAsync(permit, PermitSample.CreatePermit("a", 7), PermitSample.CreatePermit("c", 8));
         Storage.Restart();
 
-        Assert.Equal(PermitSample.ToJson(permit), PermitSample.ToJson(await Permits.FindAsync(7, Cancellation)));
-        Assert.Equal("c", (await Permits.FindAsync(8, Cancellation))?.Key);
-        Assert.Null(await Permits.FindAsync(9, Cancellation));
+        Assert.Equal(PermitSample.ToJson(permit), PermitSample.ToJson((await Permits.ListAsync(7, Cancellation))[0]));
+        Assert.Equal("c", (await Permits.ListAsync(8, Cancellation))[0].Key);
+        Assert.Empty(await Permits.ListAsync(9, Cancellation));
     }
 
     [Fact]
@@ -30,10 +30,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal(1, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
         Assert.Equal(0, await Permits.DeleteExpiredAsync(last.AddDays(3), 2, Cancellation));
 
-        Assert.Null(await Permits.FindAsync(2, Cancellation));
+        Assert.Empty(await Permits.ListAsync(2, Cancellation));
         Assert.Null((await Storage.GetService<DossierStore>().ReadAsync("2", Cancellation))!.Permit);
-        Assert.NotNull(await Permits.FindAsync(3, Cancellation));
-        Assert.NotNull(await Permits.FindAsync(9, Cancellation));
+        Assert.NotEmpty(await Permits.ListAsync(3, Cancellation));
+        Assert.NotEmpty(await Permits.ListAsync(9, Cancellation));
     }
 
     [Fact]

@@ -240,7 +240,7 @@ internal static class BackupSample
             ).Length
         );
         var permits = restored.GetRequiredService<PermitStore>();
-        Assert.Equal("1-1", (await permits.FindAsync(full.Permit!.Number, Cancellation))?.Key);
+        Assert.Equal("1-1", (await permits.ListAsync(full.Permit!.Number, Cancellation))[0].Key);
         await permits.AddLookupAsync(new PermitLookup(s_now, 2, IsValid: false, "lin"), Cancellation);
         Assert.Equal(
             ["lin", "ada"],

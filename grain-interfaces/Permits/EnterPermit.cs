@@ -1,0 +1,7 @@
+namespace Actors.Permits;
+
+/// <summary>A command that creates or corrects a permit that has no dossier source.</summary>
+/// <param name="MayReplace">Whether the values may replace those of an existing permit.</param>
+/// <param name="ImportId">The import with which the change can be undone, or null.</param>
+[GenerateSerializer, Immutable, Alias("actors.permits.enter")]
+public sealed record EnterPermit(PermitEntry Entry, bool MayReplace = false, Guid? ImportId = null);

@@ -1,0 +1,20 @@
+namespace Actors.Permits;
+
+/// <summary>The values of a permit that staff enter or import.</summary>
+/// <param name="FirstName">The holder's first name, or an empty string.</param>
+/// <param name="Starts">The first valid day.</param>
+/// <param name="Ends">The last valid day.</param>
+/// <param name="Purpose">What the permit allows, or null. The public check shows it.</param>
+/// <param name="Siret">The employer's SIRET, or null. The public check shows it.</param>
+/// <param name="Reference">The office's own identifier, or null. Only staff see it.</param>
+[GenerateSerializer, Immutable, Alias("actors.permits.entry")]
+public sealed record PermitEntry(
+    string FirstName,
+    string LastName,
+    DateOnly BirthDate,
+    DateOnly Starts,
+    DateOnly Ends,
+    string? Purpose = null,
+    string? Siret = null,
+    string? Reference = null
+);

@@ -1,0 +1,71 @@
+namespace Actors.Permits;
+
+/// <summary>Represents the permits that staff enter or import as accepted dossiers.</summary>
+/// <remarks>
+/// Their keys have no hyphen, which every key from a source has, so a source can neither replace nor delete them.
+/// </remarks>
+public static class ManualPermits
+{
+    /// <summary>The public check needs at least six digits.</summary>
+    public const long MinNumber = 100_000;
+
+    /// <summary>Spreadsheets and JavaScript round longer numbers.</summary>
+    public const long MaxNumber = 999_999_999_999_999;
+
+    internal const string KeyPrefix = "manual_";
+    internal const string SampleKeyPrefix = "sample_";
+
+    /// <summary>The labels of fields are French in the protocol of the public check.</summary>
+    private const string PurposeLabel = "Objet";
+
+    public static string GetKey(long number) => $"{KeyPrefix}{number}";
+
+    /// <summary>Returns the key of a sample permit, which passes no check and gets no certificate.</summary>
+    public static string GetSampleKey(long number) => $"{SampleKeyPrefix}{number}";
+
+    /// <summary>Returns whether a key belongs to a manual permit, which may be a sample.</summary>
+    public static bool IsKey(string key) => key == GetKey(GetNumber(key)) || IsSampleKey(key);
+
+    public static bool IsSampleKey(string key) => key == GetSampleKey(GetNumber(key));
+
+    /// <summary>Returns a random number of twelve digits, far above the sequential numbers of a source.</summary>
+    public static long CreateNumber() =>
+        (RandomNumberGenerator.GetInt32(100_000, 1_000_000) * 1_000_000L) + RandomNumberGenerator.GetInt32(1_000_000);
+
+    public static PermitEntry ToEntry(Dossier dossier) =>
+        new(
+            dossier.FirstName ?? "",
+            dossier.LastName ?? "",
+            dossier.BirthDate.GetValueOrDefault(),
+            dossier.Starts.GetValueOrDefault(),
+            dossier.Ends.GetValueOrDefault(),
+            dossier.Fields.FirstOrDefault(field => field.Label == PurposeLabel)?.Value,
+            dossier.Siret,
+            dossier.Reference
+        );
+
+    /// <remarks>The dossier has no time of decision, so the reports on applications do not count it.</remarks>
+    internal static Dossier ToDossier(string key, PermitEntry entry) =>
+        new()
+        {
+            Key = IsKey(key) ? key : throw new ArgumentException("The key belongs to a source.", nameof(key)),
+            Number = GetNumber(key),
+            State = DossierState.Closed,
+            Group = new DossierGroup("", ""),
+            FirstName = entry.FirstName,
+            LastName = entry.LastName,
+            BirthDate = entry.BirthDate,
+            Starts = entry.Starts,
+            Ends = entry.Ends,
+            Siret = entry.Siret,
+            Reference = entry.Reference,
+            Fields = entry.Purpose is { } purpose ? [new DossierField(PurposeLabel, purpose)] : [],
+            AllowsLongPermit = true,
+        };
+
+    private static long GetNumber(string key)
+    {
+        var digits = key.AsSpan(key.LastIndexOf('_') + 1);
+        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    }
+}

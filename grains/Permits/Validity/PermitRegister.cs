@@ -1,0 +1,131 @@
+namespace Actors.Permits;
+
+/// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
+public sealed class PermitRegister(Tables tables)
+{
+    private const int PageSize = 1_000;
+
+    /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
+    private const int MaxSearchedLength = 100;
+
+    /// <summary>Searches by name, number or reference. The permit that changed last comes first.</summary>
+    public async Task<ListPage<RegisteredPermit>> SearchAsync(
+        PermitStatus? status,
+        DateOnly today,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var condition = status switch
+        {
+            PermitStatus.Valid => "AND NOT withdrawn AND (ends IS NULL OR @today BETWEEN starts AND ends)",
+            PermitStatus.Upcoming => "AND NOT withdrawn AND starts > @today",
+            PermitStatus.Expired => "AND NOT withdrawn AND ends < @today",
+            PermitStatus.Withdrawn => "AND withdrawn",
+            _ => "",
+        };
+        var list = new ListSql("record", "permit_case", "saved_at DESC, key DESC")
+        {
+            Where = $"search_text IS NOT NULL {condition}",
+            NameSearchSql = "search_text",
+            Sorts =
+            {
+                ["number"] = "permit_number",
+                ["lastName"] = "search_text",
+                ["ends"] = "ends",
+            },
+        };
+        var page = await tables.PageAsync<byte[]>(list, query, new { today = today.DayNumber }, cancellationToken);
+        return new([.. page.Items.Select(Decode).OfType<RegisteredPermit>()], page.Total);
+    }
+
+    public ValueTask<RegisteredPermit?> FindAsync(string key, CancellationToken cancellationToken) =>
+        tables.FindAsync<byte[], RegisteredPermit?>(
+            "SELECT record FROM permit_case WHERE key = @key AND permit_number IS NOT NULL",
+            new { key },
+            Decode,
+            cancellationToken
+        );
+
+    /// <summary>Reads the permits that staff have entered or imported, without samples.</summary>
+    public IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<RecordRow>(last =>
+                tables.ListAsync<RecordRow>(
+                    "SELECT key, record FROM permit_case WHERE key > @after AND key < @until ORDER BY key LIMIT @PageSize",
+                    new
+                    {
+                        after = last?.Key ?? ManualPermits.KeyPrefix,
+                        until = ManualPermits.KeyPrefix + "A",
+                        PageSize,
+                    },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Where(row => ManualPermits.IsKey(row.Key)).Select(row => Decode(row.Record)))
+            .OfType<RegisteredPermit>();
+
+    /// <summary>Returns those of the numbers that belong to the permit of a dossier from a source or the API.</summary>
+    public async Task<HashSet<long>> FindSourceNumbersAsync(
+        IEnumerable<long> numbers,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = new HashSet<long>();
+        var items = tables.JsonRowsSql("@numbers", "number bigint");
+        foreach (var chunk in numbers.Chunk(PageSize))
+        {
+            found.UnionWith(
+                await tables.ListAsync<long>(
+                    $"""
+                    SELECT permit_number FROM permit_case
+                    WHERE permit_number IN (SELECT item.number FROM {items}) AND key LIKE '%-%'
+                    """,
+                    new { numbers = ColumnTypes.ToJson(chunk.Select(number => new { number })) },
+                    cancellationToken
+                )
+            );
+        }
+
+        return found;
+    }
+
+    /// <summary>Returns the latest 1,000 imports that can be undone, newest first.</summary>
+    public ValueTask<ImmutableArray<PermitImportSummary>> ListImportsAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            """
+            SELECT import_id, min(imported_at) AS started_at, count(*) AS amount FROM permit_case
+            WHERE import_id IS NOT NULL GROUP BY import_id ORDER BY started_at DESC, import_id LIMIT @PageSize
+            """,
+            new { PageSize },
+            (ImportCountRow row) => new PermitImportSummary(Guid.Parse(row.ImportId), row.StartedAt, row.Amount),
+            cancellationToken
+        );
+
+    /// <summary>Returns the keys of the permits whose current values come from an import.</summary>
+    public ValueTask<ImmutableArray<string>> ListImportedKeysAsync(
+        Guid importId,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<string>(
+            "SELECT key FROM permit_case WHERE import_id = @id ORDER BY key",
+            new { id = importId.ToString() },
+            cancellationToken
+        );
+
+    internal static string GetSearchText(Dossier dossier)
+    {
+        var identifier = ManualPermits.IsKey(dossier.Key) ? dossier.Reference : dossier.Key;
+        string?[] parts = [dossier.LastName, dossier.FirstName, $"{dossier.Number}", identifier];
+        return string.Join(' ', parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength)));
+    }
+
+    private static RegisteredPermit? Decode(byte[] record) =>
+        DossierCodec.DecodeOrNull<DossierStore.Document>(record) is { } document
+            ? new RegisteredPermit(document.Case, document.WithdrawnAt, document.Certificate)
+            : null;
+
+    private sealed record RecordRow(string Key, byte[] Record);
+
+    private sealed record ImportCountRow(string ImportId, DateTimeOffset StartedAt, long Amount);
+}

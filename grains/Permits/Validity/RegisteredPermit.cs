@@ -1,0 +1,22 @@
+namespace Actors.Permits;
+
+/// <summary>A permit as staff see it, with its holder's full name.</summary>
+public sealed record RegisteredPermit(Dossier Record, DateTimeOffset? WithdrawnAt, DossierCertificate? Certificate)
+{
+    public long Number => Record.Number.GetValueOrDefault();
+
+    public PermitStatus GetStatus(DateOnly today)
+    {
+        if (WithdrawnAt is not null)
+        {
+            return PermitStatus.Withdrawn;
+        }
+
+        if (Record.Ends < today)
+        {
+            return PermitStatus.Expired;
+        }
+
+        return Record.Starts > today ? PermitStatus.Upcoming : PermitStatus.Valid;
+    }
+}
