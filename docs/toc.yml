@@ -56,6 +56,8 @@
       href: operate/accounts.md
     - name: Your organisation
       href: operate/organisation.md
+    - name: Proxies and private authorities
+      href: operate/network.md
     - name: Backup
       href: operate/backup.md
     - name: Privacy

@@ -5,7 +5,7 @@ namespace Actors.Notifications;
 /// The HTTP status of the last attempt. 0 if the push service did not respond, and null if there has been no attempt.
 /// </param>
 /// <param name="Shown">When the device confirmed that it displayed the notification, or null.</param>
-/// <param name="Reason">The push service's own reason for refusing the last attempt, or null.</param>
+/// <param name="Reason">The push service's reason for a refusal, the code of a network failure, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.delivery")]
 public sealed record DeliveryInfo(
     string Notification,

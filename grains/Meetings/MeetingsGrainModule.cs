@@ -1,3 +1,4 @@
+using Actors.Http;
 using Actors.Privacy;
 using Actors.Webhooks;
 
@@ -50,6 +51,7 @@ public sealed class MeetingsGrainModule : IGrainModule
         services
             .AddSingleton<MeetingSecrets>()
             .AddSingleton<BbbServerProvider>()
+            .AddOutboundConnections()
             .AddSingleton<BbbHttp>()
             .AddSingleton<BbbServerChecker>()
             .AddSingleton<IBbbApi, BbbClient>()

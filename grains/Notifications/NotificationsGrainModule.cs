@@ -40,7 +40,7 @@ public sealed class NotificationsGrainModule : IGrainModule
         services
             .AddSingleton<VapidKeyProvider>()
             .AddSingleton<PushEndpointRules>()
-            .AddSingleton<INetwork, SocketNetwork>()
+            .AddOutboundConnections()
             .AddSingleton<IPushSender, PushSender>()
             .AddHostedService<VapidSubjectCheck>();
     }

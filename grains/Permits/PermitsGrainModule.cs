@@ -1,3 +1,4 @@
+using Actors.Http;
 using Actors.Privacy;
 using Actors.Webhooks;
 
@@ -38,6 +39,7 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<DashboardBuilder>()
             .AddSingleton<DossierReader>()
             .AddSingleton<DossierLinkProvider>()
+            .AddOutboundConnections()
             .AddSingleton<SourceHttpClient>()
             .AddSingleton<KintoClient>()
             .AddSingleton<KintoSource>()

@@ -53,7 +53,7 @@ public static class OutgoingUrlRules
     private static bool IsPrivateAddress(Uri uri) =>
         IPAddress.TryParse(uri.IdnHost.TrimEnd('.'), out var address) && !PublicIpAddresses.IsPublic(address);
 
-    private static bool IsLocal(Uri uri)
+    internal static bool IsLocal(Uri uri)
     {
         // A host name can end with a dot, and every subdomain of localhost is local (RFC 6761, section 6.3).
         var host = uri.IdnHost.TrimEnd('.');

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Actors.Http;
 
 namespace Actors.Mail;
 
@@ -6,6 +7,7 @@ namespace Actors.Mail;
 internal sealed partial class MailSender(
     MailStore store,
     MailServerProvider mailServer,
+    OutboundConnections outbound,
     SignalBus signals,
     TimeProvider time,
     ILogger<MailSender> logger,
@@ -22,7 +24,7 @@ internal sealed partial class MailSender(
     private static readonly TimeSpan s_mailServerCheckInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
 
-    private readonly OAuthTokenCache _tokens = new(time);
+    private readonly OAuthTokenCache _tokens = new(outbound, time);
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -72,7 +74,7 @@ internal sealed partial class MailSender(
 
         var now = time.GetUtcNow();
         var due = await store.ClaimDueAsync(now, now + s_leaseDuration, BatchSize, cancellationToken);
-        using var session = new SmtpSession(options, _tokens);
+        using var session = new SmtpSession(options, _tokens, outbound);
         string? connectionError = null;
         foreach (var mail in due)
         {

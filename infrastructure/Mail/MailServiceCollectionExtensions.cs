@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Mail;
 
 /// <summary>Registers the mail services.</summary>
@@ -7,6 +9,7 @@ public static class MailServiceCollectionExtensions
     /// <param name="sendsMail">Whether this process sends queued mail. In a cluster, only the silos do.</param>
     public static IServiceCollection AddMail(this IServiceCollection services, bool sendsMail = true)
     {
+        services.AddOutboundConnections();
         services.TryAddSingleton<MailServerProvider>();
         services.AddSingleton<MailQueue>().AddSingleton<MailLayout>();
         return sendsMail ? services.AddHostedService<MailSender>() : services;

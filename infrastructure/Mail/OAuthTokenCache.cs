@@ -1,8 +1,10 @@
+using Actors.Http;
+
 namespace Actors.Mail;
 
 /// <summary>Requests the access token for a mail server, and reuses it until shortly before it expires.</summary>
 /// <remarks>It is not thread-safe. Each background job has its own instance.</remarks>
-public sealed class OAuthTokenCache(TimeProvider time)
+public sealed class OAuthTokenCache(OutboundConnections outbound, TimeProvider time)
 {
     private const int MaxResponseBytes = 64 << 10;
     private const int MaxErrorCodeLength = 64;
@@ -12,15 +14,6 @@ public sealed class OAuthTokenCache(TimeProvider time)
 
     /// <summary>The part of its lifetime for which a token is used, so that it does not expire in a session.</summary>
     private const double UsableLifetime = 0.8;
-
-    // The timeout includes the body, because responses are buffered. A redirect could send the secret elsewhere.
-    private static readonly HttpClient s_http = new(
-        new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) }
-    )
-    {
-        Timeout = TimeSpan.FromSeconds(20),
-        MaxResponseContentBufferSize = MaxResponseBytes,
-    };
 
     private CachedToken? _cached;
 
@@ -47,11 +40,17 @@ public sealed class OAuthTokenCache(TimeProvider time)
     /// <summary>Discards the token after a mail server has rejected it. A new one may have more permissions.</summary>
     public void Discard() => _cached = null;
 
-    private static async Task<(int Status, JsonElement Body)> RequestAsync(
+    private async Task<(int Status, JsonElement Body)> RequestAsync(
         OAuthClient client,
         CancellationToken cancellationToken
     )
     {
+        // The timeout includes the body, because responses are buffered.
+        using var http = new HttpClient(outbound.CreateHandler())
+        {
+            Timeout = TimeSpan.FromSeconds(20),
+            MaxResponseContentBufferSize = MaxResponseBytes,
+        };
         using var form = new FormUrlEncodedContent(
             new Dictionary<string, string>
             {
@@ -63,7 +62,7 @@ public sealed class OAuthTokenCache(TimeProvider time)
         );
         try
         {
-            using var response = await s_http.PostAsync(new Uri(client.TokenUrl), form, cancellationToken);
+            using var response = await http.PostAsync(new Uri(client.TokenUrl), form, cancellationToken);
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
             return ((int)response.StatusCode, ParseOrDefault(body));
         }
@@ -72,8 +71,10 @@ public sealed class OAuthTokenCache(TimeProvider time)
                 && !cancellationToken.IsCancellationRequested
             )
         {
+            var remedy = OutboundFailures.Describe(OutboundFailures.FindProxyOrTlsFailure(exception))?.ToString()
+                ?? "Check the address and the firewall.";
             throw new SignInFailedException(
-                $"No usable response from {client.Section}:OAuthTokenUrl. Check the address and the firewall.",
+                $"No usable response from {client.Section}:OAuthTokenUrl. {remedy}",
                 exception
             );
         }

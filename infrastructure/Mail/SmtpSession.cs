@@ -1,5 +1,4 @@
-using System.Net.Security;
-using System.Security.Cryptography.X509Certificates;
+using Actors.Http;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -14,7 +13,7 @@ public sealed class SmtpSession : IDisposable
     private readonly MailOptions _options;
     private readonly OAuthTokenCache _tokens;
 
-    public SmtpSession(MailOptions options, OAuthTokenCache tokens)
+    public SmtpSession(MailOptions options, OAuthTokenCache tokens, OutboundConnections outbound)
     {
         _options = options;
         _tokens = tokens;
@@ -22,13 +21,8 @@ public sealed class SmtpSession : IDisposable
         {
             Timeout = (int)options.Timeout.TotalMilliseconds,
             CheckCertificateRevocation = false,
+            ServerCertificateValidationCallback = outbound.CreateCertificateValidator(options.Authority),
         };
-        if (options.Authority is { } authority)
-        {
-            _client.ServerCertificateValidationCallback = (_, certificate, _, problems) =>
-                problems is SslPolicyErrors.None or SslPolicyErrors.RemoteCertificateChainErrors
-                && IsSignedBy(authority, certificate);
-        }
     }
 
     /// <summary>Whether the last attempt to connect and authenticate failed.</summary>
@@ -157,19 +151,5 @@ public sealed class SmtpSession : IDisposable
                 exception
             );
         }
-    }
-
-    private static bool IsSignedBy(string authority, X509Certificate? certificate)
-    {
-        using var chain = new X509Chain
-        {
-            ChainPolicy =
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-            },
-        };
-        chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(authority);
-        return certificate is X509Certificate2 serverCertificate && chain.Build(serverCertificate);
     }
 }

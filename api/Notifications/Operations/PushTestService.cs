@@ -1,3 +1,4 @@
+using Actors.Http;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Notifications;
@@ -63,6 +64,8 @@ internal sealed class PushTestService(
             { State: DeliveryState.Failed, Attempts: 0 } => Translatable(
                 "This push service is not allowed. Check Push:AllowedHosts."
             ),
+            { LastStatus: 0, Reason: not OutboundFailures.Connection and var reason }
+                when OutboundFailures.Describe(reason) is { } failure => failure,
             { LastStatus: null or 0 } => Translatable(
                 "The push service cannot be reached. Allow outbound HTTPS in the firewall."
             ),

@@ -1,6 +1,6 @@
 using System.Net.Http.Headers;
-using System.Security.Cryptography.X509Certificates;
 using Actors.Api.Https;
+using Actors.Http;
 
 namespace Actors.Api.Cli;
 
@@ -81,17 +81,9 @@ public sealed class RunningServerFile(DataOptions data, LocalAdminToken key)
 
     private static HttpClient CreateClient(DataOptions data, string address, string secret)
     {
-        var handler = new SocketsHttpHandler();
         var authority = LocalAuthority.FromDataFolder(data, TimeProvider.System).CertificatePath;
-        if (File.Exists(authority))
-        {
-            handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                CustomTrustStore = { X509CertificateLoader.LoadCertificateFromFile(authority) },
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-        }
+        // The API process runs on this machine, and a proxy must not see its secret.
+        var handler = OutboundConnections.CreateDirect(authority).CreateHandler();
 
         var binding = BindingAddress.Parse(address);
         var host = binding.Host switch

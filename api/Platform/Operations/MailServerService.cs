@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Api.Operations;
 
 /// <summary>Reads, changes and tests the mail server that administrators enter in the console.</summary>
@@ -11,6 +13,7 @@ internal sealed class MailServerService(
     MailLayout layout,
     TokenService tokens,
     AuditTrail audit,
+    OutboundConnections outbound,
     TimeProvider time
 )
 {
@@ -66,7 +69,7 @@ internal sealed class MailServerService(
             }
 
             var profile = organisation.Current;
-            var test = new MailServerTest(options, profile, layout, profile.DefaultLanguage, time);
+            var test = new MailServerTest(options, profile, layout, profile.DefaultLanguage, outbound, time);
             return await test.RunAsync(to);
         });
 

@@ -1,20 +1,27 @@
+using Actors.Http;
 using MailKit.Net.Imap;
 using MailKit.Security;
 
 namespace Actors.Api.Printing;
 
 /// <summary>Connects to the print mailbox and signs in, with a password or with OAuth.</summary>
-internal sealed class MailboxConnector(MailboxOptions mailbox, TimeProvider time)
+internal sealed class MailboxConnector(
+    MailboxOptions mailbox,
+    MailOptions mail,
+    OutboundConnections outbound,
+    TimeProvider time
+)
 {
     private const int ImplicitTlsPort = 993;
 
-    private readonly OAuthTokenCache _tokens = new(time);
+    private readonly OAuthTokenCache _tokens = new(outbound, time);
 
     /// <exception cref="SignInFailedException">The credentials were rejected, or there is no access token.</exception>
     public async Task ConnectAsync(ImapClient client, CancellationToken cancellationToken)
     {
         var user = mailbox.User ?? mailbox.Address!;
         var token = mailbox.GetOAuthClient() is { } oauth ? await _tokens.GetAsync(oauth, cancellationToken) : null;
+        client.ServerCertificateValidationCallback = outbound.CreateCertificateValidator(mail.Authority);
         await client.ConnectAsync(mailbox.Host!, mailbox.Port, GetSocketOptions(), cancellationToken);
         try
         {

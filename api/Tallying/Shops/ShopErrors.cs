@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Api.Tallying;
 
 /// <summary>Explains what has gone wrong with a shop, an order or a scan, and what to do about it.</summary>
@@ -11,6 +13,10 @@ internal static class ShopErrors
                 Translatable("pretix does not answer."),
                 Translatable("Check its address, and that it is running.")
             ),
+            ShopFailure.ProxyUnreachable => DescribeNetworkFailure(OutboundFailures.ProxyUnreachable),
+            ShopFailure.ProxyAuthentication => DescribeNetworkFailure(OutboundFailures.ProxyAuthentication),
+            ShopFailure.ProxyRefused => DescribeNetworkFailure(OutboundFailures.ProxyRefused),
+            ShopFailure.Tls => DescribeNetworkFailure(OutboundFailures.Tls),
             ShopFailure.RateLimited => new(
                 "shop_rate_limited",
                 Translatable("pretix is limiting the number of requests."),
@@ -145,12 +151,20 @@ internal static class ShopErrors
             : new ProblemException(problem, detail);
     }
 
+    private static ShopAdvice DescribeNetworkFailure(string code) =>
+        new($"shop_{code}", Translatable("pretix does not answer."), OutboundFailures.Describe(code)!);
+
     private static int GetStatusCode(ShopFailure failure) =>
         failure switch
         {
             ShopFailure.InvalidCode or ShopFailure.CodeRefused => StatusCodes.Status400BadRequest,
-            ShopFailure.Unreachable or ShopFailure.RateLimited or ShopFailure.InvalidAnswer =>
-                StatusCodes.Status502BadGateway,
+            ShopFailure.Unreachable
+            or ShopFailure.RateLimited
+            or ShopFailure.InvalidAnswer
+            or ShopFailure.ProxyUnreachable
+            or ShopFailure.ProxyAuthentication
+            or ShopFailure.ProxyRefused
+            or ShopFailure.Tls => StatusCodes.Status502BadGateway,
             _ => StatusCodes.Status409Conflict,
         };
 }

@@ -43,4 +43,10 @@ public enum ShopFailure
 
     /// <summary>The synchronisation failed on our side, and will be retried. The log has the reason.</summary>
     Interrupted,
+    ProxyUnreachable,
+    ProxyAuthentication,
+    ProxyRefused,
+
+    /// <summary>The TLS handshake failed, usually because the certificate is not trusted.</summary>
+    Tls,
 }

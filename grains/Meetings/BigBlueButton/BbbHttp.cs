@@ -1,20 +1,19 @@
 using System.Net;
+using Actors.Http;
 
 namespace Actors.Meetings;
 
 /// <summary>Sends HTTP requests to BigBlueButton servers and treats their responses as untrusted.</summary>
 /// <remarks>A signed URL is as sensitive as a password, so error messages never include the query string.</remarks>
-public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time) : IDisposable
+public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOptions> options, TimeProvider time)
+    : IDisposable
 {
     private readonly HttpClient _http = new(
-        new SocketsHttpHandler
+        outbound.CreateHandler(handler =>
         {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            AutomaticDecompression = DecompressionMethods.All,
-            MaxConnectionsPerServer = 16,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        }
+            handler.AutomaticDecompression = DecompressionMethods.All;
+            handler.MaxConnectionsPerServer = 16;
+        })
     )
     {
         Timeout = Timeout.InfiniteTimeSpan,
@@ -54,11 +53,12 @@ public sealed class BbbHttp(IOptions<MeetingOptions> options, TimeProvider time)
         }
         catch (HttpRequestException exception)
         {
+            var cause = OutboundFailures.FindProxyOrTlsFailure(exception) ?? $"{exception.HttpRequestError}";
             var isTooLarge = exception.HttpRequestError is HttpRequestError.ConfigurationLimitExceeded;
             throw new IOException(
                 isTooLarge
                     ? "The BigBlueButton server's response is too large."
-                    : $"The BigBlueButton server cannot be reached ({exception.HttpRequestError}).",
+                    : $"The BigBlueButton server cannot be reached ({cause}).",
                 exception
             );
         }

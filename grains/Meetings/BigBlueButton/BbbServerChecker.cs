@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Meetings;
 
 /// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
@@ -68,7 +70,8 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
                     "Check the URL (the part before /api, usually ending with /bigbluebutton/) and the "
                         + "network, and run bbb-conf --status on the BigBlueButton server."
                 );
-            return check.WithFailure(BbbErrorTexts.DescribeOutage(exception.Message), remedy);
+            var networkRemedy = OutboundFailures.Describe(OutboundFailures.FindProxyOrTlsFailure(exception));
+            return check.WithFailure(BbbErrorTexts.DescribeOutage(exception.Message), networkRemedy ?? remedy);
         }
     }
 

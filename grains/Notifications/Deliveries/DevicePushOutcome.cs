@@ -5,7 +5,7 @@ namespace Actors.Notifications;
 /// <param name="Fate">What happened to the notification on this device.</param>
 /// <param name="At">When the outcome occurred or, for a pending delivery, when it is due.</param>
 /// <param name="Status">The push service's last HTTP status, or null.</param>
-/// <param name="Reason">The push service's own reason for refusing the last attempt, or null.</param>
+/// <param name="Reason">The push service's reason for a refusal, the code of a network failure, or null.</param>
 public sealed record DevicePushOutcome(
     string? DeviceName,
     PushFate Fate,

@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
-using System.Security.Cryptography.X509Certificates;
 using Actors.Http;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
@@ -34,37 +33,28 @@ public sealed class PushSender : IPushSender, IDisposable
     /// The rules for allowed endpoints. They are checked on every send, because the settings may have changed since the
     /// device subscribed.
     /// </param>
-    /// <param name="trust">The certificate chain policy, or null to use the system trust store.</param>
     public PushSender(
         VapidKeyProvider keys,
         PushEndpointRules rules,
-        INetwork network,
+        OutboundConnections outbound,
         IOptions<PushOptions> settings,
-        TimeProvider time,
-        X509ChainPolicy? trust = null
+        TimeProvider time
     )
     {
         _endpointRules = rules;
         _settings = settings.Value;
         _time = time;
         _signer = new VapidSigner(keys, VapidSubject.Normalise(_settings.Subject) ?? VapidSubject.Placeholder, time);
-        var connector = new GuardedConnector(network, settings.Value.AllowPrivateEndpoints);
-        var sockets = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseProxy = false,
-            UseCookies = false,
-            AutomaticDecompression = DecompressionMethods.None,
-            ConnectTimeout = s_requestTimeout,
-            EnableMultipleHttp2Connections = true,
-            MaxConnectionsPerServer = 64,
-            MaxResponseHeadersLength = 16,
-            MaxResponseDrainSize = 4_096,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(10),
-            ConnectCallback = (context, cancellationToken) =>
-                connector.ConnectAsync(context.DnsEndPoint, cancellationToken),
-            SslOptions = { CertificateChainPolicy = trust },
-        };
+        var sockets = outbound.CreateGuardedHandler(
+            _ => _settings.AllowPrivateEndpoints,
+            handler =>
+            {
+                handler.ConnectTimeout = s_requestTimeout;
+                handler.EnableMultipleHttp2Connections = true;
+                handler.MaxConnectionsPerServer = 64;
+                handler.MaxResponseHeadersLength = 16;
+            }
+        );
         _http = new HttpClient(new RequestHandler(this, sockets)) { Timeout = Timeout.InfiniteTimeSpan };
         _client = new PushServiceClient(_http) { AutoRetryAfter = false };
     }
@@ -129,15 +119,15 @@ public sealed class PushSender : IPushSender, IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return CreateFailure(
-                PushAnswerKind.Retry,
+            return CreateRetry(
+                OutboundFailures.Timeout,
                 timeout.IsCancellationRequested ? "no response within 10 seconds" : "the connection timed out"
             );
         }
         catch (Exception exception) when (exception is HttpRequestException or IOException or AuthenticationException)
         {
-            return CreateFailure(
-                PushAnswerKind.Retry,
+            return CreateRetry(
+                OutboundFailures.Classify(exception),
                 (exception as HttpRequestException)?.HttpRequestError.ToString() ?? exception.GetType().Name
             );
         }
@@ -151,6 +141,9 @@ public sealed class PushSender : IPushSender, IDisposable
 
     private static PushResponse CreateFailure(PushAnswerKind kind, string detail) =>
         new(kind, Status: 0, Detail: detail);
+
+    private static PushResponse CreateRetry(string reason, string detail) =>
+        new(PushAnswerKind.Retry, Status: 0, Detail: detail, Reason: reason);
 
     private static Lib.Net.Http.WebPush.PushMessage ToLibraryMessage(PushMessage message) =>
         new(new ReadOnlyMemoryContent(message.Payload))

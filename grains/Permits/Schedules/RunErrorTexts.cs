@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Permits;
 
 /// <summary>Converts the stored error of a job run to a message for staff.</summary>
@@ -25,6 +27,8 @@ public static class RunErrorTexts
                 "Kinto responded with status {status}. The job will be retried.",
                 status
             ),
+            (RunError.KintoUnreachable or RunError.DemarcheUnreachable, [var cause])
+                when OutboundFailures.Describe(cause) is { } description => description,
             (RunError.KintoUnreachable, [var cause]) => Translatable(
                 "Kinto cannot be reached ({cause}). The job will be retried.",
                 cause

@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Http;
 
 namespace Actors.Permits;
 
@@ -6,7 +7,7 @@ namespace Actors.Permits;
 /// Sends requests to dossier sources. It retries transient failures, waits for rate limits, and never follows a
 /// redirect, which could lead to another host.
 /// </summary>
-internal sealed class SourceHttpClient(TimeProvider time) : IDisposable
+internal sealed class SourceHttpClient(OutboundConnections outbound, TimeProvider time) : IDisposable
 {
     /// <summary>The time allowed for one attempt, including the response's body.</summary>
     public static readonly TimeSpan RequestTimeout = TimeSpan.FromMinutes(2);
@@ -20,13 +21,7 @@ internal sealed class SourceHttpClient(TimeProvider time) : IDisposable
     private static readonly TimeSpan s_baseRetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            AutomaticDecompression = DecompressionMethods.All,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        }
+        outbound.CreateHandler(handler => handler.AutomaticDecompression = DecompressionMethods.All)
     )
     {
         Timeout = Timeout.InfiniteTimeSpan,
@@ -78,7 +73,8 @@ internal sealed class SourceHttpClient(TimeProvider time) : IDisposable
             }
             catch (HttpRequestException exception)
             {
-                failure = DossierSourceException.Create(request.Errors.Unreachable, $"{exception.HttpRequestError}");
+                var cause = OutboundFailures.FindProxyOrTlsFailure(exception) ?? $"{exception.HttpRequestError}";
+                failure = DossierSourceException.Create(request.Errors.Unreachable, cause);
             }
             catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
             {

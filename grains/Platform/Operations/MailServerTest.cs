@@ -1,3 +1,4 @@
+using Actors.Http;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Operations;
@@ -10,6 +11,7 @@ public sealed class MailServerTest(
     OrganisationProfile organisation,
     MailLayout layout,
     Language language,
+    OutboundConnections outbound,
     TimeProvider time
 )
 {
@@ -106,7 +108,7 @@ public sealed class MailServerTest(
             language.L("Sending email works. This test was sent by {process}.", ProcessName) + "\n"
         );
         using var timeout = new CancellationTokenSource(s_timeout, time);
-        using var session = new SmtpSession(mail, new OAuthTokenCache(time));
+        using var session = new SmtpSession(mail, new OAuthTokenCache(outbound, time), outbound);
         var result = await session.SendAsync(
             MailMessages.Create(
                 layout.Apply(test with { Language = language.Code }),

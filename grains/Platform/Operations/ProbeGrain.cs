@@ -1,3 +1,4 @@
+using Actors.Http;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Operations;
@@ -7,6 +8,7 @@ internal sealed class ProbeGrain(
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     MailLayout layout,
+    OutboundConnections outbound,
     TimeProvider time
 ) : Grain, IProbeGrain
 {
@@ -28,7 +30,7 @@ internal sealed class ProbeGrain(
         }
 
         var organisation = organisations.Current;
-        var test = new MailServerTest(mail, organisation, layout, organisation.DefaultLanguage, time);
+        var test = new MailServerTest(mail, organisation, layout, organisation.DefaultLanguage, outbound, time);
         return await test.RunAsync(address);
     }
 }

@@ -10,7 +10,8 @@ namespace Actors.Webhooks;
 /// <param name="AttemptedAt">The time of the last attempt, or null if there was none.</param>
 /// <param name="Answer">
 /// The HTTP status code of the last attempt. If there was no response, one of <c>address</c> (host unknown or not
-/// allowed), <c>connection</c>, <c>tls</c> or <c>timeout</c>.
+/// allowed), <c>connection</c>, <c>tls</c>, <c>timeout</c>, <c>proxy_unreachable</c>, <c>proxy_authentication</c>,
+/// <c>proxy_refused</c> or <c>proxy_gateway</c>.
 /// </param>
 public sealed record WebhookDelivery(
     string Id,

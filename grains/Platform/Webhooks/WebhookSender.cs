@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Actors.Http;
 
 namespace Actors.Webhooks;
@@ -7,12 +6,16 @@ namespace Actors.Webhooks;
 /// Signs and posts events as specified by Standard Webhooks (https://www.standardwebhooks.com). It connects only to
 /// public addresses and to <see cref="WebhookOptions.InternalHosts"/>.
 /// </summary>
-public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> options, TimeProvider time) : IDisposable
+public sealed class WebhookSender(OutboundConnections outbound, IOptions<WebhookOptions> options, TimeProvider time)
+    : IDisposable
 {
     private const string SecretPrefix = "whsec_";
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
-    private readonly HttpClient _http = new(GuardedHandler.Create(network, options.Value.IsInternalHost, s_timeout))
+    // Tracing is off, because the receiver's URL path may contain a secret.
+    private readonly HttpClient _http = new(
+        outbound.CreateGuardedHandler(options.Value.IsInternalHost, handler => handler.ActivityHeadersPropagator = null)
+    )
     {
         Timeout = s_timeout,
     };
@@ -32,7 +35,7 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
         // Validate the URL again, because the settings may have changed since the webhook was registered.
         var result = options.Value.IsUrlAllowed(hook.Url)
             ? await PostAsync(hook, delivery, now, cancellationToken)
-            : "address";
+            : OutboundFailures.Address;
         return new(delivery.Id, ColumnTypes.ToTicks(now), result);
     }
 
@@ -68,13 +71,7 @@ public sealed class WebhookSender(INetwork network, IOptions<WebhookOptions> opt
         catch (Exception exception)
             when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
-            return exception switch
-            {
-                OperationCanceledException => "timeout",
-                { InnerException: SocketException { SocketErrorCode: SocketError.HostNotFound } } => "address",
-                HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => "tls",
-                _ => "connection",
-            };
+            return OutboundFailures.Classify(exception);
         }
     }
 

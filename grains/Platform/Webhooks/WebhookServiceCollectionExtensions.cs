@@ -8,7 +8,7 @@ internal static class WebhookServiceCollectionExtensions
 {
     public static IServiceCollection AddWebhooks(this IServiceCollection services)
     {
-        services.TryAddSingleton<INetwork, SocketNetwork>();
+        services.AddOutboundConnections();
         services.AddInstruments<WebhookInstruments>();
         return services
             .AddSingleton<WebhookSender>()

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Actors.Http;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Orleans.Configuration;
@@ -128,7 +129,9 @@ public static partial class ClusterHosting
         if (redis is not null)
         {
             client.Services.AddSingleton<MembershipCopy>();
-            client.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis));
+            client.UseRedisClustering(clustering =>
+                clustering.ConfigurationOptions = ParseRedisOptions(redis, client.Services)
+            );
         }
         else
         {
@@ -166,7 +169,9 @@ public static partial class ClusterHosting
     {
         if (redis is not null)
         {
-            silo.UseRedisClustering(clustering => clustering.ConfigurationOptions = ParseRedisOptions(redis));
+            silo.UseRedisClustering(clustering =>
+                clustering.ConfigurationOptions = ParseRedisOptions(redis, silo.Services)
+            );
             silo.Services.Decorate<IMembershipTable>(
                 (table, services) =>
                     services.GetService<RedisMembershipMirror>() is { } mirror
@@ -201,9 +206,12 @@ public static partial class ClusterHosting
         );
     }
 
-    private static ConfigurationOptions ParseRedisOptions(string connectionString)
+    private static ConfigurationOptions ParseRedisOptions(string connectionString, IServiceCollection services)
     {
         var options = ConfigurationOptions.Parse(connectionString);
+        options.CertificateValidation += ServerCertificates.CreateValidator(
+            services.GetSettings<OutboundOptions>().Authority
+        );
         options.ReconnectRetryPolicy = new LinearRetry(maxRetryElapsedTimeAllowedMilliseconds: 1_000);
         // By default, each command would wait five seconds for a new connection.
         options.BacklogPolicy = BacklogPolicy.FailFast;

@@ -1,3 +1,4 @@
+using Actors.Http;
 using Actors.Mail;
 using Actors.Organisations;
 using Actors.Webhooks;
@@ -16,6 +17,7 @@ public static class SiloSettings
             .Add<ClusterOptions>()
             .Add<MailOptions>()
             .Add<OtlpOptions>()
+            .Add<OutboundOptions>()
             .Add<PrometheusOptions>()
             .Add<PublicOptions>()
             .Add<OrganisationOptions>()

@@ -1,3 +1,4 @@
+using Actors.Http;
 using Actors.Operations;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
@@ -14,6 +15,12 @@ public static class OpenTelemetryExport
         "OTEL_EXPORTER_OTLP_ENDPOINT",
         "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
         "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT",
+    ];
+
+    private static readonly string[] s_otlpCertificateVariables =
+    [
+        "OTEL_EXPORTER_OTLP_CERTIFICATE",
+        "OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE",
     ];
 
     /// <summary>Adds OpenTelemetry. Must be called before any hosted service is registered.</summary>
@@ -79,7 +86,7 @@ public static class OpenTelemetryExport
         if (hasCollector)
         {
             telemetry.WithMetrics(metrics =>
-                metrics.AddOtlpExporter((exporter, _) => ConfigureExporter(otlp, exporter, "v1/metrics"))
+                metrics.AddOtlpExporter((exporter, _) => ConfigureExporter(builder, exporter, "v1/metrics"))
             );
             telemetry.WithTracing(traces =>
                 traces
@@ -92,7 +99,7 @@ public static class OpenTelemetryExport
                     )
                     .SetSampler(new RequestSampler(otlp.TraceRatio))
                     .AddProcessor(new SpanScrubber())
-                    .AddOtlpExporter(exporter => ConfigureExporter(otlp, exporter, "v1/traces"))
+                    .AddOtlpExporter(exporter => ConfigureExporter(builder, exporter, "v1/traces"))
             );
         }
 
@@ -100,8 +107,20 @@ public static class OpenTelemetryExport
     }
 
     /// <summary>Applies the Otlp settings. Unset values fall back to the standard OTEL_* variables.</summary>
-    private static void ConfigureExporter(OtlpOptions otlp, OtlpExporterOptions exporter, string path)
+    private static void ConfigureExporter(IHostApplicationBuilder builder, OtlpExporterOptions exporter, string path)
     {
+        // Only the exporter's own client applies its certificate variables.
+        if (s_otlpCertificateVariables.All(name => string.IsNullOrEmpty(builder.Configuration[name])))
+        {
+            var outbound = OutboundConnections.Create(builder.Services.GetSettings<OutboundOptions>());
+            exporter.HttpClientFactory = () =>
+                new HttpClient(outbound.CreateHandler(handler => handler.AllowAutoRedirect = true))
+                {
+                    Timeout = TimeSpan.FromMilliseconds(exporter.TimeoutMilliseconds),
+                };
+        }
+
+        var otlp = builder.Services.GetSettings<OtlpOptions>();
         if (otlp.Endpoint is { } endpoint)
         {
             exporter.Protocol =

@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.ApiKit;
 
 /// <summary>
@@ -8,7 +10,11 @@ public sealed class ManualBbbTimeouts
     private readonly FakeTimeProvider _clock = new();
 
     public void RegisterServices(IServiceCollection services) =>
-        services.AddSingleton(provider => new BbbHttp(provider.GetRequiredService<IOptions<MeetingOptions>>(), _clock));
+        services.AddSingleton(provider => new BbbHttp(
+            OutboundConnections.CreateDirect(),
+            provider.GetRequiredService<IOptions<MeetingOptions>>(),
+            _clock
+        ));
 
     /// <summary>Makes the BigBlueButton calls that are in progress time out.</summary>
     public void TimeOutPendingCalls() => _clock.Advance(new MeetingOptions().Timeout);

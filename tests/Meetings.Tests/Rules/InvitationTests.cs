@@ -1,3 +1,4 @@
+using Actors.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Meetings.Tests.Rules;
@@ -213,6 +214,7 @@ public sealed class InvitationTests : IDisposable
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
+            OutboundConnections.CreateDirect(),
             _signals,
             _time,
             NullLogger<MailSender>.Instance,

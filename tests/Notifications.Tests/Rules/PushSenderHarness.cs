@@ -1,4 +1,4 @@
-using System.Security.Cryptography.X509Certificates;
+using Actors.Http;
 
 namespace Actors.Notifications.Tests.Rules;
 
@@ -8,6 +8,8 @@ namespace Actors.Notifications.Tests.Rules;
 /// </summary>
 internal sealed class PushSenderHarness : IAsyncDisposable
 {
+    private readonly string _authorityFile = Path.GetTempFileName();
+
     private PushSenderHarness(
         PushServiceDouble service,
         FakeTimeProvider time,
@@ -19,16 +21,13 @@ internal sealed class PushSenderHarness : IAsyncDisposable
         Time = time;
         var options = Options.Create(settings);
         Keys = new VapidKeyProvider(options, TestStorage.CreateStore<SecretStore>());
-        var trust =
-            service.Certificate is null || !trustsCertificate
-                ? null
-                : new X509ChainPolicy
-                {
-                    TrustMode = X509ChainTrustMode.CustomRootTrust,
-                    CustomTrustStore = { service.Certificate },
-                    RevocationMode = X509RevocationMode.NoCheck,
-                };
-        Sender = new PushSender(Keys, new PushEndpointRules(options), Network, options, time, trust);
+        if (service.Certificate is not null && trustsCertificate)
+        {
+            File.WriteAllText(_authorityFile, service.Certificate.ExportCertificatePem());
+        }
+
+        var outbound = new OutboundConnections(new() { Authority = _authorityFile }, Network);
+        Sender = new PushSender(Keys, new PushEndpointRules(options), outbound, options, time);
     }
 
     public PushServiceDouble Service { get; }
@@ -88,6 +87,7 @@ internal sealed class PushSenderHarness : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Sender.Dispose();
+        File.Delete(_authorityFile);
         await Service.DisposeAsync();
     }
 }

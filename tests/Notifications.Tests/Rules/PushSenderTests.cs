@@ -209,7 +209,13 @@ public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixtu
         harness.Time.Advance(TimeSpan.FromMilliseconds(1));
 
         Assert.Equal(
-            new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "no response within 10 seconds"),
+            new PushResponse(
+                PushAnswerKind.Retry,
+                Status: 0,
+                RetryAfter: null,
+                "no response within 10 seconds",
+                "timeout"
+            ),
             await sending
         );
     }
@@ -460,10 +466,24 @@ public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixtu
         await using var harness = await PushSenderHarness.StartAsync(PushTransport.Tls, trustsCertificate: false);
 
         Assert.Equal(
-            new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError"),
+            new PushResponse(PushAnswerKind.Retry, Status: 0, RetryAfter: null, "SecureConnectionError", "tls"),
             await harness.SendAsync(harness.CreateMessageForNewDevice())
         );
         Assert.Equal(0, harness.Service.RequestCount);
+    }
+
+    [Theory]
+    [InlineData(403, "proxy_refused")]
+    [InlineData(407, "proxy_authentication")]
+    public async Task Send_RefusedByTheProxy_RetriesWithTheReason(int status, string reason)
+    {
+        using var proxy = new InspectingProxy(status: status);
+        await using var harness = await PushSenderHarness.StartAsync(proxy: proxy.HostAndPort);
+        var message = harness.CreateMessageForNewDevice() with { Endpoint = new Uri("https://fcm.googleapis.com/a") };
+
+        var result = await harness.SendAsync(message);
+
+        Assert.Equal((PushAnswerKind.Retry, 0, reason), (result.Kind, result.Status, result.Reason));
     }
 
     [Fact]

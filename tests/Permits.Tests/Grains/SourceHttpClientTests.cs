@@ -1,3 +1,4 @@
+using Actors.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Permits.Tests.Grains;
@@ -16,7 +17,7 @@ public sealed class SourceHttpClientTests
             return true;
         };
         var clock = new FakeTimeProvider();
-        using var client = new SourceHttpClient(clock);
+        using var client = new SourceHttpClient(OutboundConnections.CreateDirect(), clock);
         var address = new Uri($"{kinto.Address}/dossiers/records");
 
         var failure = await Assert.ThrowsAsync<DossierSourceException>(() =>
@@ -51,7 +52,7 @@ public sealed class SourceHttpClientTests
             await http.Response.WriteAsync("<html></html>", http.RequestAborted);
             return true;
         };
-        using var client = new SourceHttpClient(new FakeTimeProvider());
+        using var client = new SourceHttpClient(OutboundConnections.CreateDirect(), new FakeTimeProvider());
         var address = new Uri($"{kinto.Address}/dossiers/records");
 
         var failure = await Assert.ThrowsAsync<DossierSourceException>(() =>

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Actors.Http;
 using Actors.Organisations;
 using Microsoft.Extensions.Logging.Abstractions;
 using static Actors.Permits.Tests.Rules.PermitExamples;
@@ -259,6 +260,7 @@ public sealed class PermitMailsTests : IDisposable
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
+            OutboundConnections.CreateDirect(),
             _signals,
             _time,
             NullLogger<MailSender>.Instance

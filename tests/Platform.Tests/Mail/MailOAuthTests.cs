@@ -1,3 +1,5 @@
+using Actors.Http;
+
 namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailOAuthTests
@@ -13,7 +15,7 @@ public sealed class MailOAuthTests
     {
         await using var endpoint = await TokenEndpointDouble.StartAsync(Sender);
         var client = CreateOptions(endpoint.TokenUrl).GetOAuthClient()!;
-        var tokens = new OAuthTokenCache(_time);
+        var tokens = new OAuthTokenCache(OutboundConnections.CreateDirect(), _time);
 
         Assert.Equal("token-1", await tokens.GetAsync(client, Cancellation));
         _time.Advance(TimeSpan.FromSeconds(TokenEndpointDouble.LifetimeSeconds / 2));
@@ -29,7 +31,7 @@ public sealed class MailOAuthTests
         var client = CreateOptions(endpoint.TokenUrl).GetOAuthClient()! with { Secret = "hush" };
 
         var failure = await Assert.ThrowsAsync<SignInFailedException>(() =>
-            new OAuthTokenCache(_time).GetAsync(client, Cancellation)
+            new OAuthTokenCache(OutboundConnections.CreateDirect(), _time).GetAsync(client, Cancellation)
         );
 
         Assert.Equal(
@@ -56,7 +58,7 @@ public sealed class MailOAuthTests
         );
         var options = CreateOptions(endpoint.TokenUrl);
         options.Port = server.Port;
-        var tokens = new OAuthTokenCache(_time);
+        var tokens = new OAuthTokenCache(OutboundConnections.CreateDirect(), _time);
 
         await Assert.ThrowsAsync<SignInFailedException>(() => SendAsync(options, tokens));
         var result = await SendAsync(options, tokens);
@@ -86,7 +88,7 @@ public sealed class MailOAuthTests
 
     private static async Task<SmtpResult> SendAsync(MailOptions options, OAuthTokenCache tokens)
     {
-        using var session = new SmtpSession(options, tokens);
+        using var session = new SmtpSession(options, tokens, OutboundConnections.CreateDirect());
         using var message = new MimeKit.MimeMessage { Body = new MimeKit.TextPart { Text = "Hello" } };
         return await session.SendAsync(message, Sender, "ann@example.org", Cancellation);
     }

@@ -1,3 +1,4 @@
+using Actors.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Platform.Tests.Mail;
@@ -248,6 +249,7 @@ public sealed class MailSenderTests : IDisposable
         using var sender = new MailSender(
             _store,
             MailServerProvider.Fixed(options),
+            OutboundConnections.CreateDirect(),
             _signals,
             _time,
             NullLogger<MailSender>.Instance

@@ -34,6 +34,7 @@ public sealed class OperationsTests
             "MAIL_USERNAME",
             "MAIL_PASSWORD",
             "Otlp:Headers",
+            "Outbound:Proxy",
             "Kestrel:Certificates:Default:Password",
             .. ModuleFacts.All.SelectMany(module => module.SecretSettings),
         ];

@@ -57,7 +57,11 @@ public sealed class WebhookSenderTests
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(1614265330);
         var options = Options.Create(new WebhookOptions { InternalHosts = ["127.0.0.1", "CRM.internal"] });
-        using var sender = new WebhookSender(new LoopbackNetwork(), options, new FakeTimeProvider(now));
+        using var sender = new WebhookSender(
+            new OutboundConnections(new(), new LoopbackNetwork()),
+            options,
+            new FakeTimeProvider(now)
+        );
         var delivery = new WebhookDelivery(
             "msg_p5jXN8AQM9LWM0D4loKWxJek",
             "",

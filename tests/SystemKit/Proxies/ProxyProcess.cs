@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.SystemKit;
 
-/// <summary>nginx or PgBouncer on a free loopback port. It stops when disposed or when the test process exits.</summary>
+/// <summary>A proxy server on a free loopback port. It stops when disposed or when the test process exits.</summary>
 public sealed class ProxyProcess : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("actors-proxy-").FullName;
@@ -70,6 +70,15 @@ public sealed class ProxyProcess : IAsyncDisposable
         // PgBouncer refuses to run as root.
         var user = Environment.IsPrivilegedProcess ? "-u nobody" : "";
         return proxy.StartAsync(configuration, $"/usr/sbin/pgbouncer {user} proxy.conf", cancellationToken);
+    }
+
+    /// <summary>Starts the forward proxy Tinyproxy, with additional lines for its settings.</summary>
+    public static Task<ProxyProcess> StartTinyproxyAsync(string settings, CancellationToken cancellationToken)
+    {
+        Prerequisites.Require(Prerequisite.Tinyproxy);
+        var proxy = new ProxyProcess();
+        var configuration = $"Listen 127.0.0.1\nPort {proxy.Port}\n{settings}\n";
+        return proxy.StartAsync(configuration, "tinyproxy -d -c proxy.conf", cancellationToken);
     }
 
     /// <summary>Creates an HTTP handler that trusts nginx's self-signed certificate.</summary>

@@ -19,7 +19,7 @@ public sealed class MailServer : IAsyncDisposable
 
     /// <summary>Starts a mail server.</summary>
     /// <param name="authorityFile">
-    /// If set, the server gets a TLS certificate for 127.0.0.1, and the issuing CA certificate is written to this file.
+    /// If set, the server gets a TLS certificate for 127.0.0.1, and the root CA certificate is written to this file.
     /// </param>
     public static async Task<MailServer> StartAsync(string? authorityFile = null, object? settings = null)
     {
@@ -59,6 +59,12 @@ public sealed class MailServer : IAsyncDisposable
         authority.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         var now = TimeProvider.System.GetUtcNow();
         using var root = authority.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        // As with most private authorities, an intermediate that only the server sends issues its certificate.
+        using var issuerKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=Mail intermediate", issuerKey, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
+        using var intermediate = request.Create(root, now.AddDays(-1), now.AddDays(1), [1]);
+        using var issuer = intermediate.CopyWithPrivateKey(issuerKey);
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var server = new CertificateRequest("CN=127.0.0.1", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
@@ -68,9 +74,9 @@ public sealed class MailServer : IAsyncDisposable
         server.CertificateExtensions.Add(
             new X509EnhancedKeyUsageExtension([new Oid(ServerAuthenticationOid)], critical: false)
         );
-        using var issued = server.Create(root, now.AddDays(-1), now.AddHours(23), [1, 2, 3, 4]);
+        using var issued = server.Create(issuer, now.AddDays(-1), now.AddHours(23), [1, 2, 3, 4]);
         File.WriteAllText(authorityFile, root.ExportCertificatePem());
         settings["key"] = key.ExportPkcs8PrivateKeyPem();
-        settings["cert"] = issued.ExportCertificatePem();
+        settings["cert"] = $"{issued.ExportCertificatePem()}\n{intermediate.ExportCertificatePem()}";
     }
 }

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Actors.Http;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.IdentityModel.JsonWebTokens;
@@ -29,6 +30,9 @@ internal static class OpenIdConnect
                 oidc.RemoteSignOutPath = PathString.Empty;
                 oidc.SignedOutCallbackPath = PathString.Empty;
                 oidc.RequireHttpsMetadata = !provider.Authority.IsLoopback;
+                oidc.BackchannelHttpHandler = OutboundConnections
+                    .Create(services.GetSettings<OutboundOptions>())
+                    .CreateHandler(handler => handler.AllowAutoRedirect = true);
                 oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
                 // Staff share computers, so the provider must prompt for credentials on every sign-in.
                 oidc.Prompt = "login";

@@ -224,6 +224,21 @@ internal static class SettingTexts
                     Translatable("Without it, they can call only public addresses.")
                 ),
                 new(
+                    "Outbound:Proxy",
+                    Translatable("Outbound proxy"),
+                    Translatable("Used to reach the internet. Without it, the standard environment variables apply.")
+                ),
+                new(
+                    "Outbound:Bypass",
+                    Translatable("Addresses reached without the proxy"),
+                    Translatable("Usually the domains of your own network.")
+                ),
+                new(
+                    "Outbound:Authority",
+                    Translatable("Additional certificate authorities"),
+                    Translatable("Needed if your network issues its own certificates.")
+                ),
+                new(
                     "Cors:Origins",
                     Translatable("Websites that may call the API"),
                     Translatable("Needed only if another website’s pages use this service directly.")

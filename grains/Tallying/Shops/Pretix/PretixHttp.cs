@@ -7,7 +7,8 @@ namespace Actors.Tallying;
 /// Sends requests to pretix. Like webhooks, it connects only to public addresses and to
 /// <see cref="WebhookOptions.InternalHosts"/>, and follows no redirects.
 /// </summary>
-internal sealed class PretixHttp(INetwork network, IOptions<WebhookOptions> options, TimeProvider time) : IDisposable
+internal sealed class PretixHttp(OutboundConnections outbound, IOptions<WebhookOptions> options, TimeProvider time)
+    : IDisposable
 {
     /// <summary>Enough for 50 orders of 500 tickets, which is pretix's default limit.</summary>
     internal const int MaxResponseBytes = 16 * 1_024 * 1_024;
@@ -15,7 +16,9 @@ internal sealed class PretixHttp(INetwork network, IOptions<WebhookOptions> opti
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
     private readonly PretixRateLimiter _limiter = new(time);
-    private readonly HttpClient _http = new(GuardedHandler.Create(network, options.Value.IsInternalHost, s_timeout))
+    private readonly HttpClient _http = new(
+        outbound.CreateGuardedHandler(options.Value.IsInternalHost, handler => handler.ActivityHeadersPropagator = null)
+    )
     {
         Timeout = s_timeout,
         MaxResponseContentBufferSize = MaxResponseBytes,
@@ -73,7 +76,15 @@ internal sealed class PretixHttp(INetwork network, IOptions<WebhookOptions> opti
         catch (Exception exception)
             when (exception is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
-            throw new ShopException(ShopFailure.Unreachable, innerException: exception);
+            var failure = OutboundFailures.Classify(exception) switch
+            {
+                OutboundFailures.ProxyUnreachable => ShopFailure.ProxyUnreachable,
+                OutboundFailures.ProxyAuthentication => ShopFailure.ProxyAuthentication,
+                OutboundFailures.ProxyRefused => ShopFailure.ProxyRefused,
+                OutboundFailures.Tls => ShopFailure.Tls,
+                _ => ShopFailure.Unreachable,
+            };
+            throw new ShopException(failure, innerException: exception);
         }
     }
 

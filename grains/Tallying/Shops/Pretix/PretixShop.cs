@@ -190,7 +190,9 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
             return await http.SendAsync(code.Url, token: null, new("device/initialize", body), cancellationToken);
         }
         catch (ShopException exception)
-            when (exception.GetBaseException() is SocketException { SocketErrorCode: SocketError.HostNotFound })
+            when (exception.Failure is ShopFailure.Unreachable
+                && exception.GetBaseException() is SocketException { SocketErrorCode: SocketError.HostNotFound }
+            )
         {
             // The name is unknown or private. Once connected, the same error more likely means an outage.
             throw new ShopException(ShopFailure.AddressRefused, innerException: exception);

@@ -22,7 +22,7 @@ public sealed class PretixShopTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _pretix = await FakePretix.StartAsync(_time);
-        _http = new(new LoopbackNames(), Options.Create(_options), _time);
+        _http = new(new OutboundConnections(new(), new LoopbackNames()), Options.Create(_options), _time);
         _shop = new(_http, OrganisationProvider.Fixed(new()));
         await ConnectAsync(FakePretixDevice.FullProfile);
     }
