@@ -67,6 +67,7 @@ public sealed record CreateMeetingRequest(
             .. MeetingValues.ValidateParameters("createParameters", CreateParameters),
             .. MeetingValues.ValidateParameters("joinUserParameters", JoinUserParameters),
             .. MeetingValues.ValidateParameters("joinAgentParameters", JoinAgentParameters),
+            .. MeetingValues.ValidateName(Name),
             .. MeetingValues.ValidateMetadata(BuildMetadata()),
         ];
         if (Start is { Year: > MeetingPlan.MaxYear })

@@ -46,6 +46,15 @@ internal static class MeetingValues
     public static IEnumerable<ValidationResult> ValidateParameters(string name, Dictionary<string, string?>? members) =>
         FindParameterErrors(name, members ?? []).Select(error => new ValidationResult(error, [name]));
 
+    public static IEnumerable<ValidationResult> ValidateName(string? name)
+    {
+        if (name is not null && !BbbRules.IsMeetingName(name))
+        {
+            yield return Translatable("Enter a subject of at least 2 characters. BigBlueButton refuses a shorter name.")
+                .ToValidationResult(nameof(name));
+        }
+    }
+
     public static IEnumerable<ValidationResult> ValidateMetadata(JsonObject? metadata)
     {
         if (Encoding.UTF8.GetByteCount(FormatMetadata(metadata)) > MaxMetadataBytes)
@@ -120,7 +129,10 @@ internal static class MeetingValues
             return $"{name}.{member.Key} has a control character other than a line break or a tab.";
         }
 
-        return null;
+        // BigBlueButton would reject a join parameter only in the participant's browser, on the day of the meeting.
+        return BbbRules.FindUnmetRequirement(member.Key, text) is { } requirement
+            ? $"{name}.{member.Key} must be {requirement}. BigBlueButton refuses other values."
+            : null;
     }
 
     /// <summary>

@@ -87,6 +87,7 @@ internal sealed record PasserelleMeetingRequest(
             .. MeetingValues.ValidateParameters("create_parameters", ToTexts(CreateParameters)),
             .. MeetingValues.ValidateParameters("join_user_parameters", ToTexts(JoinUserParameters)),
             .. MeetingValues.ValidateParameters("join_agent_parameters", ToTexts(JoinAgentParameters)),
+            .. MeetingValues.ValidateName(Name),
             .. MeetingValues.ValidateMetadata(Metadata),
         ];
         foreach (var error in errors)

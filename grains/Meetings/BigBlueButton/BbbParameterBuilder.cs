@@ -6,9 +6,6 @@ namespace Actors.Meetings;
 /// </summary>
 internal static class BbbParameterBuilder
 {
-    /// <summary>The longest name that BigBlueButton accepts.</summary>
-    private const int MaxNameLength = 64;
-
     public static ImmutableArray<MeetingParameter> BuildCreateParameters(
         Guid meeting,
         MeetingDefinition content,
@@ -19,7 +16,7 @@ internal static class BbbParameterBuilder
     {
         ImmutableArray<MeetingParameter> reserved =
         [
-            new("name", TruncateName(content.Name)),
+            new("name", BbbRules.ToSentName(content.Name)),
             new("meetingID", meeting.ToString("D")),
             // Use the same two passwords in every create call for this meeting. BigBlueButton rejects a repeated call
             // whose passwords differ (protocols/facts.md, 1.3).
@@ -47,7 +44,7 @@ internal static class BbbParameterBuilder
         var name = userId is not null ? join.FullName! : presetName ?? join.FullName ?? defaultName;
         ImmutableArray<MeetingParameter> reserved =
         [
-            new("fullName", TruncateName(name)),
+            new("fullName", BbbRules.ToSentName(name)),
             new("meetingID", meeting.ToString("D")),
             new("role", isAgent ? "MODERATOR" : "VIEWER"),
             // BigBlueButton before 2.4 ignores the role and derives it from the password.
@@ -67,16 +64,4 @@ internal static class BbbParameterBuilder
                 !reserved.Any(other => string.Equals(other.Name, parameter.Name, StringComparison.OrdinalIgnoreCase))
             )
         );
-
-    /// <summary>Truncates a name without splitting a surrogate pair.</summary>
-    private static string TruncateName(string name)
-    {
-        if (name.Length <= MaxNameLength)
-        {
-            return name;
-        }
-
-        var length = char.IsHighSurrogate(name[MaxNameLength - 1]) ? MaxNameLength - 1 : MaxNameLength;
-        return name[..length];
-    }
 }

@@ -51,12 +51,26 @@ public sealed class MeetingEndpointTests(MeetingApi api)
     }
 
     [Theory]
-    [InlineData("slug", """{"slug":"none","idempotentId":"a","name":"A"}""")]
+    [InlineData("slug", """{"slug":"none","idempotentId":"a","name":"Ab"}""")]
     [InlineData("name", """{"slug":"p0","idempotentId":"a","name":""}""")]
-    [InlineData("idempotentId", """{"slug":"p0","idempotentId":"","name":"A"}""")]
-    [InlineData("start", """{"slug":"p0","idempotentId":"a","name":"A","start":"3000-02-01T10:00:00Z"}""")]
-    [InlineData("createParameters", """{"slug":"p0","idempotentId":"a","name":"A","createParameters":{"":"a"}}""")]
-    [InlineData("metadata", """{"slug":"p0","idempotentId":"a","name":"A","metadata":{"a":"\ud800"}}""")]
+    [InlineData("name", """{"slug":"p0","idempotentId":"a","name":"A"}""")]
+    [InlineData("name", """{"slug":"p0","idempotentId":"a","name":" é "}""")]
+    [InlineData(
+        "createParameters",
+        """{"slug":"p0","idempotentId":"a","name":"Ab","createParameters":{"record":"oui"}}"""
+    )]
+    [InlineData(
+        "createParameters",
+        """{"slug":"p0","idempotentId":"a","name":"Ab","createParameters":{"voiceBridge":"7a"}}"""
+    )]
+    [InlineData(
+        "joinUserParameters",
+        """{"slug":"p0","idempotentId":"a","name":"Ab","joinUserParameters":{"guest":"yes"}}"""
+    )]
+    [InlineData("idempotentId", """{"slug":"p0","idempotentId":"","name":"Ab"}""")]
+    [InlineData("start", """{"slug":"p0","idempotentId":"a","name":"Ab","start":"3000-02-01T10:00:00Z"}""")]
+    [InlineData("createParameters", """{"slug":"p0","idempotentId":"a","name":"Ab","createParameters":{"":"a"}}""")]
+    [InlineData("metadata", """{"slug":"p0","idempotentId":"a","name":"Ab","metadata":{"a":"\ud800"}}""")]
     public async Task Create_WithAnInvalidValue_NamesTheField(string field, string json)
     {
         using var body = new StringContent(json, Encoding.UTF8, "application/json");

@@ -236,6 +236,7 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
     [Theory]
     [InlineData("""{"idempotent_id":"1"}""")]
     [InlineData("""{"name":"","idempotent_id":"1"}""")]
+    [InlineData("""{"name":"A ","idempotent_id":"1"}""")]
     [InlineData("""{"name":"RDV"}""")]
     [InlineData("""{"name":"RDV","idempotent_id":""}""")]
     [InlineData("""{"name":"RDV","idempotent_id":"1","create_parameters":[]}""")]

@@ -13,6 +13,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     {
         await using var page = await host.OpenPageAsync("/console/meetings");
         await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "P ");
+        await page.SubmitExpectingErrorAsync("at least 2 characters");
         await page.FillAsync("Subject", "Permit interview");
         await page.FillAsync("Start", "2099-05-06T10:00");
         await page.FillAsync("What to bring", "Passport\nContract");

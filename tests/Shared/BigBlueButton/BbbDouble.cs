@@ -136,6 +136,8 @@ public sealed class BbbDouble : IAsyncDisposable
         var response = HasValidChecksum(call, raw)
             ? call switch
             {
+                "create" or "join" when BbbDoubleConstraints.FindViolation(http.Request.Query) is { } parameter =>
+                    CreateErrorXml("validationError", $"Invalid {parameter}"),
                 "create" => HandleCreate(http.Request),
                 "join" => HandleJoin(http.Request.Query, out person),
                 "end" => HandleEnd(http.Request.Query),
@@ -264,7 +266,7 @@ public sealed class BbbDouble : IAsyncDisposable
             return CreateErrorXml("missingParamMeetingID", "You must specify a meeting ID for the meeting.");
         }
 
-        if (!parameters.TryGetValue("name", out var name) || name.Length is < 2 or > 64)
+        if (!parameters.TryGetValue("name", out var name) || name.Trim().Length is < 2 or > 64)
         {
             return CreateErrorXml("validationError", "Meeting name must be between 2 and 64 characters");
         }
@@ -315,7 +317,7 @@ public sealed class BbbDouble : IAsyncDisposable
             );
         }
 
-        if (person.Length == 0)
+        if (string.IsNullOrWhiteSpace(person))
         {
             return CreateErrorXml(
                 "missingParamFullName",
