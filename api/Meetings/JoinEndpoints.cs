@@ -14,21 +14,11 @@ internal static class JoinEndpoints
     public static void MapJoins(this IEndpointRouteBuilder meetings)
     {
         meetings
-            .MapGet(
-                "{guid}/join/user/{key}",
-                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
-                    JoinAsync(http, grains, guid, MeetingRole.User, key, fullName)
-            )
-            .ProducesJoinResponses()
+            .MapSharedLink("{guid}/join/user/{key}", MeetingRole.User)
             .WithName("joinAsUser")
             .WithSummary("Redirects a user to the conference, creating it if necessary.");
         meetings
-            .MapGet(
-                "{guid}/join/agent/{key}",
-                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
-                    JoinAsync(http, grains, guid, MeetingRole.Agent, key, fullName)
-            )
-            .ProducesJoinResponses()
+            .MapSharedLink("{guid}/join/agent/{key}", MeetingRole.Agent)
             .WithName("joinAsAgent")
             .WithSummary("Redirects an agent to the conference as a moderator, creating it if necessary.");
         meetings
@@ -43,7 +33,7 @@ internal static class JoinEndpoints
             .WithName("openMeetingLink")
             .WithSummary(
                 "Redirects the holder of a personal link to the conference. "
-                    + "For a single-use link, returns a confirmation page instead."
+                    + "For a single-use link or a browser, returns a confirmation page instead."
             );
         meetings
             .MapPost(
@@ -56,6 +46,15 @@ internal static class JoinEndpoints
             .WithName("useMeetingLink")
             .WithSummary("Joins the conference through a personal link, and consumes the link if it is single-use.");
         meetings.MapGet("{guid}/ended/{token}", HandleEndedCallbackAsync).ExcludeFromDescription();
+    }
+
+    /// <summary>Maps a shared link and the target of its confirmation form. Returns the link's route.</summary>
+    private static RouteHandlerBuilder MapSharedLink(this IEndpointRouteBuilder meetings, string path, MeetingRole role)
+    {
+        var join = (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
+            JoinAsync(http, grains, guid, role, key, fullName);
+        meetings.MapPost(path, join).ExcludeFromDescription();
+        return meetings.MapGet(path, join).ProducesJoinResponses().ProducesFile("text/html");
     }
 
     private static RouteHandlerBuilder ProducesJoinResponses(this RouteHandlerBuilder join) =>
@@ -73,10 +72,13 @@ internal static class JoinEndpoints
         MeetingRole role,
         string key,
         string? fullName
-    ) =>
-        HandleJoinAsync(http, grains, guid, key, isConfirmed: false, async meeting =>
-            new(await meeting.JoinAsync(new JoinMeeting(role, key, CleanFullName(fullName))), Link: null)
+    )
+    {
+        var command = new JoinMeeting(role, key, CleanFullName(fullName), JoinIntent.IsInDoubt(http, isEmailed: false));
+        return HandleJoinAsync(http, grains, guid, key, command.IsPreview, async meeting =>
+            new(await meeting.JoinAsync(command), Link: null)
         );
+    }
 
     private static Task<IResult> JoinByLinkAsync(
         HttpContext http,
@@ -89,10 +91,11 @@ internal static class JoinEndpoints
         // Compute the visitor's hash only once, although the lambda runs on every retry. Each call to GetHash can set a
         // new cookie, which would give a different hash.
         string? visitor = null;
-        return HandleJoinAsync(http, grains, guid, key, isConfirmed, meeting =>
+        var isPreview = JoinIntent.IsInDoubt(http, isEmailed: true);
+        return HandleJoinAsync(http, grains, guid, key, isPreview, meeting =>
         {
             visitor ??= VisitorCookie.GetHash(http);
-            return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed));
+            return meeting.JoinByLinkAsync(new JoinByLink(key, visitor, isConfirmed, isPreview));
         });
     }
 
@@ -105,12 +108,12 @@ internal static class JoinEndpoints
         IGrainFactory grains,
         string guid,
         string key,
-        bool isConfirmed,
+        bool isPreview,
         Func<IMeetingGrain, Task<LinkJoinOutcome>> join
     )
     {
         http.Response.Headers.Vary = "Accept, Accept-Language, Cookie";
-        var page = JoinPageRenderer.CreateIfHtmlAccepted(http);
+        var page = isPreview ? new JoinPageRenderer(http) : JoinPageRenderer.CreateIfHtmlAccepted(http);
         var result = new LinkJoinOutcome(new(MeetingStatus.Unknown), Link: null);
         try
         {
@@ -133,12 +136,11 @@ internal static class JoinEndpoints
         switch (outcome.Status)
         {
             case MeetingStatus.Done:
-                return isConfirmed && page is not null
+                return HttpMethods.IsPost(http.Request.Method) && page is not null
                     ? page.RenderForwarding(outcome.Url!)
                     : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
-                return page?.RenderConfirmation(result.Link!.Content.Name)
-                    ?? MeetingProblems.NeedsConfirmation.ToResult();
+                return page?.RenderConfirmation(result.Link?.Content) ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
                 return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
             case MeetingStatus.Revoked:

@@ -14,7 +14,7 @@ internal sealed class JoinPageRenderer
     private readonly HttpContext _http;
     private readonly Language _language;
 
-    private JoinPageRenderer(HttpContext http)
+    public JoinPageRenderer(HttpContext http)
     {
         _http = http;
         _language = http.GetLanguage(InvitationTexts.LanguageArea);
@@ -85,16 +85,18 @@ internal sealed class JoinPageRenderer
         );
 
     /// <summary>
-    /// Renders the confirmation form for a single-use link. Email security scanners open links but do not submit forms,
-    /// so they cannot use up the link.
+    /// Renders the button that joins. Email security scanners and link previews open links, but do not submit forms.
     /// </summary>
-    public IResult RenderConfirmation(string name)
+    /// <param name="link">The personal link, or null for a shared one.</param>
+    public IResult RenderConfirmation(LinkDefinition? link)
     {
-        var label = WebUtility.HtmlEncode(_language.L("Join as {name}", name));
+        var label = link is null ? _language.L("Join the meeting") : _language.L("Join as {name}", link.Name);
         return CreatePage(
-            _language.L("Your personal link"),
-            _language.L("This link works only once. Join when you are ready."),
-            extraHtml: $"<form method=\"post\"><button>{label}</button></form>"
+            link is null ? _language.L("Your meeting") : _language.L("Your personal link"),
+            link is { IsSingle: true }
+                ? _language.L("This link works only once. Join when you are ready.")
+                : _language.L("You can join now."),
+            extraHtml: $"<form method=\"post\"><button>{WebUtility.HtmlEncode(label)}</button></form>"
         );
     }
 

@@ -7,5 +7,6 @@ namespace Actors.Meetings;
 /// Whether the visitor pressed the button on the confirmation page. A single-use link works only after this
 /// confirmation. Otherwise an email security scanner could use up the link just by opening it.
 /// </param>
+/// <param name="IsPreview">Whether to only check the link. A usable one gives <c>NeedsConfirmation</c>.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.join-by-link")]
-public sealed record JoinByLink(string Key, string? Visitor, bool Confirms);
+public sealed record JoinByLink(string Key, string? Visitor, bool Confirms, bool IsPreview = false);

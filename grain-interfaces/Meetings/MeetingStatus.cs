@@ -28,7 +28,7 @@ public enum MeetingStatus
     /// <summary>No BigBlueButton server is configured for the meeting's slug.</summary>
     NoServer = 7,
 
-    /// <summary>The link is single-use, and the visitor has not confirmed the join.</summary>
+    /// <summary>The link works, but the visitor must confirm the join first.</summary>
     NeedsConfirmation = 8,
 
     /// <summary>The link is single-use and has already been used.</summary>

@@ -25,9 +25,14 @@ internal sealed class MeetingAdmission(
         }
 
         var now = time.GetUtcNow();
-        return JoinRules.RejectIfOutsideJoinWindow(meeting, command.Role, link: null, tracker.IsRunning, now)
-            ?? await RejectIfAgentIsAwaitedAsync(meeting, command.Role)
-            ?? await CreateJoinUrlAsync(meeting, command);
+        var rejection = JoinRules.RejectIfOutsideJoinWindow(meeting, command.Role, link: null, tracker.IsRunning, now)
+            ?? await RejectIfAgentIsAwaitedAsync(meeting, command.Role);
+        if (rejection is not null)
+        {
+            return rejection;
+        }
+
+        return command.IsPreview ? new(MeetingStatus.NeedsConfirmation) : await CreateJoinUrlAsync(meeting, command);
     }
 
     public async Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command)
@@ -55,7 +60,7 @@ internal sealed class MeetingAdmission(
             return rejection;
         }
 
-        if (link.Content.IsSingle && !command.Confirms)
+        if (command.IsPreview || (link.Content.IsSingle && !command.Confirms))
         {
             return new(MeetingStatus.NeedsConfirmation);
         }

@@ -36,9 +36,11 @@ internal sealed class MeetingsFacts : ModuleFacts
             anyone                    GET    /bbb/{slug}/meeting/{guid}/ended/{token}
             anyone                    GET    /bbb/{slug}/meeting/{guid}/is-running
             anyone                    GET    /bbb/{slug}/meeting/{guid}/join/agent/{key}
+            anyone                    POST   /bbb/{slug}/meeting/{guid}/join/agent/{key}
             anyone                    GET    /bbb/{slug}/meeting/{guid}/join/link/{key}
             anyone                    POST   /bbb/{slug}/meeting/{guid}/join/link/{key}
             anyone                    GET    /bbb/{slug}/meeting/{guid}/join/user/{key}
+            anyone                    POST   /bbb/{slug}/meeting/{guid}/join/user/{key}
             meetings.read             GET    /bbb/{slug}/meeting/{guid}/links/
             meetings.write            POST   /bbb/{slug}/meeting/{guid}/links/
             meetings.write            DELETE /bbb/{slug}/meeting/{guid}/links/{id}
