@@ -51,10 +51,21 @@ internal static class JoinEndpoints
     /// <summary>Maps a shared link and the target of its confirmation form. Returns the link's route.</summary>
     private static RouteHandlerBuilder MapSharedLink(this IEndpointRouteBuilder meetings, string path, MeetingRole role)
     {
-        var join = (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
-            JoinAsync(http, grains, guid, role, key, fullName);
-        meetings.MapPost(path, join).ExcludeFromDescription();
-        return meetings.MapGet(path, join).ProducesJoinResponses().ProducesFile("text/html");
+        meetings
+            .MapPost(
+                path,
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
+                    JoinAsync(http, grains, guid, role, key, fullName)
+            )
+            .ExcludeFromDescription();
+        return meetings
+            .MapGet(
+                path,
+                (HttpContext http, IGrainFactory grains, string slug, string guid, string key, string? fullName) =>
+                    JoinAsync(http, grains, guid, role, key, fullName)
+            )
+            .ProducesJoinResponses()
+            .ProducesFile("text/html");
     }
 
     private static RouteHandlerBuilder ProducesJoinResponses(this RouteHandlerBuilder join) =>
@@ -147,20 +158,17 @@ internal static class JoinEndpoints
                 return page?.RenderLinkRevoked() ?? MeetingProblems.LinkRevoked.ToResult();
             case MeetingStatus.Cancelled:
                 return page?.RenderCancelled() ?? MeetingProblems.MeetingCancelled.ToResult();
+            case MeetingStatus.WaitingForAgent or MeetingStatus.TooEarly when page is not null:
+                return Results.Redirect($"/meeting/{guid}{GetLobbyFragment(http, result.Link)}");
             case MeetingStatus.WaitingForAgent:
-                return page?.RenderWaitingForAgent() ?? MeetingProblems.WaitingForAgent.ToResult();
+                return MeetingProblems.WaitingForAgent.ToResult();
             case MeetingStatus.Unavailable:
                 return page?.RenderUnavailable()
                     ?? MeetingProblems.BbbUnavailable.ToResult(MeetingProblems.DescribeOutage(outcome.Problem));
-            case MeetingStatus.TooEarly when page is not null && result.Link is not null:
-                // Send the visitor to the lobby page, which shows the join button when the meeting opens. The link's
-                // key goes in the URL fragment, so that it stays out of access logs.
-                return Results.Redirect($"/meeting/{guid}#link={key}");
             case MeetingStatus.TooEarly:
-                return page?.RenderTooEarly(outcome.At!.Value)
-                    ?? MeetingProblems.TooEarly.ToResult(
-                        Translatable("The meeting opens at {time}.", Times.Format(outcome.At))
-                    );
+                return MeetingProblems.TooEarly.ToResult(
+                    Translatable("The meeting opens at {time}.", Times.Format(outcome.At))
+                );
             case MeetingStatus.TooLate:
                 return page?.RenderTooLate()
                     ?? MeetingProblems.TooLate.ToResult(
@@ -180,6 +188,17 @@ internal static class JoinEndpoints
 
                 return page?.RenderUnknownLink() ?? MeetingProblems.UnknownMeeting.ToResult();
         }
+    }
+
+    /// <summary>Identifies the visitor to the lobby page. A URL's fragment stays out of access logs.</summary>
+    private static string GetLobbyFragment(HttpContext http, LinkInfo? link)
+    {
+        if (link is not null)
+        {
+            return $"#link={link.Key}";
+        }
+
+        return CleanFullName(http.Request.Query["fullName"]) is { } name ? $"#name={Uri.EscapeDataString(name)}" : "";
     }
 
     /// <summary>Returns the requested display name without control characters, which BigBlueButton rejects.</summary>

@@ -9,7 +9,6 @@ namespace Actors.Api.Meetings;
 internal sealed class JoinPageRenderer
 {
     private const int RetrySeconds = 5;
-    private const int TooEarlyRetrySeconds = 30;
 
     private readonly HttpContext _http;
     private readonly Language _language;
@@ -36,25 +35,6 @@ internal sealed class JoinPageRenderer
             RetrySeconds
         );
     }
-
-    public IResult RenderTooEarly(DateTimeOffset opens)
-    {
-        var time = new InvitationTexts(_language, _http.GetTimeZone()).FormatTime(opens);
-        return CreatePage(
-            _language.L("The meeting has not started yet"),
-            _language.L("It opens on {time}. Keep this page open to join automatically.", time),
-            StatusCodes.Status403Forbidden,
-            TooEarlyRetrySeconds
-        );
-    }
-
-    public IResult RenderWaitingForAgent() =>
-        CreatePage(
-            _language.L("Waiting for the host"),
-            _language.L("Keep this page open. You can join as soon as the host arrives."),
-            StatusCodes.Status403Forbidden,
-            RetrySeconds
-        );
 
     public IResult RenderCancelled() =>
         CreatePage(

@@ -32,7 +32,42 @@ internal static class LobbyEndpoints
     public static void MapLobby(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/meetings/{guid}/lobby", GetAsync).ExcludeFromDescription();
+        app.MapPut("/api/meetings/{guid}/lobby/{id}", ReportVisitAsync).ExcludeFromDescription();
+        app.MapDelete("/api/meetings/{guid}/lobby/{id}", EndVisitAsync).ExcludeFromDescription();
         app.MapPage("/meeting/{guid}", "meeting.html");
+    }
+
+    /// <summary>Returns the lobby to a page that a person has open, and tells staff if they are waiting.</summary>
+    private static async Task<IResult> ReportVisitAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        PublicUrlProvider address,
+        TimeProvider time,
+        string guid,
+        Guid id
+    )
+    {
+        var result = await GetAsync(http, grains, address, time, guid);
+        if (result is IValueHttpResult<LobbyResponse> { Value: { IsWaitingGuest: true } lobby })
+        {
+            await grains.GetWaitingRoomGrain().ReportAsync(new(lobby.Id, id, lobby.GuestName, lobby.Now));
+        }
+        else
+        {
+            await EndVisitAsync(grains, guid, id);
+        }
+
+        return result;
+    }
+
+    private static async Task<IResult> EndVisitAsync(IGrainFactory grains, string guid, Guid id)
+    {
+        if (MeetingReference.ParseGuid(guid) is { } meeting && id != Guid.Empty)
+        {
+            await grains.GetWaitingRoomGrain().LeaveAsync(meeting, id);
+        }
+
+        return Results.NoContent();
     }
 
     private static async Task<IResult> GetAsync(

@@ -51,6 +51,23 @@ public sealed record LobbyResponse(
     /// </summary>
     private static readonly TimeSpan s_defaultOpeningLeadTime = TimeSpan.FromMinutes(10);
 
+    /// <summary>A guest who comes longer than this before the opening is only checking the link.</summary>
+    private static readonly TimeSpan s_earliestArrival = TimeSpan.FromHours(1);
+
+    /// <summary>The name under which staff see the visitor, or null.</summary>
+    internal string? GuestName { get; private init; }
+
+    internal bool IsWaitingGuest
+    {
+        get
+        {
+            var isOutsideHours = Over || Now > Closes || Now + s_earliestArrival < Opens;
+            return !IsAgent && !AgentPresent && !isOutsideHours;
+        }
+    }
+
+    private bool IsAgent { get; init; }
+
     /// <summary>Creates the lobby data for one visitor.</summary>
     /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
     /// <param name="link">The visitor's personal link, or null.</param>
@@ -93,7 +110,11 @@ public sealed record LobbyResponse(
             content.WaitsForAgent && link?.Content.Role is not MeetingRole.Agent,
             presence.Moderators > 0,
             meeting.Revision
-        );
+        )
+        {
+            GuestName = link?.Content.Name ?? content.UserFullName,
+            IsAgent = link?.Content.Role is MeetingRole.Agent,
+        };
     }
 
     /// <summary>Returns when the join button appears, or null if it is always shown.</summary>

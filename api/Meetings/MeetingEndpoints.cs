@@ -15,6 +15,10 @@ internal static class MeetingEndpoints
                 "Lists meetings, newest first. The search matches `name` and `idempotentId`. Sort by `name`, "
                     + "`start` or `created`."
             );
+        app.MapGet("/api/meetings/waiting", ListWaitingAsync)
+            .RequireScope(MeetingScopes.Manage)
+            .WithName("listWaitingMeetings")
+            .WithSummary("Lists the meetings in which users are waiting for an agent, longest wait first.");
         app.MapPost("/api/meetings", CreateAsync)
             .RequireScope(MeetingScopes.Write)
             .WithMetadata(new RequestSizeLimitAttribute(CreateMeetingRequest.MaxBytes))
@@ -72,6 +76,13 @@ internal static class MeetingEndpoints
         bool? upcoming,
         CancellationToken cancellationToken
     ) => staff.ListAsync(caller, query, running ?? false, upcoming ?? false, cancellationToken);
+
+    private static Task<ListPage<WaitingMeeting>> ListWaitingAsync(
+        Caller caller,
+        MeetingStaffService staff,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    ) => staff.ListWaitingAsync(caller, query, cancellationToken);
 
     private static async Task<Created<MeetingResponse>> CreateAsync(
         HttpContext http,

@@ -47,6 +47,32 @@ internal sealed class MeetingStaffService(
         return page.Select(meeting => meeting with { Participants = participants.GetValueOrDefault(meeting.Id) });
     }
 
+    /// <summary>Returns the open meetings in which guests are waiting, longest wait first.</summary>
+    public async Task<ListPage<WaitingMeeting>> ListWaitingAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(MeetingScopes.Manage);
+        var guests = (await grains.GetWaitingRoomGrain().ListAsync()).ToLookup(guest => guest.Meeting);
+        IReadOnlyList<ListedMeeting> listed = [];
+
+        // Every open console polls this list, so it runs no statement while it is empty.
+        if (guests.Count > 0)
+        {
+            await audit.AddAccessAsync(caller);
+            var ids = guests.Select(group => group.Key).ToList();
+            listed = (await list.ListAsync(new(Limit: ids.Count), ids, from: null, cancellationToken)).Items;
+        }
+
+        return listed
+            .Where(meeting => meeting.Closed is null)
+            .Select(meeting => WaitingMeeting.From(meeting, [.. guests[meeting.Id]]))
+            .OrderBy(meeting => meeting.Since)
+            .Page(query, meeting => meeting.Name);
+    }
+
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {

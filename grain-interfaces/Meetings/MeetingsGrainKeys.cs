@@ -6,6 +6,9 @@ public static class MeetingsGrainKeys
     public static IMeetingGrain GetMeetingGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IMeetingGrain>($"meeting:{id:D}");
 
+    public static IWaitingRoomGrain GetWaitingRoomGrain(this IGrainFactory grains) =>
+        grains.GetGrainCached<IWaitingRoomGrain>("waiting-room:all");
+
     /// <summary>Returns a grain that tests the BigBlueButton servers.</summary>
     public static IBbbProbeGrain GetBbbProbeGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IBbbProbeGrain>($"probe:{id:N}");

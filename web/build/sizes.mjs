@@ -10,7 +10,7 @@ const outDir = '../api/wwwroot';
  */
 const budgets = new Map([
   ['index.html', 11_400],
-  ['meeting.html', 12_100],
+  ['meeting.html', 12_600],
   ['notifications.html', 19_800],
   ['permit.html', 13_800],
   ['print.html', 39_500],

@@ -10,6 +10,7 @@ internal static class MeetingsAuditPhrases
         new(
             Translatable("Viewed meetings"),
             "List /console/meetings",
+            "ListWaiting",
             "ReadMeeting",
             "GET /api/meetings",
             "GET /api/meetings/*"

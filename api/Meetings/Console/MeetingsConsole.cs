@@ -32,5 +32,6 @@ internal static class MeetingsConsole
         );
         services.AddSingleton<IHomeContributor, MeetingsHome>();
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeSide, typeof(MeetingsTodayCard)));
+        services.AddSingleton(new SlotContent(ConsoleSlots.Alerts, typeof(WaitingGuestsAlert)));
     }
 }

@@ -4,6 +4,9 @@ namespace Actors.Api.StaffConsole;
 /// <remarks>In the home page's columns, <see cref="Home.Today"/> is available as a cascading parameter.</remarks>
 public static class ConsoleSlots
 {
+    /// <summary>Urgent messages at the top of every page.</summary>
+    public const string Alerts = nameof(Alerts);
+
     /// <summary>Buttons beside the home page's title.</summary>
     public const string HomeActions = nameof(HomeActions);
 

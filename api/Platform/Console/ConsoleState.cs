@@ -192,9 +192,10 @@ public sealed partial class ConsoleState(
                 await Task.Delay(delay, time, cancellationToken);
 
                 var started = time.GetTimestamp();
-                if (_isConnected && OpenDialogCount == 0)
+                if (_isConnected)
                 {
-                    await RefreshAsync();
+                    var due = LiveComponents.FindAll(live => OpenDialogCount == 0 || live.RefreshesBehindDialogs);
+                    await Task.WhenAll(due.Select(component => component.RefreshAsync()));
                 }
 
                 previousSeconds = lastSeconds;

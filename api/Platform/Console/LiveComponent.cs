@@ -11,6 +11,9 @@ public abstract class LiveComponent : ConsoleComponent
     /// <summary>Why the last load failed, or null.</summary>
     public string? LoadProblem { get; private set; }
 
+    /// <summary>Whether the component is too urgent to pause while a dialog is open.</summary>
+    public virtual bool RefreshesBehindDialogs => false;
+
     public override void Dispose()
     {
         State.LiveComponents.Remove(this);

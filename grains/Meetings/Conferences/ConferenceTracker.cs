@@ -54,6 +54,7 @@ internal sealed class ConferenceTracker(
             ApplyPresence(presence);
             await _watchers.NotifyAsync(new PresencePush(presence));
             await events.RecordStatusAsync(saved.Id, server, meeting.Content, presence);
+            await grains.GetWaitingRoomGrain().UpdatePresenceAsync(saved.Id, presence);
         }
     }
 

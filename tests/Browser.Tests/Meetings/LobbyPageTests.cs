@@ -8,6 +8,41 @@ public sealed class LobbyPageTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Guest_WhoWaitsForTheHost_IsShownInTheConsoleUntilTheyLeaveOrTheHostJoins()
+    {
+        await using var bbb = await BbbDouble.StartAsync();
+        await using var api = await TestApi.StartAsync(
+            $"--Bbb:Servers:visio:Url={bbb.Address}",
+            $"--Bbb:Servers:visio:Secret={bbb.Secret}",
+            "--Bbb:PollInterval=00:00:00.3"
+        );
+        var meeting = await CreateMeetingAsync(api, startsInHours: 0, waitsForAgent: true);
+        var link = await AddLinkAsync(api, meeting, new { id = "marie", name = "Marie Dupont" });
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console");
+        var alerts = desk.Page.Locator("#alerts");
+        await using var marie = await Phone.CreateAsync();
+        await marie.OpenAsync("fr-FR", cameras: 0);
+
+        await marie.Page.GotoAsync(link);
+        await Expect(marie.Page.Locator("#words")).ToHaveTextAsync("En attente de l’agent");
+        await Expect(marie.Page.Locator("#when")).ToContainTextAsync("30 minutes");
+        await Expect(marie.Page.Locator("#prepare")).ToContainTextAsync("Un justificatif");
+        await marie.Page.Locator("#name").ClickAsync();
+        await Expect(alerts).ToContainTextAsync("Marie Dupont is waiting.");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-waiting-guest");
+        await marie.Page.GotoAsync(api.BaseAddress.AbsoluteUri);
+        await Expect(alerts).ToBeEmptyAsync();
+
+        await marie.Page.GotoAsync(link);
+        await marie.Page.Locator("#name").ClickAsync();
+        await desk.ClickAsync("Join", alerts);
+        await desk.ClickAsync("Join conference");
+        await Expect(alerts).ToBeEmptyAsync();
+        await marie.Page.Locator("#enter-button").ClickAsync();
+        await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");
+    }
+
+    [Fact]
     [Trait("Category", "Gate")]
     public async Task User_WaitsInTheLobby_AndJoinsOnceTheAgentStartsTheMeeting()
     {
@@ -172,7 +207,12 @@ public sealed class LobbyPageTests
             .GetString()!;
     }
 
-    private static async Task<JsonElement> CreateMeetingAsync(ApiServer api, double startsInHours, bool closed = false)
+    private static async Task<JsonElement> CreateMeetingAsync(
+        ApiServer api,
+        double startsInHours,
+        bool closed = false,
+        bool waitsForAgent = false
+    )
     {
         using var admin = api.CreateClient();
         var start = TimeProvider.System.GetUtcNow().AddHours(startsInHours);
@@ -182,6 +222,7 @@ public sealed class LobbyPageTests
             {
                 name = "Rendez-vous <b>état civil</b>",
                 idempotent_id = "1",
+                wait_for_agent = waitsForAgent,
                 not_after = closed ? FormatTime(start.AddHours(1)) : null,
                 metadata = new
                 {

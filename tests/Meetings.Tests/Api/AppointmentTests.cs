@@ -122,8 +122,7 @@ public sealed class AppointmentTests(MeetingApi api)
         }
 
         using var page = await api.RequestJoinLinkAsync(link["url"]!);
-        var html = await page.Content.ReadAsStringAsync(Cancellation);
-        Assert.Contains("http-equiv=\"refresh\"", html, StringComparison.Ordinal);
+        Assert.StartsWith($"/meeting/{meeting["guid"]}#link=", $"{page.Headers.Location}", StringComparison.Ordinal);
 
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);
 

@@ -75,7 +75,7 @@ public sealed class JoinTests(MeetingApi api)
     }
 
     [Fact]
-    public async Task Join_TooEarly_ShowsTheOpeningTimeInTheOrganisationsTimeZone()
+    public async Task Join_TooEarly_ReadsTheOpeningTimeInTheOrganisationsTimeZone()
     {
         using var ambiguousDate = await api.PostMeetingAsync(
             new
@@ -95,7 +95,7 @@ public sealed class JoinTests(MeetingApi api)
         );
 
         using var jsonResponse = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, "*/*");
-        using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!);
+        using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, query: "?fullName=Ada");
 
         Assert.Contains(
             "not_before. Use ISO 8601 for times",
@@ -107,20 +107,22 @@ public sealed class JoinTests(MeetingApi api)
             await jsonResponse.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "1 juillet 2127 à 10:00 (Europe/Paris)",
-            WebUtility.HtmlDecode(await browser.Content.ReadAsStringAsync(Cancellation)),
-            StringComparison.Ordinal
+        Assert.Equal($"/meeting/{meeting["guid"]}#name=Ada", browser.Headers.Location!.OriginalString);
+        var lobby = await api.AnonymousClient.GetStringAsync($"/api/meetings/{meeting["guid"]}/lobby", Cancellation);
+        Assert.Equal(
+            new DateTimeOffset(2127, 7, 1, 8, 0, 0, TimeSpan.Zero),
+            (DateTimeOffset?)JsonNode.Parse(lobby)!["opens"]
         );
     }
 
     [Theory]
-    [InlineData("-2", "-1", HttpStatusCode.Forbidden, "TooLate")]
-    [InlineData("1", "2", HttpStatusCode.Forbidden, "TooEarly")]
+    [InlineData("-2", "-1", HttpStatusCode.Forbidden, "text/html", "TooLate")]
+    [InlineData("1", "2", HttpStatusCode.Redirect, null, "TooEarly")]
     public async Task Join_OutsideTheTimeWindow_IsForbidden(
         string opens,
         string closes,
-        HttpStatusCode status,
+        HttpStatusCode browserStatus,
+        string? browserType,
         string kind
     )
     {
@@ -137,8 +139,11 @@ public sealed class JoinTests(MeetingApi api)
         using var jsonResponse = await api.RequestJoinLinkAsync(meeting["join_user_url"]!, "*/*");
         using var browser = await api.RequestJoinLinkAsync(meeting["join_user_url"]!);
 
-        await MeetingApi.AssertErrorAsync(jsonResponse, status, kind);
-        Assert.Equal((status, "text/html"), (browser.StatusCode, browser.Content.Headers.ContentType!.MediaType));
+        await MeetingApi.AssertErrorAsync(jsonResponse, HttpStatusCode.Forbidden, kind);
+        Assert.Equal(
+            (browserStatus, browserType),
+            (browser.StatusCode, browser.Content.Headers.ContentType?.MediaType)
+        );
     }
 
     [Theory]

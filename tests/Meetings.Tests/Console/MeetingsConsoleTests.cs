@@ -9,6 +9,34 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         host.Factory.Services.GetRequiredService<RecordingDeletionQueue>();
 
     [Fact]
+    public async Task WaitingGuest_OnAnyPage_IsAnnouncedWithAJoinButtonUntilTheyLeave()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await host.PostAsync(
+            "/bbb/visio/meeting",
+            new
+            {
+                name = "Parking",
+                idempotent_id = "p",
+                user_full_name = "Zoé",
+            }
+        );
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=parking"));
+        var visit = $"/api/meetings/{meeting["id"]}/lobby/{Guid.NewGuid()}".ToUri();
+        await using var page = await host.OpenPageAsync("/console");
+        using var guest = host.Factory.CreateClient();
+
+        using var arrived = await guest.PutAsync(visit, content: null, cancellation);
+        await page.RefreshUntilAsync(() => page.ShowsText("Zoé is waiting."));
+        Assert.Equal("Parking", Assert.Single(page.GetTexts("[aria-live=assertive] a")));
+        await page.ClickAsync("Join");
+        page.ShouldShow($"{meeting["id"]}/join/link/");
+
+        using var left = await guest.DeleteAsync(visit, cancellation);
+        await page.RefreshUntilAsync(() => page.GetTexts("#alerts section").Length == 0);
+    }
+
+    [Fact]
     public async Task Staff_CanCreateAMeetingInvitePeopleAndCloseIt()
     {
         await using var page = await host.OpenPageAsync("/console/meetings");

@@ -16,6 +16,7 @@ import {
   type LobbyChange,
 } from './lobby';
 import { describeState, formatMeetingTime, type LinkError, type PageState } from './texts';
+import { createVisitId, trackVisit } from './visit';
 
 const pollIntervalMs = 10_000;
 const retryDelayMs = 5_000;
@@ -24,6 +25,8 @@ const nameStorageKey = 'actors.meeting.name';
 
 const linkKey = parseLinkKey(location.hash);
 const meetingId = decodeURIComponent(location.pathname.split('/')[2] ?? '');
+const lobbyUrl = `/api/meetings/${encodeURIComponent(meetingId)}/lobby`;
+const visitUrl = `${lobbyUrl}/${createVisitId()}`;
 let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
 let isHubConnected = false;
@@ -69,13 +72,13 @@ function showState(state: PageState): void {
   setText(byId('help'), help);
 }
 
-async function refresh(): Promise<void> {
+async function refresh(url = lobbyUrl, method = 'GET'): Promise<void> {
   const headers: Record<string, string> = linkKey === '' ? {} : { 'X-Meeting-Link': linkKey };
-  const result = await request<Lobby>(`/api/meetings/${encodeURIComponent(meetingId)}/lobby`, { headers });
+  const result = await request<Lobby>(url, { method, headers });
   isOffline = result.kind === 'offline';
   if (result.kind === 'ok') {
     clockOffsetMs = Date.parse(result.value.now) - Date.now();
-    if (!lobby)
+    if (lobby?.revision !== result.value.revision)
       byId('prepare-list').replaceChildren(...result.value.prepare.map((item) => create('li', '', item)));
     lobby = result.value;
   } else if (result.kind === 'refused') {
@@ -83,6 +86,12 @@ async function refresh(): Promise<void> {
     if (result.status === 410) linkError = result.code === 'link_revoked' ? 'link-revoked' : 'link-used';
   }
   show();
+}
+
+/** Lets staff see that the visitor is waiting. */
+function reportVisit(): void {
+  const state = getLobbyState(lobby!, Date.now() + clockOffsetMs);
+  if (!linkError && state !== 'over' && state !== 'cancelled') void refresh(visitUrl, 'PUT');
 }
 
 byId('enter').addEventListener('submit', (event) => {
@@ -112,13 +121,15 @@ async function listenToChanges(): Promise<void> {
 async function run(): Promise<void> {
   await setUpLanguage(languages, show);
   show();
-  byId<HTMLInputElement>('full-name').value = localData.getItem(nameStorageKey) ?? '';
+  const linkedName = new URLSearchParams(location.hash.slice(1)).get('name');
+  byId<HTMLInputElement>('full-name').value = linkedName ?? localData.getItem(nameStorageKey) ?? '';
   await refresh();
   while (!lobby && !linkError) {
     await sleep(retryDelayMs);
     await refresh();
   }
   if (linkError) return;
+  trackVisit(reportVisit, () => void request(visitUrl, { method: 'DELETE', keepalive: true }));
   // If the hub's code cannot be downloaded, the page keeps polling.
   listenToChanges().catch(console.warn);
   const clock = new ClockJumpDetector();

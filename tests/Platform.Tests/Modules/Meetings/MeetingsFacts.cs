@@ -14,7 +14,10 @@ internal sealed class MeetingsFacts : ModuleFacts
             meetings.manage           GET    /api/meetings/servers/{name}
             admin                     PATCH  /api/meetings/servers/{name}
             meetings.manage           POST   /api/meetings/servers/{name}/test
+            meetings.manage           GET    /api/meetings/waiting
             anyone                    GET    /api/meetings/{guid}/lobby
+            anyone                    DELETE /api/meetings/{guid}/lobby/{id}
+            anyone                    PUT    /api/meetings/{guid}/lobby/{id}
             meetings.read             GET    /api/meetings/{id}/
             meetings.manage           GET    /api/meetings/{id}/attendance
             meetings.write            POST   /api/meetings/{id}/cancel
