@@ -68,6 +68,7 @@ public sealed record CreateMeetingRequest(
             .. MeetingValues.ValidateParameters("joinUserParameters", JoinUserParameters),
             .. MeetingValues.ValidateParameters("joinAgentParameters", JoinAgentParameters),
             .. MeetingValues.ValidateName(Name),
+            .. MeetingValues.ValidateItemsToPrepare(Prepare),
             .. MeetingValues.ValidateMetadata(BuildMetadata()),
         ];
         if (Start is { Year: > MeetingPlan.MaxYear })

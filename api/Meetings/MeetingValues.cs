@@ -55,6 +55,21 @@ internal static class MeetingValues
         }
     }
 
+    public static IEnumerable<ValidationResult> ValidateItemsToPrepare(IReadOnlyList<string>? prepare)
+    {
+        if (prepare is { Count: > MeetingPlan.MaxItemsToPrepare })
+        {
+            yield return Translatable(
+                    "Shorten the list of what to bring. Its maximum length is {max}.",
+                    MeetingPlan.MaxItemsToPrepare
+                )
+                .ToValidationResult(nameof(prepare));
+        }
+    }
+
+    public static string[] SplitLines(string text) =>
+        text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+
     public static IEnumerable<ValidationResult> ValidateMetadata(JsonObject? metadata)
     {
         if (Encoding.UTF8.GetByteCount(FormatMetadata(metadata)) > MaxMetadataBytes)

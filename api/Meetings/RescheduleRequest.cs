@@ -8,6 +8,8 @@ namespace Actors.Api.Meetings;
 /// <param name="Place">The new place, or an empty string to remove it. If omitted, it stays as it is.</param>
 /// <param name="NotBefore">When the links start to work. If omitted, it shifts along with the start.</param>
 /// <param name="NotAfter">When the links expire. If omitted, it shifts along with the start.</param>
+/// <param name="Name">The new subject. If omitted, it stays as it is.</param>
+/// <param name="Prepare">The new list of what participants should have ready. If omitted, it stays as it is.</param>
 public sealed record RescheduleRequest(
     [property: JsonConverter(typeof(AppointmentTimeConverter))] DateTimeOffset? Start = null,
     [property: Display(Name = "duration"), Range(1, 99_999)] int? Duration = null,
@@ -19,7 +21,14 @@ public sealed record RescheduleRequest(
     ]
         string? Place = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
-    [property: JsonConverter(typeof(EndTimeConverter))] DateTimeOffset? NotAfter = null
+    [property: JsonConverter(typeof(EndTimeConverter))] DateTimeOffset? NotAfter = null,
+    [property:
+        Display(Name = "name"),
+        StringLength(MeetingValues.MaxTextLength),
+        RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
+    ]
+        string? Name = null,
+    IReadOnlyList<string>? Prepare = null
 ) : IValidatableObject
 {
     public const int MaxBytes = 16 << 10;
@@ -31,7 +40,13 @@ public sealed record RescheduleRequest(
             yield return Translatable("start must be the new date and time, such as 2027-07-01T10:00:00+02:00.")
                 .ToValidationResult(nameof(Start));
         }
+
+        foreach (var error in MeetingValues.ValidateName(Name).Concat(MeetingValues.ValidateItemsToPrepare(Prepare)))
+        {
+            yield return error;
+        }
     }
 
-    public RescheduleMeeting ToCommand() => new(Start!.Value, Duration, Place?.Trim(), NotBefore, NotAfter);
+    public RescheduleMeeting ToCommand() =>
+        new(Start!.Value, Duration, Place?.Trim(), NotBefore, NotAfter, Name?.Trim(), Prepare?.ToImmutableArray());
 }

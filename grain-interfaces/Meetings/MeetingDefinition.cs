@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>The definition of a meeting. Only its times and its place can change after it is created.</summary>
+/// <summary>The definition of a meeting. Only its name, times and plan can change after it is created.</summary>
 /// <param name="Slug">The name of the BigBlueButton server or pool, as it appears in the URL.</param>
 /// <param name="IdempotentId">
 /// The idempotency key that the API client chose. Together with the slug, it identifies the meeting.

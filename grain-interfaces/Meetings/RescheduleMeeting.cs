@@ -5,11 +5,15 @@ namespace Actors.Meetings;
 /// <param name="Place">The new place, an empty string to remove it, or null to keep the current one.</param>
 /// <param name="NotBefore">The new opening time, or null to shift the current one along with the start.</param>
 /// <param name="NotAfter">The new closing time, or null to shift the current one along with the start.</param>
+/// <param name="Name">The new subject, or null to keep the current one.</param>
+/// <param name="ItemsToPrepare">What to bring, or null to keep the current list.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.reschedule")]
 public sealed record RescheduleMeeting(
     DateTimeOffset Start,
     int? DurationMinutes = null,
     string? Place = null,
     DateTimeOffset? NotBefore = null,
-    DateTimeOffset? NotAfter = null
+    DateTimeOffset? NotAfter = null,
+    string? Name = null,
+    ImmutableArray<string>? ItemsToPrepare = null
 );

@@ -171,7 +171,10 @@ internal static class PasserelleMeetingEndpoints
     )
     {
         var body = await TemplateBodies.BindAsync<RescheduleRequest>(http, RescheduleRequest.MaxBytes);
-        var meeting = await meetings.RescheduleAsync(caller, MeetingReference.Parse(slug, guid), body);
+
+        // This route ignores other members, and workflows send some, such as the name of their form.
+        var move = body with { Name = null, Prepare = null };
+        var meeting = await meetings.RescheduleAsync(caller, MeetingReference.Parse(slug, guid), move);
         var includeSecrets = caller.HasScope(MeetingScopes.Read);
         return BbbEnvelope.Success(PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets));
     }

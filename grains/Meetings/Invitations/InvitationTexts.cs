@@ -60,8 +60,12 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         return invitation.IsCancelled ? lines : $"{lines}<p>{button}</p>{notice}";
     }
 
-    internal string GetCalendarDescription(Invitation invitation) =>
-        $"{LinkLabel} {invitation.Url}\n{GetDoNotShareWarning(invitation)}";
+    internal string GetCalendarDescription(Invitation invitation)
+    {
+        var plan = MeetingPlan.Parse(invitation.Content.Metadata, zone);
+        var link = $"{LinkLabel} {invitation.Url}\n{GetDoNotShareWarning(invitation)}";
+        return plan.ItemsToPrepare.IsEmpty ? link : $"{link}\n{DescribeItemsToPrepare(plan)}";
+    }
 
     /// <summary>Returns the title and body of the push reminder that is sent shortly before the meeting.</summary>
     internal (string Summary, string Body) GetPushReminder(string name, DateTimeOffset start)
@@ -104,9 +108,12 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
         if (!plan.ItemsToPrepare.IsEmpty)
         {
-            yield return language.L("Please have ready: {items}", string.Join(" · ", plan.ItemsToPrepare));
+            yield return DescribeItemsToPrepare(plan);
         }
     }
+
+    private string DescribeItemsToPrepare(MeetingPlan plan) =>
+        language.L("Please have ready: {items}", string.Join(" · ", plan.ItemsToPrepare));
 
     private string GetDoNotShareWarning(Invitation invitation) =>
         invitation.Link.IsSingle

@@ -5,8 +5,6 @@ namespace Actors.Meetings;
 /// <summary>Computes how a request to reschedule a meeting changes its definition and those of its links.</summary>
 internal sealed class MeetingMove
 {
-    private const int DefaultDurationMinutes = 30;
-
     private readonly DateTimeOffset? _previousStart;
     private readonly TimeSpan _previousDuration;
 
@@ -14,24 +12,30 @@ internal sealed class MeetingMove
     {
         var plan = MeetingPlan.Parse(current.Metadata, zone);
         _previousStart = plan.Start ?? current.NotBefore;
-        _previousDuration = TimeSpan.FromMinutes(plan.DurationMinutes ?? DefaultDurationMinutes);
+        _previousDuration = TimeSpan.FromMinutes(plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // The metadata holds whole seconds. With a fraction, every repeated request would shift the other times again.
         Start = DateTimeOffset.FromUnixTimeSeconds(command.Start.ToUnixTimeSeconds());
-        End = Start.AddMinutes(command.DurationMinutes ?? plan.DurationMinutes ?? DefaultDurationMinutes);
+        End = Start.AddMinutes(command.DurationMinutes ?? plan.DurationMinutes ?? MeetingPlan.DefaultDurationMinutes);
 
         // If the opening time serves as the start, keep it so. A start in the metadata would override the different
         // times that personal links can have.
         var startsWhenItOpens = plan.Start is null && current.NotBefore is not null && command.NotBefore is null;
         Content = current with
         {
+            Name = command.Name ?? current.Name,
             Metadata = UpdateMetadata(current.Metadata, startsWhenItOpens ? null : Start, command),
             NotBefore = command.NotBefore ?? Shift(current.NotBefore, _previousStart),
             NotAfter = command.NotAfter ?? ShiftClosingTime(current.NotAfter, _previousStart),
         };
 
         var next = MeetingPlan.Parse(Content.Metadata, zone);
-        ChangesInvitation = ChangesStart || next.DurationMinutes != plan.DurationMinutes || next.Place != plan.Place;
+        ChangesInvitation =
+            ChangesStart
+            || next.DurationMinutes != plan.DurationMinutes
+            || next.Place != plan.Place
+            || Content.Name != current.Name
+            || !next.ItemsToPrepare.SequenceEqual(plan.ItemsToPrepare, StringComparer.Ordinal);
         ChangesAnything =
             ChangesInvitation || Content.NotBefore != current.NotBefore || Content.NotAfter != current.NotAfter;
     }
@@ -45,7 +49,7 @@ internal sealed class MeetingMove
 
     public bool ChangesStart => Start != _previousStart;
 
-    /// <summary>Whether the start, the duration or the place changes.</summary>
+    /// <summary>Whether anything changes that invitations show.</summary>
     public bool ChangesInvitation { get; }
 
     public bool ChangesAnything { get; }
@@ -98,6 +102,11 @@ internal sealed class MeetingMove
         else if (command.Place is not null)
         {
             metadata["place"] = command.Place;
+        }
+
+        if (command.ItemsToPrepare is { } items)
+        {
+            metadata["prepare"] = JsonSerializer.SerializeToNode(items);
         }
 
         return metadata.ToJsonString();

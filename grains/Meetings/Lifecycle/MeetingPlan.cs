@@ -16,7 +16,9 @@ public sealed record MeetingPlan(
     /// <summary>The last year in which a meeting can start. Later times, such as 9999-12-31, stand for "never".</summary>
     public const int MaxYear = 2999;
 
-    private const int MaxItemsToPrepare = 50;
+    public const int MaxItemsToPrepare = 50;
+
+    internal const int DefaultDurationMinutes = 30;
 
     /// <summary>Parses a meeting's metadata JSON. Malformed values are treated as missing.</summary>
     public static MeetingPlan Parse(string metadata, TimeZoneInfo zone)
@@ -61,6 +63,15 @@ public sealed record MeetingPlan(
             }
         }
     }
+
+    /// <summary>
+    /// Returns whether the meeting has begun or its time has passed, so that a cancellation would come too late. A
+    /// trial of the conference before the start does not count.
+    /// </summary>
+    public bool HasBegun(DateTimeOffset? lastTimeRunning, DateTimeOffset now) =>
+        Start is { } start
+            ? lastTimeRunning >= start || now > start.AddMinutes(DurationMinutes ?? DefaultDurationMinutes)
+            : lastTimeRunning is not null;
 
     private static DateTimeOffset? ReadStart(JsonElement metadata, TimeZoneInfo zone) =>
         metadata.TryGetProperty("start", out var value)

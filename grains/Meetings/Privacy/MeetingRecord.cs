@@ -50,6 +50,7 @@ internal sealed record MeetingRecord(
         var parameters = content.CreateParameters.Concat(content.UserParameters).Concat(content.AgentParameters);
         string?[] texts =
         [
+            meeting.Original?.Name,
             content.Name,
             content.IdempotentId,
             content.UserFullName,

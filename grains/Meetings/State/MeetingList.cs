@@ -5,7 +5,7 @@ public sealed class MeetingList(Tables tables)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
 
-    /// <summary>Inserts a meeting. In an existing row, only the start and the closing are updated.</summary>
+    /// <summary>Inserts a meeting. In an existing row, only the name, the start and the closing are updated.</summary>
     internal async Task SaveAsync(
         Guid id,
         StoredMeeting meeting,
@@ -31,9 +31,10 @@ public sealed class MeetingList(Tables tables)
             VALUES (@id, @Slug, @Name, @searchKey, @Created, @starts, @closed, @IsCancelled)
             ON CONFLICT (id) DO UPDATE
             SET closed = coalesce(meeting.closed, excluded.closed), starts = excluded.starts,
-                cancelled = (meeting.cancelled OR excluded.cancelled)
+                cancelled = (meeting.cancelled OR excluded.cancelled),
+                name = excluded.name, search_key = excluded.search_key
             WHERE (meeting.closed IS NULL AND excluded.closed IS NOT NULL)
-               OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1)
+               OR coalesce(meeting.starts, -1) <> coalesce(excluded.starts, -1) OR meeting.name <> excluded.name
             """,
             row,
             cancellationToken

@@ -51,9 +51,9 @@ public sealed class MeetingConsoleTests
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("No participants");
         Assert.Empty(bbb.Conferences);
-        await desk.ClickAsync("Close meeting");
+        await desk.ClickAsync("Cancel meeting");
         await desk.SubmitDialogAsync();
-        await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Closed");
+        await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Cancelled");
         Assert.Equal("CANCEL", (string?)(await smtp.WaitForNextMailAsync())["appointments"]![0]!["method"]);
 
         await desk.ClickAsync("All meetings");

@@ -27,10 +27,19 @@ public sealed class AppointmentTests(MeetingApi api)
         var link = (await api.PostAsync($"{meeting["url"]}links", linkBody))!;
         var soon = TimeProvider.System.GetUtcNow().AddMinutes(2);
 
-        await api.PostAsync($"{meeting["url"]}reschedule", new { start = Times.Format(soon), duration = "45" });
+        await api.PostAsync(
+            $"{meeting["url"]}reschedule",
+            new
+            {
+                start = Times.Format(soon),
+                duration = "45",
+                name = "A form",
+            }
+        );
 
         var repeated = await api.CreateMeetingAsync(body);
         var repeatedLink = (await api.PostAsync($"{meeting["url"]}links", linkBody))!;
+        Assert.Equal("RDV", (string?)repeated["name"]);
         Assert.Equal(Times.Format(soon), (string?)repeated["metadata"]!["start"]);
         Assert.Equal(Times.Format(soon.AddHours(2)), (string?)repeated["not_after"]);
         Assert.Equal(Times.Format(soon.AddMinutes(-5)), (string?)repeatedLink["not_before"]);

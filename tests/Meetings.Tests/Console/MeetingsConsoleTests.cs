@@ -44,7 +44,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.FillAsync("Subject", "P ");
         await page.SubmitExpectingErrorAsync("at least 2 characters");
         await page.FillAsync("Subject", "Permit interview");
-        await page.FillAsync("Start", "2099-05-06T10:00");
+        await page.FillAsync("Start", "2020-05-06T10:00");
         await page.FillAsync("What to bring", "Passport\nContract");
         await page.SubmitAsync();
         Assert.Equal("Passport, Contract", page.GetDefinitionValue("What to bring"));
@@ -62,11 +62,12 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Omar Haddad", "Revoked");
         Assert.False(page.ShowsText("/join/link/"));
 
+        Assert.False(page.ShowsText("Cancel meeting"));
         await page.ClickAndConfirmAsync("Close meeting", "Close this meeting?");
         await page.ClickAsync("All meetings");
-        page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Closed");
+        page.ShouldHaveRow("Permit interview", "6 May 2020 10:00", "Closed");
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
-        Assert.Equal(new DateTimeOffset(2099, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
+        Assert.Equal(new DateTimeOffset(2020, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
         Assert.NotNull(meeting["closed"]);
     }
 
@@ -75,7 +76,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     {
         await using var page = await host.OpenPageAsync("/console/meetings");
         await page.ClickAsync("New meeting");
-        await page.FillAsync("Subject", "Housing advice");
+        await page.FillAsync("Subject", "Huosing");
         await page.SetCheckboxAsync("Allow recording");
         await page.SubmitAsync();
         Assert.Equal("Yes", page.GetDefinitionValue("Wait for the host"));
@@ -83,12 +84,15 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Invite participants");
         await page.FillAsync("Participants", "Omar Haddad");
         await page.SubmitAsync();
-        await page.ClickAsync("Reschedule");
+        await page.ClickAsync("Edit or reschedule");
         page.ShouldShow("inform them yourself: Omar Haddad.");
         await page.FillAsync("Start", "2001-05-07T11:00");
         await page.SubmitExpectingErrorAsync("The meeting would already be over.");
         await page.FillAsync("Start", "2099-05-07T11:00");
+        await page.FillAsync("Subject", "Housing advice");
+        await page.FillAsync("What to bring", "Lease\nPayslip");
         await page.SubmitAsync();
+        Assert.Equal("Lease, Payslip", page.GetDefinitionValue("What to bring"));
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=housing"));
         Assert.Equal(new DateTimeOffset(2099, 5, 7, 9, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
 
@@ -96,6 +100,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         conference.UserIds["Ada"] = "w_1";
         conference.Participants.Enqueue(("Ada", "MODERATOR"));
         await page.RefreshUntilAsync(() => page.ShowsText("Present now"));
+        Assert.False(page.ShowsText("Close meeting"));
         await page.ClickAndConfirmAsync("Cancel meeting", "inform them yourself: Omar Haddad.");
         Assert.Equal("Cancelled", page.GetDefinitionValue("Status"));
 
@@ -132,7 +137,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/meetings/servers");
         await page.ClickAsync("Add server");
         await page.FillAsync("Name", "bbb-2");
-        await page.FillAsync("Address", Bbb.Address.AbsoluteUri);
+        await page.FillAsync("Address", $"{Bbb.Address}api/");
         await page.FillAsync("Secret", "a typo");
         await page.FillAsync("Pool", "without-meetings");
         await page.SubmitAsync();

@@ -5,6 +5,18 @@ public sealed class MeetingMoveTests
     private static readonly DateTimeOffset s_start = new(2026, 11, 23, 10, 0, 0, TimeSpan.Zero);
     private static readonly DateTimeOffset s_nextDay = s_start.AddDays(1);
 
+    [Theory]
+    [InlineData("Passport", false)]
+    [InlineData("Lease", true)]
+    public void Move_WithWhatToBring_ChangesTheInvitationIfTheListDiffers(string item, bool expected)
+    {
+        const string Metadata = """{"start":"2026-11-23T10:00:00Z","prepare":["Passport"]}""";
+
+        var move = Move(Metadata, new(s_start, ItemsToPrepare: [item]));
+
+        Assert.Equal(expected, move.ChangesInvitation);
+    }
+
     [Fact]
     public void Move_ToTheSameInstantInAnotherForm_ChangesNothing()
     {

@@ -39,6 +39,12 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Equal((id, 2099), (listed.Id, listed.Start!.Value.Year));
         Assert.Empty(await list.ListOldAsync(now, now.AddDays(-1), after: 0, Cancellation));
         Assert.Single(await list.ListOldAsync(now, now, after: 0, Cancellation));
+        var renamed = meeting with { Content = content with { Name = "Cadastre" } };
+        await list.SaveAsync(id, renamed, TimeZoneInfo.Utc, Cancellation);
+        Assert.Equal(
+            "Cadastre",
+            Assert.Single((await list.ListAsync(new("cadastre"), [id], now, Cancellation)).Items).Name
+        );
         var moved = meeting with { Content = content with { Metadata = """{"start":"2098-01-07T09:00:00Z"}""" } };
         await list.SaveAsync(id, moved, TimeZoneInfo.Utc, Cancellation);
         Assert.Equal(2098, (await list.FindAsync(listed.Number, Cancellation))!.Start!.Value.Year);
