@@ -31,7 +31,7 @@ if (builder.AddSettings(ApiModules.All) is { Count: > 0 } problems)
     return Exit.WithMessage(Exit.InvalidUsage, problems);
 }
 
-builder.AddLogs(arguments.Command == Commands.Demo ? LogLevel.Warning : LogLevel.Information);
+builder.AddLogs();
 builder.AddActors(ApiModules.All, arguments.StartsServer());
 
 return await CommandRunner.RunAsync(arguments, builder, app =>

@@ -47,28 +47,9 @@ internal static class CommandRunner
             }
 
             DataFolder.EnsureWritable(data);
-            if (
-                arguments.Command == Commands.Demo
-                && await RunningServerFile.TryConnectAsync(data, CancellationToken.None) is { } running
-            )
-            {
-                using (running)
-                {
-                    await DemoCommand.RunAsync(running, data, TimeProvider.System, CancellationToken.None);
-                    return Exit.Success;
-                }
-            }
-
             await using var app = builder.Build();
             pipeline(app);
             await StartAsync(app);
-            if (arguments.Command == Commands.Demo)
-            {
-                using var started = await RunningServerFile.TryConnectAsync(data, CancellationToken.None)
-                    ?? throw new InvalidOperationException("The server started but does not respond.");
-                await DemoCommand.RunAsync(started, data, TimeProvider.System, CancellationToken.None);
-            }
-
             await app.WaitForShutdownAsync();
 
             // The exit code is nonzero if the host stopped because of a failure that a restart may fix.

@@ -46,10 +46,6 @@ internal static class Commands
         Recursive = true,
     };
 
-    public static readonly Command Demo = new(
-        "demo",
-        "Create a demo campaign and print its links. Starts the server if it is not running."
-    );
     public static readonly Command TokenCreate = new("create", "Create and print a token.")
     {
         NameOption,
@@ -67,8 +63,7 @@ internal static class Commands
 
     public static RootCommand Root { get; } = Create();
 
-    public static bool StartsServer(this ParsedCommandLine arguments) =>
-        arguments.Command == Root || arguments.Command == Demo;
+    public static bool StartsServer(this ParsedCommandLine arguments) => arguments.Command == Root;
 
     private static RootCommand Create()
     {
@@ -85,7 +80,6 @@ internal static class Commands
             """
         )
         {
-            Demo,
             new Command("token", "Manage the tokens of API clients and staff: token create, token list, token revoke.")
             {
                 TokenCreate,

@@ -1,5 +1,3 @@
-using Actors.Api.Demo;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>Lets staff list, test, add, change and remove BigBlueButton servers.</summary>
@@ -11,7 +9,6 @@ internal sealed class BbbServerService(
     BbbServerChecker check,
     RecordingDeletionQueue recordingDeletions,
     MeetingOptions settings,
-    DemoSwitch demo,
     TokenService tokens,
     AuditTrail audit
 )
@@ -48,9 +45,7 @@ internal sealed class BbbServerService(
     {
         caller.EnsureScope(MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
-        var listed = await Task.WhenAll(
-            known.All.Where(server => IsVisible(server.Value)).Select(server => DescribeAsync(known, server.Key))
-        );
+        var listed = await Task.WhenAll(known.All.Select(server => DescribeAsync(known, server.Key)));
         return listed
             .OrderBy(server => server.Name, StringComparer.Ordinal)
             .Page(query, server => $"{server.Name} {server.Url}");
@@ -60,7 +55,7 @@ internal sealed class BbbServerService(
     {
         caller.EnsureScope(MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
-        if (!known.All.TryGetValue(name, out var server) || !IsVisible(server))
+        if (!known.All.ContainsKey(name))
         {
             throw new ProblemException(Problem.NotFound);
         }
@@ -148,7 +143,7 @@ internal sealed class BbbServerService(
         audit.DoAsync(caller, MeetingScopes.Manage, name, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
-            if (serverSet.All.GetValueOrDefault(name) is not { Url: not null } server)
+            if (serverSet.All.GetValueOrDefault(name) is not { } server)
             {
                 throw new ProblemException(Problem.NotFound);
             }
@@ -183,15 +178,12 @@ internal sealed class BbbServerService(
         return body.KeepPreviousSecret is false ? null : current.PreviousSecret;
     }
 
-    /// <summary>The simulated server, which has no URL, is hidden while the demo is off.</summary>
-    private bool IsVisible(BbbServerOptions server) => server.Url is not null || demo.IsEnabled(settings.Demo);
-
     private async Task<ListedServer> DescribeAsync(BbbServerSet known, string name)
     {
         var server = known.All[name];
         return new(
             name,
-            server.Url?.GetComponents(UriComponents.SchemeAndServer | UriComponents.Path, UriFormat.UriEscaped),
+            server.Url!.GetComponents(UriComponents.SchemeAndServer | UriComponents.Path, UriFormat.UriEscaped),
             known.GetSlugs(name),
             server.Algorithm,
             server.Weight,
@@ -222,8 +214,7 @@ internal sealed class BbbServerService(
             );
         }
 
-        // A real server cannot be pooled with the simulated demo server.
-        if (pool is not null && settings.Servers.GetValueOrDefault(pool) is { Url: null })
+        if (SampleIds.IsSample(server.Name) || SampleIds.IsSample(pool))
         {
             throw new ProblemException(s_nameTaken);
         }

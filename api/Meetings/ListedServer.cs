@@ -1,13 +1,13 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>A BigBlueButton server and its last known status.</summary>
-/// <param name="Url">The server's URL, or null for the simulated demo server.</param>
+/// <param name="Url">The server's URL.</param>
 /// <param name="Slugs">The pools that contain the server, or its own name if it is in no pool.</param>
 /// <param name="FromSettings">Whether the server is defined in the settings, which makes it read-only.</param>
 /// <param name="HasPreviousSecret">Whether the previous secret is tried too, during a rotation.</param>
 public sealed record ListedServer(
     string Name,
-    string? Url,
+    string Url,
     IReadOnlyList<string> Slugs,
     BbbAlgorithm Algorithm,
     double Weight,

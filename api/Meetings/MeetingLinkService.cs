@@ -18,12 +18,21 @@ internal sealed class MeetingLinkService(
         Caller caller,
         MeetingReference reference,
         CreateLinkRequest link
-    ) => ChangeAsync(caller, reference, link.Id, meeting =>
+    ) => ChangeAsync(caller, reference, link.Id, async meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
             var defaultLanguage = organisations.Current.DefaultLanguage;
             var content = link.ToDefinition(Languages.Choose([defaultLanguage.Code], InvitationTexts.LanguageArea));
-            return meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
+            var reachesPerson = content.Email is not null || content.User is not null;
+            if (reachesPerson && SampleIds.IsSample((await meeting.GetAsync())?.Content.Slug))
+            {
+                throw ProblemException.ForField(
+                    content.Email is null ? "user" : "email",
+                    Translatable("The sample meeting sends no invitations. Create a meeting of your own.")
+                );
+            }
+
+            return await meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
         });
 
     /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>

@@ -1,5 +1,3 @@
-using Actors.Api.Demo;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations that create, move and end meetings.</summary>
@@ -7,8 +5,6 @@ internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerProvider servers,
-    MeetingOptions settings,
-    DemoSwitch demo,
     AuditTrail audit
 )
 {
@@ -20,8 +16,7 @@ internal sealed class MeetingService(
     ) => audit.DoAsync(caller, MeetingScopes.Write, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
-            var isSimulated = serverSet.All.GetValueOrDefault(content.Slug) is { Url: null };
-            if (serverSet.GetServerNames(content.Slug).Count == 0 || (isSimulated && !demo.IsEnabled(settings.Demo)))
+            if (serverSet.GetServerNames(content.Slug).Count == 0 || SampleIds.IsSample(content.Slug))
             {
                 throw new ProblemException(MeetingProblems.UnknownServer);
             }

@@ -1,3 +1,5 @@
+using Actors.Api.Samples;
+
 namespace Actors.Api.Meetings;
 
 /// <summary>Lists and monitors meetings for staff.</summary>
@@ -9,6 +11,7 @@ internal sealed class MeetingStaffService(
     IGrainFactory grains,
     BbbServerProvider servers,
     MeetingList list,
+    SampleSetStore samples,
     PublicOptions organisation,
     AuditTrail audit,
     MeetingService meetings,
@@ -30,6 +33,11 @@ internal sealed class MeetingStaffService(
         await audit.AddAccessAsync(caller);
         var zone = organisation.Zone;
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
+        if (await samples.FindAsync(cancellationToken) is { } set)
+        {
+            names = names.Append(MeetingsSample.GetSlug(set));
+        }
+
         var conferences = await Task.WhenAll(
             names.Select(name => grains.GetBbbServerGrain(name).GetRunningConferencesAsync())
         );

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Actors.Api.Demo;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Meetings;
 using Microsoft.AspNetCore.OpenApi;
@@ -17,8 +17,6 @@ public sealed class MeetingsApiModule : IApiModule
 
     public IEnumerable<Command> Commands => [new CheckStatusCommand()];
 
-    public IModuleDemo Demo { get; } = new MeetingsDemo();
-
     public IReadOnlyList<SettingTopic> SettingTopics => MeetingsSettingTexts.Topics;
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => MeetingsAuditPhrases.All;
@@ -26,6 +24,7 @@ public sealed class MeetingsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.AddSingleton<IModuleSample, MeetingsSample>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer(new MeetingSchemaTransformer()));
         services
             .AddSingleton(new ApiTopic("meetings"))
@@ -60,6 +59,7 @@ public sealed class MeetingsApiModule : IApiModule
         routes.MapMeetings();
         routes.MapBbbServers();
         routes.MapLobby();
+        routes.MapSampleRoom();
 
         var protocol = routes
             .MapGroup(Prefix + "/{slug}/meeting")

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Actors.Api.Demo;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Notifications;
 
@@ -14,8 +14,6 @@ public sealed class NotificationsApiModule : IApiModule
 
     public IEnumerable<Command> Commands => [new VapidCommand()];
 
-    public IModuleDemo Demo { get; } = new NotificationsDemo();
-
     public IReadOnlyList<SettingTopic> SettingTopics => NotificationsSettingTexts.Topics;
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => NotificationsAuditPhrases.All;
@@ -23,6 +21,7 @@ public sealed class NotificationsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.AddSingleton<IModuleSample, NotificationsSample>();
         services.AddSingleton<UserTokenKeys>();
         services.AddSingleton<UserTokens>();
         services.AddSingleton<NotificationService>();
@@ -50,6 +49,7 @@ public sealed class NotificationsApiModule : IApiModule
         routes.MapPushServices();
         routes.MapPushHistory();
         app.MapPushTest();
+        app.MapSampleDevice();
         app.MapPage("/notifications", "notifications.html");
         // The hub rejects device tokens, because devices receive their notifications through Web Push.
         app.MapLimitedHub<NotificationsHub>("/hubs/notifications").WithMetadata(new RequiresUser());

@@ -1,4 +1,4 @@
-using Actors.Api.Demo;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Permits;
 
@@ -11,8 +11,6 @@ public sealed class PermitsApiModule : IApiModule
 
     public ModuleAccess Access => PermitScopes.Access;
 
-    public IModuleDemo Demo { get; } = new PermitsDemo();
-
     public IReadOnlyList<SettingTopic> SettingTopics => PermitsSettingTexts.Topics;
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => PermitsAuditPhrases.All;
@@ -20,6 +18,7 @@ public sealed class PermitsApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.AddSingleton<IModuleSample, PermitsSample>();
         services.AddSingleton<PermitService>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();

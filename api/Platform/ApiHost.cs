@@ -1,7 +1,7 @@
-using Actors.Api.Demo;
 using Actors.Api.Https;
 using Actors.Api.Operations;
 using Actors.Api.Privacy;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole;
 using Actors.Api.Webhooks;
 using Actors.Silo.Hosting;
@@ -39,7 +39,7 @@ public static class ApiHost
 
         builder.Services.AddWebhooksServices();
         builder.Services.AddPrivacyServices();
-        builder.Services.AddDemo(modules, isServing);
+        builder.Services.AddSampleData();
         builder.Services.AddApiDocs();
         builder.Services.AddSingleton<EndpointLoader>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<EndpointLoader>());
@@ -64,7 +64,6 @@ public static class ApiHost
         app.UseResponseCompression();
         app.UsePages();
         app.UseDocsPage();
-        app.UseDemo(modules);
         app.UseHeadAsGet();
         app.UseRouting();
         app.UseConfiguredCors();
@@ -114,7 +113,7 @@ public static class ApiHost
 
         app.MapWebhooksEndpoints();
         app.MapPrivacyEndpoints();
-        app.MapDemo(modules);
+        app.MapSampleData();
         app.MapApiDocs();
     }
 }

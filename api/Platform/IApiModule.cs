@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Actors.Api.Demo;
 using Actors.Api.StaffConsole.Administration;
 
 namespace Actors.Api;
@@ -19,9 +18,6 @@ public interface IApiModule
     /// <summary>The commands that the module adds to the command line.</summary>
     /// <remarks>Each is a <see cref="Cli.ServiceCommand"/> or a <see cref="Cli.StandaloneCommand"/>.</remarks>
     IEnumerable<Command> Commands => [];
-
-    /// <summary>The module's part of the <c>demo</c> command, or null.</summary>
-    IModuleDemo? Demo => null;
 
     /// <summary>The labels of the module's settings. The configuration page shows only settings that have one.</summary>
     IReadOnlyList<SettingTopic> SettingTopics => [];

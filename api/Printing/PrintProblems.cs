@@ -144,6 +144,11 @@ internal static class PrintProblems
         503,
         Translatable("The terminal's queue is full. Try again later.")
     );
+    public static readonly Problem SampleMismatch = Create(
+        "sample_mismatch",
+        403,
+        Translatable("Nothing was printed. Sample files need the sample terminal, and other files need a real one.")
+    );
     public static readonly Problem NoSheetsLeft = Create(
         "quota_exceeded",
         403,

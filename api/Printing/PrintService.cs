@@ -36,6 +36,11 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
             return PrintProblems.CreateFilesNotFoundResult(missing);
         }
 
+        if (files.Any(file => !PrintingSample.MayPrint(terminal, file!)))
+        {
+            return new(PrintProblems.SampleMismatch);
+        }
+
         if (files.Any(file => !file!.IsUploaded))
         {
             return new(PrintProblems.FileNotUploaded);

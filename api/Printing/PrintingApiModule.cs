@@ -1,4 +1,4 @@
-using Actors.Api.Demo;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Printing;
 using Actors.Api.Tallying;
@@ -14,8 +14,6 @@ public sealed class PrintingApiModule : IApiModule
 
     public ModuleAccess Access => PrintScopes.Access;
 
-    public IModuleDemo Demo { get; } = new PrintingDemo();
-
     public IReadOnlyList<SettingTopic> SettingTopics => PrintingSettingTexts.Topics;
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => PrintingAuditPhrases.All;
@@ -25,6 +23,7 @@ public sealed class PrintingApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.AddSingleton<IModuleSample, PrintingSample>();
         foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
             services.AddSingleton(new ErrorFormatPath(path, PrintApiErrorFormat.Instance));

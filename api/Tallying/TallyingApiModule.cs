@@ -1,5 +1,5 @@
-using Actors.Api.Demo;
 using Actors.Api.Pdf;
+using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Tallying;
 using Microsoft.AspNetCore.OpenApi;
@@ -14,8 +14,6 @@ public sealed class TallyingApiModule : IApiModule
 
     public ModuleAccess Access => TallyScopes.Access;
 
-    public IModuleDemo Demo { get; } = new TallyingDemo();
-
     public IReadOnlyList<SettingTopic> SettingTopics => TallyingSettingTexts.Topics;
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => TallyingAuditPhrases.All;
@@ -25,6 +23,7 @@ public sealed class TallyingApiModule : IApiModule
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();
+        services.AddSingleton<IModuleSample, TallyingSample>();
         services.AddSingleton(new ErrorFormatPath("/pointage", Envelope.Instance));
         services.AddSingleton(new ErrorFormatPath("/qrcode", Envelope.Instance));
         services.TryAddSingleton<CertificateSecrets>();

@@ -16,4 +16,7 @@ public static class MeetingsGrainKeys
     /// <summary>Gets a BigBlueButton server by its configured name.</summary>
     public static IBbbServerGrain GetBbbServerGrain(this IGrainFactory grains, string name) =>
         grains.GetGrainCached<IBbbServerGrain>("bbb-server:" + name);
+
+    public static ISampleRoomGrain GetSampleRoomGrain(this IGrainFactory grains, string slug) =>
+        grains.GetGrainCached<ISampleRoomGrain>("sample-room:" + slug);
 }

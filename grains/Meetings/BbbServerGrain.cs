@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <inheritdoc cref="IBbbServerGrain"/>
 internal sealed partial class BbbServerGrain(
-    IBbbApi bbb,
+    BbbApiProvider bbb,
     BbbServerProvider servers,
     MeetingInstruments instruments,
     IOptions<MeetingOptions> options,
@@ -164,8 +164,8 @@ internal sealed partial class BbbServerGrain(
         try
         {
             // A server that has been removed is treated as having no conferences.
-            meetings = (await servers.ReadOrUseCacheAsync()).All.ContainsKey(Name)
-                ? await bbb.GetMeetingsAsync(Name, CancellationToken.None)
+            meetings = await servers.ExistsAsync(Name)
+                ? await bbb.For(Name).GetMeetingsAsync(Name, CancellationToken.None)
                 : [];
             instruments.Polls.Increment("Done");
         }

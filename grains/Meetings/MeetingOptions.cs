@@ -57,12 +57,6 @@ public sealed partial class MeetingOptions : ISettings
     public TimeSpan RemindBefore { get; set; } = TimeSpan.FromMinutes(15);
 
     /// <summary>
-    /// Whether to provide a simulated BigBlueButton server named demo, if no BigBlueButton server is configured.
-    /// Default: enabled in single-process mode after <c>api demo</c> has run.
-    /// </summary>
-    public bool? Demo { get; set; }
-
-    /// <summary>
     /// Returns the server names that a slug stands for: all servers of a pool, or a single server. Returns an empty
     /// list if the slug is unknown.
     /// </summary>

@@ -17,7 +17,7 @@ public sealed class MeetingsGrainModule : IGrainModule
         settings
             .Add<MeetingOptions>()
             .AddAlternativeName("Public:TimeZone", "Bbb:TimeZone")
-            .AddRemovedSettings("Bbb:IdlePollInterval", "Bbb:Patience");
+            .AddRemovedSettings("Bbb:Demo", "Bbb:IdlePollInterval", "Bbb:Patience");
 
     public void AddSiloServices(IServiceCollection services)
     {
@@ -35,6 +35,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddScoped<MeetingLifecycle>()
             .AddScoped<MeetingAdmission>()
             .AddScoped<PersonalLinks>()
+            .AddScoped<BbbApiProvider>()
             .AddScoped<BbbServerSelector>()
             .AddScoped<ConferenceManager>()
             .AddScoped<ConferenceTracker>()
@@ -60,7 +61,7 @@ public sealed class MeetingsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
-            .AddSingleton(new MaskedPrefixes("/join/agent/", "/join/user/", "/join/link/", "/ended/", "/bbb/room/"))
+            .AddSingleton(new MaskedPrefixes("/join/agent/", "/join/user/", "/join/link/", "/ended/", "/sample/room/"))
             // The ID of a link that staff create in the console is the guest's email address.
             .AddSingleton(new MaskedPrefixes("/links/"))
             .AddSingleton(new WebhookEventType(MeetingEndedWebhooks.EventType, Translatable("Meeting ended")))

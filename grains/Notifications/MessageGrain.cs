@@ -159,7 +159,7 @@ internal sealed partial class MessageGrain(
             var created = message.Due > message.Created ? message.Due : message.Created;
             var queues = new HashSet<string>(StringComparer.Ordinal);
             await FanOut.RunAndCountAsync(
-                users.RemoveAll(user => user == UserDataStore.ErasedRecipient),
+                users.RemoveAll(user => user == UserDataStore.ErasedRecipient || (isBulk && SampleIds.IsSample(user))),
                 FanOut.DefaultLimit,
                 async user =>
                 {

@@ -17,6 +17,7 @@ public sealed class NotificationsGrainModule : IGrainModule
         settings
             .Add<PushOptions>()
             .AddRemovedSettings(
+                "Push:Demo",
                 "Push:FanOut",
                 "Push:GiveUpAfter",
                 "Push:MaxDevices",
@@ -47,7 +48,7 @@ public sealed class NotificationsGrainModule : IGrainModule
 
     public void AddStores(IServiceCollection services) =>
         services
-            .AddSingleton(new MaskedPrefixes("/demo/device/", "user/user:", "group/group:", "message/message:"))
+            .AddSingleton(new MaskedPrefixes("/sample/device/", "user/user:", "group/group:", "message/message:"))
             .AddSingleton(new WebhookEventType(DeliveryWebhookEvents.EventType, Translatable("Message failed")))
             .AddSingleton(NotificationSecrets.UserTokenKeys)
             .AddSingleton(NotificationSecrets.VapidKey)

@@ -53,11 +53,6 @@ public sealed class PushOptions : ISettings
     public bool Http2Cleartext { get; set; }
 
     /// <summary>
-    /// Whether to offer simulated devices. Default: enabled in single-process mode after <c>api demo</c> has run.
-    /// </summary>
-    public bool? Demo { get; set; }
-
-    /// <summary>
     /// Restricts push endpoints to these hosts and their subdomains, such as <c>push.apple.com</c>. Default: any public
     /// host.
     /// </summary>

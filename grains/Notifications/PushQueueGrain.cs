@@ -45,8 +45,10 @@ internal sealed partial class PushQueueGrain(
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
 
+    private IPushSender Sender => Key.Origin == SamplePushService.Origin ? new SamplePushService() : sender;
+
     private DeliveryAttempts Attempts =>
-        field ??= new(Key, _circuitBreaker, deliveries, sender, instruments, GrainFactory, options, time, logger);
+        field ??= new(Key, _circuitBreaker, deliveries, Sender, instruments, GrainFactory, options, time, logger);
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {

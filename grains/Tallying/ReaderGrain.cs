@@ -70,7 +70,7 @@ internal sealed partial class ReaderGrain(
         reader = reader with
         {
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader, reader.Direction, now),
-            CreatedAt = _reader is null ? now : _reader.CreatedAt,
+            CreatedAt = _reader is null ? ReaderRules.GetCreationTime(reader, now) : _reader.CreatedAt,
             Zone = reader.Zone ?? _reader?.Zone,
             Supervisor = reader.Supervisor ?? _reader?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,

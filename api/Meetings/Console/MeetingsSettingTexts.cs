@@ -54,11 +54,6 @@ internal static class MeetingsSettingTexts
                     Translatable("Reminder before a meeting"),
                     Translatable("How early participants with a personal link are notified.")
                 ),
-                new(
-                    "Bbb:Demo",
-                    Translatable("Simulated server for demos"),
-                    Translatable("By default, it exists until you configure a real server.")
-                ),
                 new("Bbb:Timeout", Translatable("Wait for a BigBlueButton server"), SettingExplanations.Tuning),
                 new("Bbb:PollInterval", Translatable("Check a busy server every"), SettingExplanations.Tuning),
                 new(

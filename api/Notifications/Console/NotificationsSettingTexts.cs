@@ -39,11 +39,6 @@ internal static class NotificationsSettingTexts
                     Translatable("If it changes, every user must turn notifications on again.")
                 ),
                 new(
-                    "Push:Demo",
-                    Translatable("Simulated devices for demos"),
-                    Translatable("Lets you try notifications without a real phone.")
-                ),
-                new(
                     "Push:AllowPrivateEndpoints",
                     Translatable("Allow push services on a private network"),
                     Translatable("For tests only.")

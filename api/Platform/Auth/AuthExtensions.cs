@@ -14,7 +14,6 @@ public static class AuthExtensions
             services.AddSingleton(new RoleDescription(role.Name, role.Description));
         }
 
-        services.AddSingleton<LocalAdminToken>();
         services.AddSingleton<CampaignLimitValidator>();
         services.AddSingleton<RoleAssignmentValidator>();
         services.AddSingleton<TokenService>();

@@ -10,9 +10,6 @@ public static class ConsoleSlots
     /// <summary>Buttons beside the home page's title.</summary>
     public const string HomeActions = nameof(HomeActions);
 
-    /// <summary>Notes above the home page's columns.</summary>
-    public const string HomeNotes = nameof(HomeNotes);
-
     /// <summary>The top of the home page's main column.</summary>
     public const string HomeTop = nameof(HomeTop);
 

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using Actors.Api.Cli;
 using Actors.Api.Https;
 using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Http.Features;
@@ -88,7 +87,6 @@ public static partial class HttpPipeline
                 time
             );
         });
-        services.AddSingleton<RunningServerFile>();
         services.AddHostedService<StartupAnnouncer>();
     }
 

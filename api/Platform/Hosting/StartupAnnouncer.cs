@@ -1,4 +1,3 @@
-using Actors.Api.Cli;
 using Actors.Api.Https;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -7,14 +6,12 @@ using QRCoder;
 namespace Actors.Api.Hosting;
 
 /// <summary>
-/// Prints the API's addresses once it is listening and, with <c>--https</c>, how phones can trust its certificate. Also
-/// writes server.json, through which CLI commands find this process.
+/// Prints the API's addresses once it is listening and, with <c>--https</c>, how phones can trust its certificate.
 /// </summary>
 internal sealed class StartupAnnouncer(
     IServer server,
     InitialAdminToken adminToken,
     InitialAdminLink adminLink,
-    RunningServerFile running,
     HttpsOptions https,
     PublicOptions publicOptions,
     LocalCertificate certificate
@@ -30,7 +27,6 @@ internal sealed class StartupAnnouncer(
         var bindings = Array.ConvertAll(addresses, BindingAddress.Parse);
         var adminMessage = await adminToken.EnsureExistsAsync(cancellationToken);
         var linkMessage = await adminLink.CreateIfNeededAsync(GetPublicUrl(bindings), cancellationToken);
-        running.Write(addresses, GetPublicUrl(bindings));
         var lines = bindings.Zip(addresses, DescribeAddress).ToList();
         if (bindings.Length > 0)
         {
@@ -58,11 +54,7 @@ internal sealed class StartupAnnouncer(
 
     public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken)
-    {
-        running.Delete();
-        return Task.CompletedTask;
-    }
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

@@ -90,6 +90,14 @@ internal sealed class BadgePrinterService(
                     );
                 }
 
+                if (SampleIds.IsSample(slug) != SampleIds.IsSample(request.TerminalId))
+                {
+                    throw ProblemException.ForField(
+                        "terminalId",
+                        Translatable("The sample event and the sample terminal work only with each other.")
+                    );
+                }
+
                 var pairing = new BadgePairing(reader, slug, request.TerminalId, ParseFormat(request.Format));
                 var isNew = await pairings.FindAsync(reader, cancellationToken) is null;
                 await pairings.SaveAsync(pairing, cancellationToken);

@@ -9,6 +9,8 @@ internal sealed record PrintingToday(IReadOnlyList<TerminalResponse> Terminals) 
 {
     public bool HasActivity => Terminals.Count > 0;
 
+    public bool HasRealTerminal => Terminals.Any(terminal => !SampleIds.IsSample(terminal.Id));
+
     public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
         Terminals.SelectMany(terminal => CheckTerminal(terminal, state, formatTime));
 

@@ -138,6 +138,11 @@ internal static class FileEndpoints
     {
         var grain = grains.GetPrintFileGrain(pin);
         var terminal = TerminalNames.GetTerminalId(http.User);
+        if (terminal is not null && await grain.GetAsync() is { } found && !PrintingSample.MayPrint(terminal, found))
+        {
+            return PrintProblems.SampleMismatch.ToResult();
+        }
+
         var outcome = terminal is not null
             ? await grain.FetchForPrintingAsync(terminal)
             : new FetchByPinOutcome(IsInQuota: true, await grain.GetAsync());

@@ -28,14 +28,6 @@ internal static class CampaignEndpoints
             .WithName("createCampaign")
             .WithSummary("Creates a campaign with a slug derived from its name.")
             .ProducesProblem(StatusCodes.Status409Conflict);
-        app.MapPost("/api/sample-campaign", CreateSampleAsync)
-            .RequireScope(TallyScopes.Admin)
-            .RequireScope(TallyScopes.Write)
-            .WithTags("Campaigns")
-            .WithName("createSampleCampaign")
-            .WithSummary("Creates a campaign with made-up attendees, readers and scans.")
-            .WithDescription("Repeating the request returns the same campaign. Delete it like any other.")
-            .ProducesProblem(StatusCodes.Status409Conflict);
         var campaigns = app.MapGroup("/api/campaigns/{slug}").WithTags("Campaigns");
         campaigns
             .MapPut("", SaveAsync)
@@ -71,20 +63,6 @@ internal static class CampaignEndpoints
     {
         var campaign = await tally.CreateCampaignAsync(caller, body);
         return TypedResults.Created($"/api/campaigns/{campaign.Slug}", await ToResponseAsync(campaign, rules));
-    }
-
-    private static async Task<Created<CampaignResponse>> CreateSampleAsync(
-        HttpContext http,
-        Caller caller,
-        SampleEventService samples,
-        IGrainFactory grains,
-        EntryRulesLookup rules
-    )
-    {
-        var language = http.FindRequestedLanguage(area: "console") ?? Language.English;
-        var slug = await samples.AddSampleEventAsync(caller, language);
-        var campaign = await grains.GetCampaignOrThrowAsync(slug);
-        return TypedResults.Created($"/api/campaigns/{slug}", await ToResponseAsync(campaign, rules));
     }
 
     private static async Task<Results<Ok<CampaignResponse>, Created<CampaignResponse>>> SaveAsync(

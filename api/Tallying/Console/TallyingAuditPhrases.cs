@@ -15,8 +15,6 @@ internal static class TallyingAuditPhrases
             "SetCheckedOffline",
             "PUT /api/campaigns/*"
         ),
-        new(Translatable("Added sample data"), "AddSampleEvent", "POST /api/sample-campaign"),
-        new(Translatable("Removed sample data"), "RemoveSampleEvent"),
         new(Translatable("Moved an event"), "MoveEvent", "POST /api/campaigns/*/move"),
         new(Translatable("Previewed new dates"), "POST /api/campaigns/*/move/preview"),
         new(Translatable("Saved the sign-up settings"), "SaveSignUpSettings", "PUT /api/campaigns/*/sign-up"),

@@ -43,7 +43,6 @@ internal static class TallyingConsole
         services.AddSingleton<ICampaignChoices, CampaignChoices>();
         services.AddSingleton(new SlotContent(ConsoleSlots.GetMenuTag("campaigns"), typeof(LiveEventTag)));
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeActions, typeof(NewEventButton)));
-        services.AddSingleton(new SlotContent(ConsoleSlots.HomeNotes, typeof(SampleEventNote)));
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeTop, typeof(RunningEvents)));
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeBottom, typeof(ComingEventsCard)));
     }

@@ -8,31 +8,45 @@ namespace Actors.Api.Tallying;
 internal sealed class SampleDoors(IGrainFactory grains, TimeProvider time, ILogger<SampleDoors> logger)
     : PeriodicService(TimeSpan.FromSeconds(1), time, logger)
 {
-    /// <summary>The number of tickets that are checked in when the event is created. It triggers no speed warning.</summary>
-    private const int EarlyArrivalsPerEntrance = 45;
+    /// <summary>Latecomers continue the curve of the arrivals. More of them would dwarf it.</summary>
+    private const int SecondsPerLateArrival = 30;
 
-    private const int FirstLateArrival =
-        SampleEvent.ReservedTicketCount + (SampleEvent.EntranceCount * EarlyArrivalsPerEntrance);
+    /// <summary>The number of attendees who step out and return, so that the live page keeps moving.</summary>
+    private const int StrollerCount = 40;
 
-    private static readonly TimeSpan s_runTime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_runTime = TimeSpan.FromMinutes(1);
 
-    /// <summary>The tickets that this process has checked in. After a restart, some are refused as duplicates.</summary>
-    private readonly HashSet<Guid> _inside = [];
-    private string? _slugOfInside;
+    /// <summary>The strollers that this process has checked out.</summary>
+    private readonly HashSet<int> _outside = [];
+    private string? _slugOfOutside;
     private volatile Run? _run;
 
-    /// <summary>Starts the doors, or keeps them running for ten more minutes.</summary>
+    /// <summary>Starts the doors, or keeps them running for another minute.</summary>
     public void KeepRunning(SampleEvent sample) => _run = new Run(sample, Time.GetUtcNow() + s_runTime);
 
     public void Stop() => _run = null;
 
     public async Task AdmitEarlyArrivalsAsync(SampleEvent sample)
     {
-        for (var entrance = 0; entrance < SampleEvent.EntranceCount; entrance++)
+        var now = Time.GetUtcNow();
+        var arrivals = SampleArrivals
+            .ListTimes(now)
+            .Select(
+                (at, index) =>
+                    new ScanReport(
+                        sample.Set.DeriveUuid($"arrival {index}"),
+                        sample.GetTicket(SampleEvent.ReservedTicketCount + index),
+                        at,
+                        Answer: ScanAnswer.Admitted
+                    )
+            );
+        foreach (
+            var entrance in arrivals.Index().GroupBy(scan => scan.Index % SampleEvent.EntranceCount, scan => scan.Item)
+        )
         {
-            var first = SampleEvent.ReservedTicketCount + (entrance * EarlyArrivalsPerEntrance);
-            var tickets = Enumerable.Range(first, EarlyArrivalsPerEntrance).Select(sample.GetTicket);
-            await ScanAsync(sample.GetEntrance(entrance), TallyEventType.Seen, tickets);
+            // One batch for each reader, because a scan cannot be older than the reader's previous batch.
+            var batch = new SyncScans([.. entrance], Time.GetUtcNow(), Unsent: 0);
+            await grains.GetReaderGrain(sample.GetEntrance(entrance.Key)).SyncAsync(batch, CancellationToken.None);
         }
 
         await ScanAsync(sample.GetExit(), TallyEventType.Exit, []);
@@ -46,23 +60,34 @@ internal sealed class SampleDoors(IGrainFactory grains, TimeProvider time, ILogg
         }
 
         var sample = run.Sample;
-        if (_slugOfInside != sample.Slug)
+        if (_slugOfOutside != sample.Slug)
         {
-            _slugOfInside = sample.Slug;
-            _inside.Clear();
+            _slugOfOutside = sample.Slug;
+            _outside.Clear();
         }
 
-        var ticket = sample.GetTicket(Random.Shared.Next(FirstLateArrival, SampleEvent.TicketCount));
-        if (_inside.Add(ticket))
+        var entrance = sample.GetEntrance(Random.Shared.Next(SampleEvent.EntranceCount));
+        var stroller = SampleEvent.ReservedTicketCount + Random.Shared.Next(StrollerCount);
+        if (Random.Shared.Next(SecondsPerLateArrival) == 0)
         {
-            var entrance = sample.GetEntrance(Random.Shared.Next(SampleEvent.EntranceCount));
-            await ScanAsync(entrance, TallyEventType.Seen, [ticket]);
+            var latecomer = Random.Shared.Next(
+                SampleEvent.ReservedTicketCount + SampleArrivals.Count,
+                SampleEvent.TicketCount
+            );
+            await ScanAsync(entrance, TallyEventType.Seen, [sample.GetTicket(latecomer)]);
         }
+        else if (_outside.Remove(stroller))
+        {
+            await ScanAsync(entrance, TallyEventType.Seen, [sample.GetTicket(stroller)]);
+        }
+        else
+        {
+            _outside.Add(stroller);
+            await ScanAsync(sample.GetExit(), TallyEventType.Exit, [sample.GetTicket(stroller)]);
 
-        // The exit also uploads when it has no scan, so that it stays online.
-        var leaver = sample.GetTicket(Random.Shared.Next(FirstLateArrival, SampleEvent.TicketCount));
-        var isLeaving = _inside.Remove(leaver);
-        await ScanAsync(sample.GetExit(), TallyEventType.Exit, isLeaving ? [leaver] : []);
+            // An upload without scans keeps the entrance online.
+            await ScanAsync(entrance, TallyEventType.Seen, []);
+        }
     }
 
     private Task<SyncOutcome> ScanAsync(Guid reader, TallyEventType type, IEnumerable<Guid> tickets)

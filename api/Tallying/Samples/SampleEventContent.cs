@@ -28,16 +28,17 @@ internal sealed class SampleEventContent(
 
     public async Task CreateAsync(Caller caller, SampleEvent sample, Language language)
     {
-        var today = publicOptions
-            .Zone.ToLocalTime(time.GetUtcNow())
+        // The event is dated by its first arrival. After midnight, those would otherwise precede it.
+        var date = publicOptions
+            .Zone.ToLocalTime(time.GetUtcNow() - SampleArrivals.Duration)
             .ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         var campaign = new SaveCampaign(
             language.L("Sample conference"),
             Capacity: SampleEvent.TicketCount,
             OfflineRoster: true,
             TimeZone: publicOptions.TimeZone,
-            StartDate: today,
-            EndDate: today,
+            StartDate: date,
+            EndDate: date,
             Place: language.L("Town hall")
         );
         await tally.SaveCampaignAsync(caller, sample.Slug, campaign);

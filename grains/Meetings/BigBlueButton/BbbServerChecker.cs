@@ -15,10 +15,8 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
         CancellationToken cancellationToken
     )
     {
-        // The simulated demo server has no URL.
         var checks = servers
-            .All.Where(server => server.Value.Url is not null)
-            .OrderBy(server => server.Key, StringComparer.Ordinal)
+            .All.OrderBy(server => server.Key, StringComparer.Ordinal)
             .Select(server => RunAsync(server.Key, server.Value, cancellationToken));
         return [.. await Task.WhenAll(checks)];
     }

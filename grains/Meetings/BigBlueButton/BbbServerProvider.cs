@@ -40,4 +40,8 @@ public sealed class BbbServerProvider(BbbServerStore store, IOptions<MeetingOpti
             return CachedServers;
         }
     }
+
+    /// <summary>Returns whether a server can be called: it is configured, or it is the sample meeting's.</summary>
+    internal async Task<bool> ExistsAsync(string name) =>
+        SampleIds.IsSample(name) || (await ReadOrUseCacheAsync()).All.ContainsKey(name);
 }

@@ -6,7 +6,7 @@ internal sealed partial class ConferenceManager(
     BbbServerSelector selector,
     ConferenceTracker tracker,
     SavedMeeting saved,
-    IBbbApi bbb,
+    BbbApiProvider bbb,
     BbbServerProvider servers,
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
@@ -51,6 +51,12 @@ internal sealed partial class ConferenceManager(
             return new(MeetingStatus.Unavailable);
         }
 
+        if (SampleIds.IsSample(meeting.Content.Slug))
+        {
+            return await TryCreateConferenceAsync(meeting, server: meeting.Content.Slug)
+                ?? new(MeetingStatus.Unavailable);
+        }
+
         var started = time.GetTimestamp();
         var pool = await servers.ReadOrUseCacheAsync();
         var isRunning = tracker.Confirmed is not null && tracker.IsRunning;
@@ -93,7 +99,7 @@ internal sealed partial class ConferenceManager(
     public async Task<MeetingStatus> EndAsync(StoredMeeting meeting)
     {
         tracker.Confirmed = null;
-        if (!(await servers.ReadOrUseCacheAsync()).All.ContainsKey(meeting.Server))
+        if (!await servers.ExistsAsync(meeting.Server))
         {
             return MeetingStatus.Done;
         }
@@ -101,7 +107,7 @@ internal sealed partial class ConferenceManager(
         var password = await saved.Keys.DerivePasswordAsync(MeetingRole.Agent);
         try
         {
-            await bbb.EndAsync(meeting.Server, $"{saved.Id:D}", password, CancellationToken.None);
+            await bbb.For(meeting.Server).EndAsync(meeting.Server, $"{saved.Id:D}", password, CancellationToken.None);
         }
         catch (IOException exception)
         {
@@ -123,11 +129,12 @@ internal sealed partial class ConferenceManager(
         var endedUrl = $"{meeting.Content.GetUrl(meeting.Address, saved.Id)}ended/{endedToken}/";
         try
         {
-            var response = await bbb.CreateAsync(
-                server,
-                BbbParameterBuilder.BuildCreateParameters(saved.Id, meeting.Content, attendee, moderator, endedUrl),
-                CancellationToken.None
-            );
+            var response = await bbb.For(server)
+                .CreateAsync(
+                    server,
+                    BbbParameterBuilder.BuildCreateParameters(saved.Id, meeting.Content, attendee, moderator, endedUrl),
+                    CancellationToken.None
+                );
             if (response.Problem is { } problem)
             {
                 return new(MeetingStatus.Refused, Problem: problem);

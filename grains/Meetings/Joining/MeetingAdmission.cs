@@ -5,7 +5,7 @@ internal sealed class MeetingAdmission(
     ConferenceManager conferences,
     ConferenceTracker tracker,
     SavedMeeting saved,
-    IBbbApi bbb,
+    BbbApiProvider bbb,
     MeetingInstruments instruments,
     TimeProvider time
 )
@@ -125,17 +125,18 @@ internal sealed class MeetingAdmission(
         }
 
         var password = await saved.Keys.DerivePasswordAsync(command.Role);
-        var url = bbb.GetJoinUrl(
-            conference.Server,
-            BbbParameterBuilder.BuildJoinParameters(
-                saved.Id,
-                command,
-                meeting.Content,
-                password,
-                conference.CreateTime,
-                userId
-            )
-        );
+        var url = bbb.For(conference.Server)
+            .GetJoinUrl(
+                conference.Server,
+                BbbParameterBuilder.BuildJoinParameters(
+                    saved.Id,
+                    command,
+                    meeting.Content,
+                    password,
+                    conference.CreateTime,
+                    userId
+                )
+            );
         return new(MeetingStatus.Done, url.IsAbsoluteUri ? url.AbsoluteUri : url.OriginalString);
     }
 }

@@ -28,6 +28,11 @@ internal sealed class MeetingEndedWebhooks(Tables tables)
         MeetingPresence presence
     )
     {
+        if (SampleIds.IsSample(server))
+        {
+            return;
+        }
+
         var known = await tables.FindAsync(
             $"{SelectSql} WHERE meeting = @meeting",
             new { meeting },

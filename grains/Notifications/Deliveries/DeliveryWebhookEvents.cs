@@ -16,7 +16,7 @@ internal static class DeliveryWebhookEvents
         [
             .. from delivery in deliveries
             let result = delivery.Result
-            where result.Kind is DeliveryKind.Show
+            where result.Kind is DeliveryKind.Show && !SampleIds.IsSample(delivery.User)
             where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
             select FromDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
         ];

@@ -68,6 +68,11 @@ internal sealed class PushInstruments : IDisposable
 
     internal void RecordResponse(string origin, int status, TimeSpan duration)
     {
+        if (origin == SamplePushService.Origin)
+        {
+            return;
+        }
+
         var name = GetServiceTag(origin);
         var service = new KeyValuePair<string, object?>("service", name);
         StatisticsBuffer.Add(name, status, duration);

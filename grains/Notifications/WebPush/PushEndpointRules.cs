@@ -9,9 +9,6 @@ namespace Actors.Notifications;
 /// </summary>
 public sealed class PushEndpointRules(IOptions<PushOptions> settings)
 {
-    /// <summary>The host of the demo's simulated devices, whose messages never reach the network.</summary>
-    public const string SimulatedHost = "device.demo.invalid";
-
     // Domains that exist only in private networks, if at all (RFC 2606, RFC 6762, RFC 7686, RFC 8375, RFC 9476).
     private static readonly string[] s_privateDomains =
     [
@@ -32,8 +29,7 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
     /// subscription with the host <c>permanently-removed.invalid</c>, and no name under <c>.invalid</c> resolves
     /// (RFC 6761, section 6.4).
     /// </summary>
-    public static bool IsRemoved(Uri endpoint) =>
-        endpoint.IsAbsoluteUri && endpoint.IdnHost != SimulatedHost && IsInDomain(endpoint.IdnHost, "invalid");
+    public static bool IsRemoved(Uri endpoint) => endpoint.IsAbsoluteUri && IsInDomain(endpoint.IdnHost, "invalid");
 
     public bool IsAllowed(
         string endpoint,

@@ -15,6 +15,12 @@ public sealed class PrintLog(Tables tables)
     /// </summary>
     internal async ValueTask AddAsync(PrintLogEntry entry, CancellationToken cancellationToken)
     {
+        if (SampleIds.IsSample(entry.Terminal))
+        {
+            // The sample terminal uses no paper, so it stays out of statistics and webhooks.
+            return;
+        }
+
         WebhookEvent[] events = [PrintWebhookEvents.FromPrint(entry)];
         await tables.WriteAndSignalAsync(
             [WebhookOutbox.SignalName],

@@ -3,6 +3,10 @@ namespace Actors.Tallying;
 /// <summary>Rules for a reader's public ID, permissions and validity.</summary>
 public static class ReaderRules
 {
+    /// <summary>No scan is older than its reader, so those of the sample event are backdated for its past.</summary>
+    internal static DateTimeOffset GetCreationTime(ReaderInfo reader, DateTimeOffset now) =>
+        SampleIds.IsSample(reader.Campaign) ? now.AddHours(-3) : now;
+
     /// <summary>
     /// Returns a reader's public ID, which is a hash of its UUID. The UUID is the reader's credential, so it must not
     /// be shown to other readers.

@@ -55,7 +55,8 @@ internal sealed class TallyEvents(Tables tables, SkippedItemTracker skipped) : I
     {
         List<ScanRow> rows = [];
         var end = long.MaxValue;
-        foreach (var part in unread.Where(part => campaigns.Count == 0 || campaigns.Contains(part.Campaign)))
+        var real = unread.Where(part => !SampleIds.IsSample(part.Campaign));
+        foreach (var part in real.Where(part => campaigns.Count == 0 || campaigns.Contains(part.Campaign)))
         {
             var found = await ReadRowsAsync(part with { UpTo = Math.Min(part.UpTo, end) }, limit, cancellationToken);
             rows = [.. rows.Concat(found).OrderBy(row => row.Id)];

@@ -10,4 +10,7 @@ public sealed record SecretSetting(string Name)
     public static SecretSetting ClusterCertificate { get; } = new("cluster-certificate");
 
     public static SecretSetting DataProtectionKey { get; } = new("data-protection-key");
+
+    /// <summary>The seed from which the credentials of the sample data are derived.</summary>
+    public static SecretSetting SampleData { get; } = new("sample-data");
 }

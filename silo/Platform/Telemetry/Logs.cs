@@ -31,19 +31,14 @@ public static class Logs
         ["Logging:LogLevel:Microsoft.AspNetCore.Diagnostics"] = "Error",
         // Suppress the error that is logged for every failed health probe. Its cause is logged elsewhere.
         ["Logging:LogLevel:Microsoft.Extensions.Diagnostics.HealthChecks"] = "Critical",
+        ["Logging:LogLevel:Default"] = "Information",
         ["Logging:Console:FormatterName"] = LineFormatter.FormatterName,
     };
 
     /// <summary>Adds console logging with the single-line formatter, secret masking and default log levels.</summary>
-    public static void AddLogs(this IHostApplicationBuilder builder, LogLevel level = LogLevel.Information)
+    public static void AddLogs(this IHostApplicationBuilder builder)
     {
-        builder.Configuration.Sources.Insert(
-            0,
-            new MemoryConfigurationSource
-            {
-                InitialData = s_defaults.Append(new("Logging:LogLevel:Default", $"{level}")),
-            }
-        );
+        builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = s_defaults });
         // Set the formatter in code, because the host from CreateSlimBuilder would ignore the configured name.
         builder
             .Logging.AddConsole(console =>

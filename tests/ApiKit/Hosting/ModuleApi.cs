@@ -4,7 +4,6 @@ using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Actors.ApiKit;
 
@@ -29,7 +28,7 @@ internal sealed class ModuleApi : IRunningApi
             throw new InvalidOperationException(string.Join('\n', problems));
         }
 
-        builder.AddLogs(LogLevel.Information);
+        builder.AddLogs();
         builder.AddActors(TestProduct.Modules, isServing: true);
         if (!options.UsesKestrel)
         {

@@ -29,8 +29,11 @@ public sealed class FirstVisitTests
         await SavePictureAsync(desk.Page, "home", language);
 
         await desk.ClickAsync(words.L("Add sample data"));
+        await Expect(desk.MainContent.Locator(".samples li")).ToHaveCountAsync(5);
+        await desk.Page.AssertAccessibleAndResponsiveAsync($"samples-{language}");
+        await desk.ClickAsync(words.L("Watch the event"));
         var inside = desk.DetailValue(words.L("Inside now"));
-        await Expect(inside).ToContainTextAsync("9");
+        await Expect(inside).ToContainTextAsync("2");
         await Expect(inside).Not.ToHaveTextAsync(await inside.InnerTextAsync(), new() { UseInnerText = true });
 
         var links = desk.MainContent.Locator(".sample a");
@@ -47,7 +50,12 @@ public sealed class FirstVisitTests
         await desk.Page.SetViewportSizeAsync(360, 740);
         await SavePictureAsync(desk.Page, "console-narrow", language);
 
+        await desk.ClickAsync(words.L("Show all samples"));
         await desk.ClickAsync(words.L("Remove sample data"));
+        await desk
+            .Page.GetByRole(AriaRole.Dialog)
+            .GetByRole(AriaRole.Button, new() { Name = words.L("Remove sample data") })
+            .ClickAsync();
         await Expect(desk.MainContent.GetByText(words.L("Add sample data"))).ToBeVisibleAsync();
     }
 

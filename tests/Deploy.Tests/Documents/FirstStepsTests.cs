@@ -10,7 +10,7 @@ public sealed class FirstStepsTests : IDisposable
     public void Dispose() => _dataFolder.Delete(recursive: true);
 
     [Fact]
-    public async Task ReadmeCommands_StartTheApi_CreateTheDemoCampaign_AndEnableHttps()
+    public async Task ReadmeCommands_StartTheApi_AndEnableHttps()
     {
         await using var readme = new Document("README.md", Repository.Root)
         {
@@ -22,11 +22,6 @@ public sealed class FirstStepsTests : IDisposable
             await readme.RunNextBlockAsync("Run it", Cancellation),
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "The demo campaign is ready",
-            await readme.RunNextBlockAsync("Run it", Cancellation),
-            StringComparison.Ordinal
-        );
         await readme.StopServersAsync(Cancellation);
         await readme.RunSectionAsync("Run it", Cancellation);
 
@@ -34,7 +29,6 @@ public sealed class FirstStepsTests : IDisposable
             """
             curl -o /dev/null http://localhost:5080/ca
             curl --cacert "$Data__Path/https/ca.crt" https://localhost:5443/healthz
-            api demo | grep 'https://.*:5443/'
             """,
             Cancellation
         );

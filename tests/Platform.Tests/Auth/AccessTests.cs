@@ -49,6 +49,9 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     PUT    /api/organisation/mail-server
         admin                     GET    /api/organisation/modules
         admin                     PUT    /api/organisation/modules/{name}
+        admin                     DELETE /api/sample-data
+        admin                     GET    /api/sample-data
+        admin                     PUT    /api/sample-data
         admin                     GET    /api/organisation/profile
         admin                     PUT    /api/organisation/profile
         admin                     GET    /api/settings/
@@ -430,7 +433,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         };
     }
 
-    /// <summary>An API with the demo routes enabled and no limit on failed authentication attempts.</summary>
+    /// <summary>An API with no limit on failed authentication attempts.</summary>
     public sealed class ApiWithoutRateLimits : TallyApi
     {
         public ApiWithoutRateLimits()

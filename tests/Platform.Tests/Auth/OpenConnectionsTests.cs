@@ -21,7 +21,6 @@ public sealed class OpenConnectionsTests
                 store,
                 accounts: null!,
                 uses: null!,
-                new LocalAdminToken(),
                 audit: null!,
                 access: null!,
                 limits: null!,

@@ -37,6 +37,8 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
         "PUT /api/organisation/logo",
         "PUT /api/organisation/modules/{name}",
         "PUT /api/privacy/retention",
+        "DELETE /api/sample-data",
+        "PUT /api/sample-data",
         "DELETE /api/sessions/{id}",
         "POST /api/staff/",
         "DELETE /api/staff/{accountId}",

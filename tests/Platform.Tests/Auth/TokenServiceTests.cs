@@ -6,7 +6,6 @@ namespace Actors.Platform.Tests.Auth;
 public sealed class TokenServiceTests
 {
     private readonly FakeTimeProvider _time = new();
-    private readonly LocalAdminToken _localAdminToken = new();
     private readonly TokenStore _store = TestStorage.CreateStore<TokenStore>();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -52,13 +51,6 @@ public sealed class TokenServiceTests
         Assert.Null(await service.FindCallerAsync(secret, Cancellation));
     }
 
-    [Fact]
-    public async Task Find_LocalAdminToken_GrantsAdminAlthoughItIsNotStored() =>
-        Assert.Equal(
-            [Scopes.Admin],
-            (await CreateService().FindCallerAsync(_localAdminToken.Secret, Cancellation))!.Scopes
-        );
-
     [Theory]
     [InlineData("")]
     [InlineData("act_unknown")]
@@ -79,15 +71,5 @@ public sealed class TokenServiceTests
     }
 
     private TokenService CreateService() =>
-        new(
-            _store,
-            accounts: null!,
-            uses: null!,
-            _localAdminToken,
-            audit: null!,
-            access: null!,
-            limits: null!,
-            notices: null!,
-            _time
-        );
+        new(_store, accounts: null!, uses: null!, audit: null!, access: null!, limits: null!, notices: null!, _time);
 }

@@ -132,12 +132,12 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
         Assert.Equal(expected, api.Services.GetRequiredService<SecretMasker>().MaskSecrets(path));
 
     [Fact]
-    public async Task DemoRoutes_WhenDemoIsDisabled_ReturnNotFound()
+    public async Task SimulatorRoutes_WithoutSampleData_ReturnNotFound()
     {
         using var staff = api.CreateClientWithToken();
         foreach (
             var path in (string[])
-                ["/demo/device/x", "/demo/bbb/room/x", "/demo/bbb/api/join?meetingID=1&fullName=a&checksum=00"]
+                ["/sample/device/x", "/sample/room/x", "/sample/join?meetingID=1&fullName=a&checksum=00"]
         )
         {
             using var page = await staff.GetAsync(path.ToUri(), Cancellation);

@@ -123,11 +123,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "--Logging:LogLevel:Default",
             "Debug",
             "--Logging:LogLevel:Microsoft",
-            "Debug",
-            "--Bbb:Demo",
-            "true",
-            "--Push:Demo",
-            "true"
+            "Debug"
         );
         using var client = server.CreateClient();
         foreach (var route in Routes.GetAll(api).Where(route => !s_exemptRoutes.Contains(route.Pattern)))

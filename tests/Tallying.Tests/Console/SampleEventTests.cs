@@ -1,4 +1,5 @@
 using Actors.Api.Tallying;
+using Actors.Webhooks;
 
 namespace Actors.Tallying.Tests.StaffConsole;
 
@@ -7,6 +8,7 @@ public sealed class SampleEventTests : IAsyncLifetime
 {
     private const string AddButton = "Add sample data";
     private const string RemoveButton = "Remove sample data";
+    private const string Notice = "This is sample data.";
 
     private readonly ConsoleHost _host = new();
 
@@ -23,9 +25,23 @@ public sealed class SampleEventTests : IAsyncLifetime
         await Task.WhenAll(first.ClickAsync(AddButton), second.ClickAsync(AddButton));
 
         var slug = (string?)Assert.Single(await _host.ListItemsAsync("/api/campaigns"))["slug"];
-        Assert.Equal($"/console/campaigns/{slug}", first.Path);
-        Assert.Equal(first.Path, second.Path);
-        Assert.Equal(slug, (string?)(await _host.PostAsync("/api/sample-campaign", new { }))["slug"]);
+        Assert.EndsWith(
+            $"/console/campaigns/{slug}",
+            (await SampleLinks.AddAsync(_host.AdminClient))["event"],
+            StringComparison.Ordinal
+        );
+        var attendance = await _host.GetAsync($"/api/campaigns/{slug}/attendance");
+        var arrivals = attendance["firstEntries"]!.AsArray().Select(quarter => (int)quarter!["count"]!).ToList();
+        Assert.Equal(SampleArrivals.Count, arrivals.Sum());
+        Assert.InRange(arrivals.Count, 8, 9);
+        var feed = _host.Factory.Services.GetRequiredService<IWebhookFeed>();
+        var batch = await feed.ReadAsync(
+            [new(slug!, 0, long.MaxValue)],
+            100,
+            [],
+            TestContext.Current.CancellationToken
+        );
+        Assert.Empty(batch.Events);
         Assert.Equal(4, (await _host.ListItemsAsync($"/api/campaigns/{slug}/readers")).Count);
         Assert.Empty(await _host.ListItemsAsync($"/api/campaigns/{slug}/readiness"));
         await using var home = await _host.OpenPageAsync("/console");
@@ -43,14 +59,15 @@ public sealed class SampleEventTests : IAsyncLifetime
         await using var live = await _host.OpenPageAsync(await AddSampleAsync(), user: reader);
         live.ShouldShow("Sample conference");
         Assert.False(live.ShowsText("Open the scanner"));
-        Assert.False(live.ShowsText(RemoveButton));
+        live.ShouldShow(Notice);
 
         await SampleCampaign.CreateAsync(_host, "sample-123456");
         await using var namesake = await _host.OpenPageAsync("/console/campaigns/sample-123456");
         await using var home = await _host.OpenPageAsync("/console");
-        Assert.False(namesake.ShowsText(RemoveButton));
+        Assert.False(namesake.ShowsText(Notice));
+        Assert.False(home.ShowsText(Notice));
 
-        await home.ClickAsync(RemoveButton);
+        await home.ClickAndConfirmAsync(RemoveButton, "All other data is kept");
 
         Assert.False(home.ShowsText(AddButton));
         await Poll.UntilAsync(
@@ -67,19 +84,17 @@ public sealed class SampleEventTests : IAsyncLifetime
         var slug = path.Split('/')[^1];
         await _host.PostAsync($"/qrcode/{slug}/save-certificate", new { data = new { name = "Ada Lovelace" } });
         await _host.GetAsync($"/api/campaigns/{slug}/attendance");
-        await using var live = await _host.OpenPageAsync(path);
+        await using var home = await _host.OpenPageAsync("/console");
 
-        await live.ClickAndConfirmAsync(RemoveButton, "This also deletes the attendees that were added");
+        await home.ClickAndConfirmAsync(RemoveButton, "This also deletes the attendees that were added");
 
-        Assert.Equal("/console", live.Path);
         Assert.NotEqual(path, await AddSampleAsync(), StringComparer.Ordinal);
     }
 
     /// <summary>Adds the sample, and returns the path of its live page.</summary>
     private async Task<string> AddSampleAsync()
     {
-        await using var home = await _host.OpenPageAsync("/console");
-        await home.ClickAsync(AddButton);
-        return home.Path;
+        var links = await SampleLinks.AddAsync(_host.AdminClient);
+        return new Uri(links["event"]).AbsolutePath;
     }
 }

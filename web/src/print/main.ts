@@ -35,7 +35,9 @@ const retryDelayMs = 5_000;
 const maxFilesPerJob = 10;
 const printerPollMs = 5_000;
 
-let owner = loadOwner();
+/** The number of the sample member, who is never saved: later files on this device are real ones. */
+const sampleNumber = /^#sample=(SAMPLE-\w+)$/.exec(location.hash)?.[1];
+let owner = sampleNumber ? { surname: 'SAMPLE', number: sampleNumber } : loadOwner();
 /** Whether the form for members is shown although guests may print. */
 let isOwnerRequested = false;
 let printConfiguration: PrintConfiguration | null = null;
@@ -68,7 +70,9 @@ function showOwner(): void {
   byId('known-owner').hidden = !isKnown;
   byId('as-guest').hidden = guestSheets === null;
   byId('as-member').hidden = !isGuest();
-  if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
+  if (owner && owner.number === sampleNumber)
+    setText(byId('owner-name'), L('Sample member · prints only at the sample terminal'));
+  else if (owner) setText(byId('owner-name'), `${owner.surname} · ${owner.number}`);
   else if (guestSheets !== null)
     setText(
       byId('owner-name'),
@@ -193,7 +197,7 @@ function createPrintContext(configuration: PrintConfiguration): PrintContext {
     isGuest,
     onOwnerAccepted: (known) => {
       owner = known;
-      byId('no-storage').hidden = saveOwner(known);
+      byId('no-storage').hidden = known.number === sampleNumber || saveOwner(known);
       setText(byId('owner-problem'), '');
       show();
       retryUploads('not-a-member', 'owner-missing');
@@ -281,7 +285,7 @@ async function printSelectedFiles(context: PrintContext, code: string): Promise<
   }
   const pins = files.map((file) => file.pin ?? '');
   const refused = toProblem('print', await context.api.print(code, pins), context.configuration);
-  if (!refused || ['qr-unknown', 'terminal-full'].includes(refused.key)) setClaim(null);
+  if (!refused || ['qr-unknown', 'terminal-full', 'sample-mismatch'].includes(refused.key)) setClaim(null);
   showProblem('page-problem', null);
   if (refused?.key === 'offline') return refused;
   if (!refused) for (const file of files) file.isSelected = false;

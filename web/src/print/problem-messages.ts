@@ -86,6 +86,8 @@ const messages = {
   'file-gone': () => L('One of the files has expired or been deleted. Upload it again.'),
   'not-uploaded': () => L('One of the files did not finish uploading. Upload it again.'),
   'qr-unknown': () => L('This code is wrong or has expired. Scan the code now shown on the terminal.'),
+  'sample-mismatch': () =>
+    L('Nothing was printed. Sample files need the sample terminal, and other files need a real one.'),
   'terminal-full': () => L('This terminal’s queue is full. Wait a few minutes or use another terminal.'),
   quota: ({ sheetsLeft = null }) => describeQuota(sheetsLeft),
   'guest-quota': ({ sheetsLeft = 0 }) => describeGuestQuota(sheetsLeft),

@@ -98,6 +98,7 @@ function getProblemKey(operation: PrintOperation, { status, code, message }: Err
   if (operation === 'upload' && status === 413 && code === '' && message === '') return 'proxy-limit';
   // The print-api routes return no error code, so these errors are recognised by their English message.
   if (message.includes('too many files')) return 'too-much-kept';
+  if (message.includes('sample terminal')) return 'sample-mismatch';
   if (message.includes('limit for guests')) return 'guest-quota';
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (operation === 'upload' && message.includes('password-protected')) return 'password-protected';

@@ -24,6 +24,7 @@ import {
 } from './terminal-hub';
 import {
   forgetIdentity,
+  isSampleToken,
   parseIdentity,
   pairTerminal,
   saveIdentity,
@@ -133,6 +134,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   const { token, simulate } = identity;
   byId('service').hidden = false;
   byId('tray').hidden = !simulate;
+  byId('tray').classList.toggle('is-large', isSampleToken(token));
   const qr = new QrView(configuration.qrTokenLength);
   const printer = new TerminalPrinter(identity, (report) => {
     hub.reportPrinter(report);
@@ -192,6 +194,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
       render();
     },
     () => {
+      if (isSampleToken(token)) return location.replace('/');
       forgetIdentity();
       location.reload();
     },

@@ -15,6 +15,8 @@ const messages = {
   file_too_long: () => L('This terminal prints single-sided only. Choose fewer pages or copies.'),
   pin_unknown: () => L('PIN not found. Check it or upload your file again.'),
   file_absent: () => L('This file has not been uploaded yet.'),
+  sample_mismatch: () =>
+    L('Nothing was printed. Sample files need the sample terminal, and other files need a real one.'),
   terminal_full: () => L('The print queue is full. Try again in a few minutes.'),
   quota_exceeded: () => L('You do not have enough sheets left this month.'),
   guest_quota_exceeded: () => L('This file exceeds today’s limit for guests. Ask a member of staff.'),

@@ -1,3 +1,4 @@
+import { L } from '../i18n';
 import { sleep } from '../ui/http';
 import { create } from '../ui/dom';
 import type { PrintTarget, SheetSide } from './print-job';
@@ -8,7 +9,7 @@ const maxSimulatedSheets = 12;
 /** A simulated printer that displays its sheets on the page. */
 export class SimulatedPrinter implements PrintTarget {
   readonly sheetsPerBatch = 1;
-  readonly dotsPerInch = 40;
+  readonly dotsPerInch = 96;
   readonly isDuplex = false;
 
   constructor(private readonly list: HTMLElement) {}
@@ -20,7 +21,14 @@ export class SimulatedPrinter implements PrintTarget {
       const image = create('img', '');
       image.alt = '';
       image.src = side.picture ? URL.createObjectURL(side.picture) : '';
-      sheet.append(image);
+      const link = create('a', '');
+      if (side.picture) {
+        link.href = image.src;
+        link.target = '_blank';
+        image.alt = L('Enlarge the printed page');
+      }
+      link.append(image);
+      sheet.append(link);
     }
     this.list.prepend(sheet);
     while (this.list.children.length > maxSimulatedSheets) {

@@ -15,12 +15,16 @@ export interface TerminalIdentity {
   readonly duplex: boolean;
 }
 
+/** The sample terminal lives in its tab only, so that it never replaces a real terminal in the same browser. */
+export const isSampleToken = (token: string): boolean => token.startsWith('act_sample_');
+
 /**
  * Saves the terminal's token and settings in local storage. If that is blocked, uses `history.state`, which
  * survives a reload but not a browser restart.
  */
 export function saveIdentity(identity: TerminalIdentity): void {
-  if (!localData.setItem(storageKey, JSON.stringify(identity))) history.replaceState(identity, '');
+  if (isSampleToken(identity.token) || !localData.setItem(storageKey, JSON.stringify(identity)))
+    history.replaceState(identity, '');
 }
 
 export function forgetIdentity(): void {
@@ -51,7 +55,7 @@ export function parseIdentity(hash: string, previous: TerminalIdentity | null): 
   return {
     token,
     name: parameters.get('name') ?? known?.name ?? '',
-    simulate: readFlag('simulate'),
+    simulate: isSampleToken(token) || readFlag('simulate'),
     duplex: readFlag('duplex'),
   };
 }

@@ -7,7 +7,6 @@ public sealed class TokenService(
     TokenStore store,
     StaffAccountStore accounts,
     TokenUses uses,
-    LocalAdminToken machine,
     AuditTrail audit,
     AccessCatalog access,
     CampaignLimitValidator limits,
@@ -39,11 +38,6 @@ public sealed class TokenService(
         }
 
         var hash = TokenSecret.Hash(secret);
-        if (machine.MatchesHash(hash))
-        {
-            return machine.Caller;
-        }
-
         var key = Convert.ToHexString(hash.AsSpan());
         var now = time.GetUtcNow();
         if (_cache.TryGetValue(key, out var cached) && cached.Until > now)
@@ -278,6 +272,16 @@ public sealed class TokenService(
             BuildToken(InitialAdminToken.Name, [Scopes.Admin], secret, new(InitialTokenCreator)),
             cancellationToken
         );
+
+    /// <summary>Stores a token whose ID and secret the caller has derived. Does nothing if it exists.</summary>
+    public async ValueTask EnsureAsync(
+        string id,
+        string secret,
+        string name,
+        string scope,
+        TokenOrigin origin,
+        CancellationToken cancellationToken
+    ) => await store.InsertAsync(BuildToken(name, [scope], secret, origin) with { Id = id }, cancellationToken);
 
     /// <summary>Lists the active tokens, newest first. The caller must be an administrator.</summary>
     public async Task<ListPage<TokenInfo>> ListAsync(

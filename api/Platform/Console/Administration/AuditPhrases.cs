@@ -5,6 +5,8 @@ internal static class AuditPhrases
 {
     public static IReadOnlyList<AuditPhrase> Platform { get; } =
     [
+        new(Translatable("Added sample data"), "AddSampleData", "PUT /api/sample-data"),
+        new(Translatable("Removed sample data"), "RemoveSampleData", "DELETE /api/sample-data"),
         // Signing in, the team and API keys.
         new(
             Translatable("Signed in"),

@@ -54,15 +54,12 @@ internal sealed class MeetingsFacts : ModuleFacts
             meetings.manage           GET    /console/meetings
             meetings.manage           GET    /console/meetings/servers
             meetings.manage           GET    /console/meetings/{reference:int}
-            anyone                    GET    /demo/bbb/api/join
-            anyone                    GET    /demo/bbb/playback
-            anyone                    GET    /demo/bbb/room/{person}
-            anyone                    POST   /demo/bbb/room/{person}/end
-            anyone                    POST   /demo/bbb/room/{person}/leave
+            anyone                    GET    /sample/join
+            anyone                    GET    /sample/room/{person}
+            anyone                    POST   /sample/room/{person}/end
+            anyone                    POST   /sample/room/{person}/leave
             anyone                    GET    /meeting/{guid}
             """;
-
-    public override (string Name, string Value)[] AccessSettings => [("Bbb:Demo", "true")];
 
     public override (string Route, string Body)[] LastingChanges =>
         [

@@ -31,7 +31,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.manage               GET    /console/notifications/people/person
             console.read              GET    /console/notifications/services
             push.manage+push.send     GET    /console/notifications/write
-            anyone                    GET    /demo/device/{id}
+            anyone                    GET    /sample/device/{key}
             anyone                    GET    /notifications
             anyone                    GET    /push-services
             user                      GET    /push/notifications/
@@ -52,8 +52,6 @@ internal sealed class NotificationsFacts : ModuleFacts
             user                      HUB    NotificationsHub.Acknowledge
             user                      HUB    NotificationsHub.Forget
             """;
-
-    public override (string Name, string Value)[] AccessSettings => [("Push:Demo", "true")];
 
     public override string[] TemporaryChanges =>
         ["POST /api/settings/secrets/user-token-key", "POST /api/settings/tests/push"];

@@ -131,7 +131,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
             tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/close
             tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/reopen
-            tally.admin+tally.write   POST   /api/sample-campaign
             anyone                    GET    /campaign/{slug}
             tally.read@any            GET    /console/campaigns
             tally.read                GET    /console/campaigns/{slug}

@@ -1,0 +1,60 @@
+namespace Actors.Meetings;
+
+/// <inheritdoc cref="ISampleRoomGrain"/>
+internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGrain
+{
+    private const int MaxParticipants = 50;
+
+    /// <summary>Exceeds one minute, because browsers let a background tab poll only once a minute.</summary>
+    private static readonly TimeSpan s_participantTimeout = TimeSpan.FromSeconds(90);
+
+    private readonly List<Participant> _people = [];
+    private Room? _room;
+
+    public Task OpenAsync(string meeting, string attendeePassword, string moderatorPassword)
+    {
+        _room = new Room(meeting, attendeePassword, moderatorPassword);
+        return Task.CompletedTask;
+    }
+
+    public Task JoinAsync(string person, string password, string name, string userId)
+    {
+        var isModerator = password == _room?.ModeratorPassword;
+        var isAdmitted = isModerator || password == _room?.AttendeePassword;
+        if (isAdmitted && _people.Count < MaxParticipants && !_people.Exists(other => other.Id == person))
+        {
+            _people.Add(new Participant(person, new(name, isModerator, userId)) { SeenAt = time.GetUtcNow() });
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task<SampleRoomView?> PollAsync(string? person)
+    {
+        var now = time.GetUtcNow();
+        _people.RemoveAll(other => now - other.SeenAt > s_participantTimeout);
+        var self = _people.Find(other => other.Id == person);
+        self?.SeenAt = now;
+        var people = _people.Select(other => other.Attendee);
+        return Task.FromResult(_room is null ? null : new SampleRoomView(_room.Meeting, [.. people], self?.Attendee));
+    }
+
+    public Task LeaveAsync(string person)
+    {
+        _people.RemoveAll(other => other.Id == person);
+        return Task.CompletedTask;
+    }
+
+    public Task EndAsync()
+    {
+        _people.Clear();
+        return Task.CompletedTask;
+    }
+
+    private sealed record Room(string Meeting, string AttendeePassword, string ModeratorPassword);
+
+    private sealed record Participant(string Id, MeetingAttendee Attendee)
+    {
+        public DateTimeOffset SeenAt { get; set; }
+    }
+}

@@ -1,0 +1,145 @@
+using Actors.Api.Auth;
+using Actors.Api.Problems;
+using Actors.Api.Samples;
+using Actors.Organisations;
+
+namespace Actors.Platform.Tests.Operations;
+
+public sealed class SampleDataTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("sample-2027")]
+    [InlineData("sample-123456123456")]
+    [InlineData("sample-conference27")]
+    public void IsSample_NameThatAPersonChose_IsFalse(string id) => Assert.False(SampleIds.IsSample(id));
+
+    [Fact]
+    public async Task Samples_InterruptedAndRestarted_WorkBesideARealServerUntilTheyAreRemoved()
+    {
+        string[] settings =
+        [
+            "--Bbb:Servers:real:Url=http://127.0.0.1:1/bigbluebutton/",
+            "--Bbb:Servers:real:Secret=the-secret-of-a-real-server",
+        ];
+        var faulty = new FaultySample();
+        await using var api = await ApiServer.StartAsync(
+            services => services.AddSingleton<IModuleSample>(faulty),
+            settings
+        );
+        using var admin = api.CreateClient();
+        using var visitor = api.CreateClient(admin: false);
+        visitor.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en");
+
+        using var interrupted = await admin.PutAsync(SampleLinks.Route, content: null, Cancellation);
+        var partial = (await admin.GetFromJsonAsync<JsonNode>(SampleLinks.Route, Cancellation))!;
+        Assert.Equal(HttpStatusCode.Conflict, interrupted.StatusCode);
+        Assert.False((bool)partial["isComplete"]!);
+        Assert.Equal(5, partial["samples"]!.AsArray().Count);
+
+        await api.RestartAsync(settings);
+        faulty.IsBroken = false;
+        var links = await SampleLinks.AddAsync(admin);
+        Assert.Equal(links, await SampleLinks.AddAsync(admin));
+
+        var room = await TryMeetingAsync(admin, visitor, links);
+        await Poll.UntilAsync(
+            async () =>
+                (await visitor.GetStringAsync(links["device"], Cancellation)).Contains(
+                    "document is ready",
+                    StringComparison.Ordinal
+                ),
+            Cancellation
+        );
+        using var check = await visitor.GetAsync(
+            $"/api/v1/apt_validity_check/{links["check"].Split('#')[1]}".ToUri(),
+            Cancellation
+        );
+        Assert.Equal("invalid", (string?)(await check.ReadJsonAsync())["status"]);
+
+        await SampleLinks.RemoveAsync(admin);
+        await SampleLinks.RemoveAsync(admin);
+
+        foreach (var url in (Uri[])[room, new(links["host"]), new(links["device"])])
+        {
+            using var gone = await visitor.GetAsync(url, Cancellation);
+            Assert.Equal(HttpStatusCode.NotFound, gone.StatusCode);
+        }
+
+        foreach (
+            var path in (string[])["/api/campaigns", "/api/meetings", "/api/print/terminals", "/api/print/members"]
+        )
+        {
+            await admin.GetUntilAsync(path, page => (int)page["total"]! == 0);
+        }
+    }
+
+    /// <summary>Joins as the host and as a guest, and returns the guest's page.</summary>
+    private static async Task<Uri> TryMeetingAsync(
+        HttpClient admin,
+        HttpClient visitor,
+        Dictionary<string, string> links
+    )
+    {
+        Assert.Contains(
+            "End for all",
+            await visitor.GetStringAsync(links["host"], Cancellation),
+            StringComparison.Ordinal
+        );
+        using var joined = await visitor.GetAsync(new Uri(links["guest"] + "?fullName=Ada%20%3Cb%3E"), Cancellation);
+        var room = joined.RequestMessage!.RequestUri!;
+
+        // A guest cannot end the conference, and a stranger cannot enter it.
+        using var refused = await visitor.PostAsync(new Uri($"{room}/end"), content: null, Cancellation);
+        Assert.Contains("Ada &lt;b&gt;", await visitor.GetStringAsync(room, Cancellation), StringComparison.Ordinal);
+        Assert.Contains(
+            "You have left",
+            await visitor.GetStringAsync("/sample/join?fullName=Eve", Cancellation),
+            StringComparison.Ordinal
+        );
+
+        var segments = new Uri(links["host"]).AbsolutePath.Split('/');
+        var lobby = (await visitor.GetFromJsonAsync<JsonNode>($"/api/meetings/{segments[4]}/lobby", Cancellation))!;
+
+        // With a duration, or without a closing time, the lobby would soon say that the meeting has ended.
+        Assert.Null(lobby["duration"]);
+        Assert.True((DateTimeOffset)lobby["closes"]! > ((DateTimeOffset)lobby["now"]!).AddYears(5));
+        var meeting = new
+        {
+            slug = segments[2],
+            idempotentId = "1",
+            name = "Real",
+        };
+        using var created = await admin.PostAsJsonAsync("/api/meetings", meeting, Cancellation);
+        Assert.NotNull((await created.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["errors"]!["slug"]);
+        var link = new
+        {
+            id = "ada",
+            name = "Ada",
+            email = "ada@example.org",
+        };
+        using var invited = await admin.PostAsJsonAsync($"/api/meetings/{segments[4]}/links", link, Cancellation);
+        Assert.NotNull((await invited.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid"))["errors"]!["email"]);
+        return room;
+    }
+
+    private sealed class FaultySample : IModuleSample
+    {
+        public bool IsBroken { get; set; } = true;
+
+        public ProductModule Product { get; } = new("faulty");
+
+        public Task AddAsync(Caller caller, SampleSet samples) =>
+            IsBroken ? Task.FromException(new ProblemException(Problem.Conflict)) : Task.CompletedTask;
+
+        public Task RemoveAsync(SampleSet samples) => Task.CompletedTask;
+
+        public Task<SampleGuide?> DescribeAsync(
+            Caller caller,
+            SampleSet samples,
+            Language language,
+            CancellationToken cancellationToken
+        ) => Task.FromResult<SampleGuide?>(null);
+    }
+}
