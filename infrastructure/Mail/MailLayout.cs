@@ -48,15 +48,6 @@ public sealed class MailLayout(OrganisationProvider organisations)
         return html;
     }
 
-    /// <summary>Gives a sender without a name the organisation's name.</summary>
-    public MailParty NameSender(MailParty sender) =>
-        sender.Name is null && organisations.Current is { IsNamed: true } organisation
-            ? sender with
-            {
-                Name = organisation.Name,
-            }
-            : sender;
-
     /// <summary>
     /// Frames an email whose HTML is a fragment or missing. A complete HTML document is left as it is: it is already
     /// framed, or it comes from an operator's own template.

@@ -1,6 +1,5 @@
 using MimeKit;
 using MimeKit.Text;
-using MimeKit.Utils;
 
 namespace Actors.Mail;
 
@@ -32,18 +31,23 @@ public static class MailMessages
         message.MessageId = $"{idHash}@{from.Address[(from.Address.LastIndexOf('@') + 1)..]}";
         if (ParseMessageId(mail.InReplyTo) is { } original)
         {
-            message.InReplyTo = original;
-            message.References.Add(original);
+            // Unlike the typed properties, these do not throw for an ID that breaks the grammar.
+            message.Headers.Add(HeaderId.InReplyTo, original);
+            message.Headers.Add(HeaderId.References, original);
         }
 
         message.Headers.Add("Auto-Submitted", mail.InReplyTo is null ? "auto-generated" : "auto-replied");
+
+        // Exchange ignores Auto-Submitted.
+        message.Headers.Add("X-Auto-Response-Suppress", "OOF, AutoReply");
         message.Prepare(EncodingConstraint.SevenBit);
         return message;
     }
 
     private static string? ParseMessageId(string? text) =>
-        text is { Length: <= MaxMessageIdLength } && text.All(c => c is > ' ' and < '\x7F')
-            ? MimeUtils.EnumerateReferences($"<{text.Trim('<', '>')}>").FirstOrDefault()
+        text?.Trim('<', '>') is { Length: > 0 and <= MaxMessageIdLength } id
+        && id.All(c => c is > ' ' and < '\x7F' and not ('<' or '>'))
+            ? $"<{id}>"
             : null;
 
     private static MimeEntity CreateBody(OutgoingMail mail, string idHash)

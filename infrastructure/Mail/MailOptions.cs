@@ -7,6 +7,8 @@ namespace Actors.Mail;
 /// </summary>
 public sealed class MailOptions : ISettings
 {
+    public const int HighestRate = 1_000_000;
+
     private const int SubmissionPort = 587;
     private const int SubmissionTlsPort = 465;
     private const int RelayPort = 25;
@@ -80,6 +82,10 @@ public sealed class MailOptions : ISettings
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00", ErrorMessage = "{0} must be {1} to {2}")]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>The most emails that all processes together send per hour, evenly spaced. Default: no limit.</summary>
+    [Range(1, HighestRate, ErrorMessage = "{0} must be {1} to {2}")]
+    public int? MaxPerHour { get; set; }
+
     public bool IsSendingEnabled => Enabled && Host is not null;
 
     public MailSecurity EffectiveSecurity =>
@@ -102,6 +108,9 @@ public sealed class MailOptions : ISettings
 
     /// <summary>Returns whether a host is this machine, to which a password may be sent unencrypted.</summary>
     public static bool IsLoopback(string? host) => host is "localhost" or "127.0.0.1" or "::1";
+
+    /// <summary>Returns the shortest time between two emails.</summary>
+    public TimeSpan GetSendingInterval() => MaxPerHour is { } rate ? TimeSpan.FromHours(1) / rate : TimeSpan.Zero;
 
     /// <summary>Returns the application that signs in with OAuth, or null if OAuth is not used.</summary>
     public OAuthClient? GetOAuthClient() =>

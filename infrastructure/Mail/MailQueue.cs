@@ -12,7 +12,7 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
     {
         foreach (var row in Prepare(mail))
         {
-            await store.EnqueueAsync(row.Id, row.Payload, time.GetUtcNow(), mail.ExpiresAt, cancellationToken);
+            await store.EnqueueAsync(row, time.GetUtcNow(), cancellationToken);
         }
 
         signals.Publish(SignalName);
@@ -32,7 +32,6 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
         {
             To = [.. mail.To.Select(MailAddresses.Normalize)],
             Cc = [.. mail.Cc.Select(MailAddresses.Normalize)],
-            From = mail.From is null ? null : MailAddresses.Normalize(mail.From),
             ReplyTo = mail.ReplyTo is null ? null : MailAddresses.Normalize(mail.ReplyTo),
         };
         var recipients = normalized
@@ -48,6 +47,10 @@ public sealed class MailQueue(MailStore store, SignalBus signals, TimeProvider t
         return Array.ConvertAll(recipients, recipient => new PreparedMail(
             $"{mail.Id}>{recipient.ToLowerInvariant()}",
             JsonSerializer.SerializeToUtf8Bytes(new MailPayload(normalized, recipient, now))
-        ));
+        )
+        {
+            Mailing = mail.Mailing ?? "",
+            ExpiresAt = mail.ExpiresAt,
+        });
     }
 }

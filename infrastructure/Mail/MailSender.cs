@@ -8,22 +8,22 @@ internal sealed partial class MailSender(
     MailStore store,
     MailServerProvider mailServer,
     OutboundConnections outbound,
+    MailThrottle throttle,
+    MailIdentity identity,
     SignalBus signals,
     TimeProvider time,
-    ILogger<MailSender> logger,
-    MailLayout? layout = null
+    ILogger<MailSender> logger
 ) : BackgroundService
 {
     private const int BatchSize = 10;
-    private const int MaxReasonLength = 1_000;
 
-    // How long this process reserves the emails that it is about to send. It is longer than a batch can take, so that
-    // no other process sends them too.
-    private static readonly TimeSpan s_leaseDuration = TimeSpan.FromMinutes(30);
+    /// <summary>How long a stop waits for the current email, which could arrive twice if it were interrupted.</summary>
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_maxPollInterval = SignalBus.SafetyInterval;
     private static readonly TimeSpan s_mailServerCheckInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_storageRetryDelay = TimeSpan.FromSeconds(5);
 
+    private readonly MailClaims _claims = new(store, time, logger);
     private readonly OAuthTokenCache _tokens = new(outbound, time);
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(1);
 
@@ -41,6 +41,7 @@ internal sealed partial class MailSender(
             );
         }
 
+        var isStarting = true;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
@@ -48,6 +49,11 @@ internal sealed partial class MailSender(
                 if (!mailServer.Current.IsSendingEnabled)
                 {
                     await WaitForSignalAsync(s_mailServerCheckInterval, stoppingToken);
+                }
+                else if (isStarting)
+                {
+                    await ResumeAfterRestartAsync(stoppingToken);
+                    isStarting = false;
                 }
                 else if (await SendDueAsync(stoppingToken) == 0)
                 {
@@ -63,120 +69,109 @@ internal sealed partial class MailSender(
         }
     }
 
-    /// <summary>Sends one batch of due emails and returns the size of the batch.</summary>
+    /// <summary>Sends due emails over one connection, and returns how many it tried.</summary>
     internal async Task<int> SendDueAsync(CancellationToken cancellationToken)
     {
-        var options = mailServer.Current;
+        if (!await IsAnyDueAsync(cancellationToken))
+        {
+            return 0;
+        }
+
+        // Saving the settings resumes sending, possibly before this process has heard of them.
+        var options = await mailServer.RefreshAsync(cancellationToken);
         if (!options.IsSendingEnabled)
         {
             return 0;
         }
 
-        var now = time.GetUtcNow();
-        var due = await store.ClaimDueAsync(now, now + s_leaseDuration, BatchSize, cancellationToken);
-        using var session = new SmtpSession(options, _tokens, outbound);
-        string? connectionError = null;
-        foreach (var mail in due)
+        using var abort = new CancellationTokenSource();
+        await using var stopping = cancellationToken.Register(() => abort.CancelAfter(s_stopTimeout));
+        using var session = new SmtpSession(options, _tokens, outbound) { HostName = identity.GetHostName(options) };
+        var interval = options.GetSendingInterval();
+        var count = 0;
+        while (
+            !cancellationToken.IsCancellationRequested
+            && await throttle.TryTakeTurnAsync(interval, cancellationToken) is { } turn
+            && await _claims.ClaimNextAsync() is { } mail
+        )
         {
-            // A batch can take minutes, during which an email can be erased.
-            if (!await store.IsQueuedAsync(mail.Id, cancellationToken))
+            var result = await _claims.KeepWhileAsync(mail, () => SendAsync(session, options, mail, abort.Token));
+            await _claims.SettleAsync(mail, result, turn.Blames(mail, result));
+            await throttle.RecordAsync(turn, mail, result, interval);
+            count++;
+            if (count == BatchSize || result.Fault is not null || !await IsAnyDueAsync(cancellationToken))
             {
-                continue;
+                break;
             }
-
-            SmtpResult result;
-            try
-            {
-                // If connecting to the mail server has failed, do not try the remaining emails. Schedule them for a
-                // retry.
-                result = connectionError is null
-                    ? await SendAsync(session, options, mail, cancellationToken)
-                    : new SmtpResult(SmtpVerdict.Later, connectionError);
-            }
-            catch (Exception exception) when (session.HasConnectFailed && !cancellationToken.IsCancellationRequested)
-            {
-                connectionError = exception.Message;
-                result = new SmtpResult(SmtpVerdict.Later, connectionError);
-            }
-            catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
-            {
-                // An email that cannot be built fails permanently, so that it does not block the queue.
-                result = new SmtpResult(SmtpVerdict.Refused, exception.GetType().Name);
-            }
-            catch (DependencyUnavailableException exception)
-            {
-                // The connection broke while sending, possibly because of this email. Defer only this email. The next
-                // one opens a new connection.
-                result = new SmtpResult(SmtpVerdict.Later, exception.Message);
-            }
-
-            await RecordResultAsync(mail, result, cancellationToken);
         }
 
-        if (connectionError is null)
-        {
-            await session.QuitAsync(cancellationToken);
-        }
-
-        return due.Length;
+        await session.QuitAsync(cancellationToken);
+        return count;
     }
 
-    private Task<SmtpResult> SendAsync(
+    /// <summary>A restart is how a corrected configuration takes effect.</summary>
+    private async Task ResumeAfterRestartAsync(CancellationToken cancellationToken)
+    {
+        if ((await throttle.ReadAsync(cancellationToken)).Pause is not null)
+        {
+            await throttle.ResumeAsync(cancellationToken);
+        }
+    }
+
+    private async Task<bool> IsAnyDueAsync(CancellationToken cancellationToken) =>
+        await store.GetNextDueTimeAsync(cancellationToken) <= time.GetUtcNow();
+
+    private async Task<SmtpResult> SendAsync(
         SmtpSession session,
         MailOptions options,
         QueuedMail mail,
         CancellationToken cancellationToken
     )
     {
-        var job = JsonSerializer.Deserialize<MailPayload>(mail.Payload)!;
-        if (job.Mail.ExpiresAt <= time.GetUtcNow())
+        try
         {
-            return Task.FromResult(new SmtpResult(SmtpVerdict.Refused, "The email expired before it could be sent."));
+            var job = JsonSerializer.Deserialize<MailPayload>(mail.Payload)!;
+            if (job.Mail.ExpiresAt <= time.GetUtcNow())
+            {
+                return new SmtpResult(SmtpVerdict.Refused, "The email expired before it could be sent.");
+            }
+
+            using var message = identity.CreateMessage(job.Mail, options, time.GetUtcNow());
+            var from = MailAddresses.Parse(options.From!).Address;
+            var result = await session.SendAsync(message, from, job.Recipient, cancellationToken);
+
+            // Strangers can request the emails that expire, and these go first. If such a refusal paused sending, a
+            // few odd addresses would hold back all other emails.
+            return result.MayBeProvoked && job.Mail.ExpiresAt is not null
+                ? new SmtpResult(SmtpVerdict.Later, result.Reason)
+                : result;
         }
-
-        var from = job.Mail.From ?? MailAddresses.Parse(options.From!);
-        return session.SendAsync(
-            MailMessages.Create(layout?.Apply(job.Mail) ?? job.Mail, layout?.NameSender(from) ?? from, job.QueuedAt),
-            from.Address,
-            job.Recipient,
-            cancellationToken
-        );
-    }
-
-    private async Task RecordResultAsync(QueuedMail mail, SmtpResult result, CancellationToken cancellationToken)
-    {
-        var retryAt =
-            result.Verdict is SmtpVerdict.Later ? MailRetry.GetNextAttemptTime(mail.Tries, time.GetUtcNow()) : null;
-        if (result.Verdict is SmtpVerdict.Taken)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            MailInstruments.Sent.Add(1);
-            await store.MarkSentAsync(mail.Id, cancellationToken);
-            return;
+            cancellationToken.ThrowIfCancellationRequested();
+            if (!session.HasConnectFailed && Failures.IsCausedByInvalidItem(exception))
+            {
+                // An email that cannot be built fails permanently, so that it does not block the queue.
+                return new SmtpResult(SmtpVerdict.Refused, exception.GetType().Name);
+            }
+
+            return new SmtpResult(SmtpVerdict.Later, exception.Message)
+            {
+                Fault = SmtpReplies.Classify(exception),
+                MayConcernMail = !session.HasConnectFailed,
+            };
         }
-
-        var counter = retryAt is null ? MailInstruments.Failed : MailInstruments.Deferred;
-        counter.Add(1);
-
-        // The row id ends with the recipient's address, which must not be logged.
-        var id = mail.Id.Split('>')[0];
-        var reason = RedactReason(result.Reason);
-        LogSendFailed(
-            logger,
-            retryAt is null ? LogLevel.Error : LogLevel.Warning,
-            id,
-            mail.Tries,
-            result.Verdict,
-            reason,
-            retryAt
-        );
-        var storedReason = ColumnText.Truncate(result.Reason ?? "", MaxReasonLength);
-        await store.MarkFailedAsync(mail.Id, storedReason, retryAt, cancellationToken);
     }
 
     private async Task WaitForDueMailAsync(CancellationToken cancellationToken)
     {
-        var now = time.GetUtcNow();
-        var wait = await store.GetNextDueTimeAsync(cancellationToken) - now ?? s_maxPollInterval;
+        var wait = s_maxPollInterval;
+        if (await store.GetNextDueTimeAsync(cancellationToken) is { } dueAt)
+        {
+            var turnAt = (await throttle.ReadAsync(cancellationToken)).NextTurnAt;
+            wait = (dueAt > turnAt ? dueAt : turnAt) - time.GetUtcNow();
+        }
+
         if (wait > TimeSpan.Zero)
         {
             await WaitForSignalAsync(wait < s_maxPollInterval ? wait : s_maxPollInterval, cancellationToken);
@@ -194,17 +189,6 @@ internal sealed partial class MailSender(
         await _wakeUps.Reader.ReadAsync(cancellationToken);
     }
 
-    /// <summary>Reduces an SMTP response to its status code, because its text can contain email addresses.</summary>
-    private static string RedactReason(string? reason)
-    {
-        if (reason is null)
-        {
-            return "";
-        }
-
-        return char.IsAsciiDigit(reason.FirstOrDefault()) ? reason.Split(' ')[0] : reason;
-    }
-
     [LoggerMessage(EventId = 1, Level = LogLevel.Information, Message = "{Reason}. Mail stays in the queue.")]
     private static partial void LogSendingDisabled(ILogger logger, string reason);
 
@@ -214,18 +198,4 @@ internal sealed partial class MailSender(
         Message = "Could not read or update the mail queue. Retrying."
     )]
     private static partial void LogStorageFailed(ILogger logger, Exception exception);
-
-    [LoggerMessage(
-        EventId = 3,
-        Message = "Mail {MailId} was not sent on attempt {Try}: {Verdict} ({Reason}). Next retry: {RetryAt}"
-    )]
-    private static partial void LogSendFailed(
-        ILogger logger,
-        LogLevel level,
-        string mailId,
-        int @try,
-        SmtpVerdict verdict,
-        string reason,
-        DateTimeOffset? retryAt
-    );
 }

@@ -16,6 +16,13 @@ public sealed class MailServerProvider(MailOptions configured, OrganisationProvi
     public static MailServerProvider Fixed(MailOptions options) =>
         new(options, OrganisationProvider.Fixed(new OrganisationProfile()));
 
+    /// <summary>Returns <see cref="Current"/>, including a change that another process has only just saved.</summary>
+    public async Task<MailOptions> RefreshAsync(CancellationToken cancellationToken)
+    {
+        await organisation.RefreshAsync(cancellationToken);
+        return Current;
+    }
+
     /// <summary>
     /// Completes a mail server from the console with the other settings. The configured credentials are never used
     /// with it, because an administrator could otherwise obtain them by entering another host.
@@ -30,6 +37,7 @@ public sealed class MailServerProvider(MailOptions configured, OrganisationProvi
             User = server.User,
             Password = server.Password,
             From = configured.From ?? server.From,
+            MaxPerHour = configured.MaxPerHour ?? server.MaxPerHour,
             Authority = configured.Authority,
             Templates = configured.Templates,
             Timeout = configured.Timeout,

@@ -12,6 +12,9 @@ public sealed record MailServerSettings(
     string From
 )
 {
+    /// <summary>The sending rate, or null for no limit.</summary>
+    public int? MaxPerHour { get; init; }
+
     /// <summary>Returns only the host, so that the password cannot reach a log.</summary>
     public override string ToString() => Host;
 }

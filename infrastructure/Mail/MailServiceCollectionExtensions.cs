@@ -11,7 +11,11 @@ public static class MailServiceCollectionExtensions
     {
         services.AddOutboundConnections();
         services.TryAddSingleton<MailServerProvider>();
-        services.AddSingleton<MailQueue>().AddSingleton<MailLayout>();
+        services
+            .AddSingleton<MailQueue>()
+            .AddSingleton<MailLayout>()
+            .AddSingleton<MailIdentity>()
+            .AddSingleton<MailThrottle>();
         return sendsMail ? services.AddHostedService<MailSender>() : services;
     }
 }

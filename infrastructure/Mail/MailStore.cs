@@ -3,7 +3,7 @@ namespace Actors.Mail;
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
 public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
 {
-    private const string Columns = "id, payload, tries, next_attempt_at, state, last_error";
+    private const string Columns = "id, payload, tries, next_attempt_at, state, last_error, mailing, faults";
     private const int EraseBatchSize = 500;
 
     /// <summary>The last Unicode character. Appended to a prefix, it gives the end of the prefix's range.</summary>
@@ -21,43 +21,52 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         byte[] payload,
         DateTimeOffset dueAt,
         CancellationToken cancellationToken
-    ) => EnqueueAsync(id, payload, dueAt, expiresAt: null, cancellationToken);
+    ) => EnqueueAsync(new PreparedMail(id, payload), dueAt, cancellationToken);
 
     /// <summary>Queues an email. Returns false if a row with this id exists, in any state, or was erased.</summary>
     public virtual async ValueTask<bool> EnqueueAsync(
-        string id,
-        byte[] payload,
+        PreparedMail mail,
         DateTimeOffset dueAt,
-        DateTimeOffset? expiresAt,
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
             """
-            INSERT INTO mail (id, state, tries, next_attempt_at, payload, expires_at)
-            SELECT @id, 1, 0, @dueAt, @payload, CAST(@expiresAt AS bigint)
+            INSERT INTO mail (id, state, tries, next_attempt_at, payload, expires_at, mailing)
+            SELECT @Id, 1, 0, @dueAt, @Payload, CAST(@ExpiresAt AS bigint), @Mailing
             WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id = @tombstone)
             ON CONFLICT (id) DO NOTHING
             """,
             new
             {
-                id,
-                payload,
+                mail.Id,
+                mail.Payload,
                 dueAt,
-                expiresAt,
-                tombstone = GetTombstoneId(id),
+                mail.ExpiresAt,
+                mail.Mailing,
+                tombstone = GetTombstoneId(mail.Id),
             },
             cancellationToken
         ) == 1;
 
+    /// <summary>Reserves due emails, starting with the first mailing.</summary>
+    public ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
+        DateTimeOffset now,
+        DateTimeOffset until,
+        int limit,
+        CancellationToken cancellationToken
+    ) => ClaimDueAsync(now, until, limit, lastMailing: "", cancellationToken);
+
     /// <summary>
     /// Reserves a batch of due emails for sending, earliest first, and increments their attempt counts. If an email is
-    /// not marked as sent or failed by <paramref name="until"/>, it becomes due again. Emails that expire go first.
+    /// not marked as sent or failed by <paramref name="until"/>, it becomes due again. Emails that expire go first,
+    /// then the other awaited ones, and then those of the mailing whose turn follows <paramref name="lastMailing"/>.
     /// </summary>
     /// <remarks>The UPDATE rechecks that each row is due, so two processes never claim the same email.</remarks>
     public async ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
         DateTimeOffset now,
         DateTimeOffset until,
         int limit,
+        string lastMailing,
         CancellationToken cancellationToken
     )
     {
@@ -65,13 +74,19 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         var ids = await tables.ListAsync<string>(
             $"""
             SELECT id FROM (
-              SELECT * FROM (SELECT 0 AS lane, expires_at AS turn, id FROM mail
+              SELECT * FROM (SELECT 0 AS lane, '' AS mailing, expires_at AS turn, id FROM mail
                 WHERE {Due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT @limit) AS expiring
-              UNION ALL SELECT * FROM (SELECT 1 AS lane, next_attempt_at AS turn, id FROM mail
-                WHERE {Due} AND expires_at IS NULL ORDER BY next_attempt_at, id LIMIT @limit) AS lasting) AS due
-            ORDER BY lane, turn, id LIMIT @limit
+              UNION ALL {SelectLane(1, "mailing = ''")}
+              UNION ALL {SelectLane(2, "mailing > @lastMailing")}
+              UNION ALL {SelectLane(3, "mailing > '' AND mailing <= @lastMailing")}) AS due
+            ORDER BY lane, mailing, turn, id LIMIT @limit
             """,
-            new { now, limit },
+            new
+            {
+                now,
+                limit,
+                lastMailing,
+            },
             cancellationToken
         );
         if (ids.IsEmpty)
@@ -81,7 +96,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
 
         var claimed = await tables.WriteAsync<QueuedMail>(
             $"""
-            UPDATE mail SET tries = tries + 1, next_attempt_at = @until
+            UPDATE mail SET tries = tries + 1, next_attempt_at = @until, is_held = FALSE
             WHERE id IN {tables.JsonValuesSql("@ids")} AND {Due} RETURNING {Columns}
             """,
             new
@@ -93,7 +108,61 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             cancellationToken
         );
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
+
+        static string SelectLane(int lane, string condition) =>
+            $"""
+                SELECT * FROM (SELECT {lane} AS lane, mailing, next_attempt_at AS turn, id FROM mail
+                  WHERE {Due} AND expires_at IS NULL AND {condition}
+                  ORDER BY mailing, next_attempt_at, id LIMIT @limit) AS lane{lane}
+                """;
     }
+
+    public async ValueTask RenewClaimAsync(string id, DateTimeOffset until, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE mail SET next_attempt_at = @until WHERE id = @id AND state = 1",
+            new { id, until },
+            cancellationToken
+        );
+
+    /// <summary>Gives up a claim without using an attempt, and wakes the other processes.</summary>
+    public async ValueTask ReleaseAsync(string id, DateTimeOffset now, CancellationToken cancellationToken) =>
+        await tables.WriteAndSignalAsync(
+            [MailQueue.SignalName],
+            "UPDATE mail SET tries = tries - 1, next_attempt_at = @now WHERE id = @id AND state = 1",
+            new { id, now },
+            cancellationToken
+        );
+
+    /// <summary>Stores the counts, the error and the next attempt of an email that met a fault.</summary>
+    public async ValueTask HoldAsync(QueuedMail mail, DateTimeOffset now, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE mail SET tries = @Tries, faults = @Faults, next_attempt_at = @NextAttemptAt, last_error = @LastError,
+              is_held = TRUE, held_since = coalesce(held_since, @now)
+            WHERE id = @Id AND state = 1
+            """,
+            new
+            {
+                mail.Id,
+                mail.Tries,
+                mail.Faults,
+                mail.NextAttemptAt,
+                mail.LastError,
+                now,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Makes the held emails due that have used at most <paramref name="maxTries"/> attempts.</summary>
+    public async ValueTask WakeHeldAsync(DateTimeOffset now, int maxTries, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE mail SET next_attempt_at = @now
+            WHERE state = 1 AND next_attempt_at > @now AND is_held AND tries <= @maxTries
+            """,
+            new { now, maxTries },
+            cancellationToken
+        );
 
     /// <summary>
     /// Marks an email as sent and drops its content. If an earlier attempt reports a failure afterwards, that failure
@@ -184,14 +253,14 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
 
     /// <summary>
     /// Deletes up to <paramref name="limit"/> emails that have been due since before <paramref name="before"/>. This
-    /// happens while no mail server is set.
+    /// happens while no mail server is set, or while sending is paused.
     /// </summary>
     /// <returns>The number of rows deleted.</returns>
     public ValueTask<int> DeleteUnsentAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
             """
             DELETE FROM mail WHERE id IN (
-              SELECT id FROM mail WHERE state = 1 AND next_attempt_at < @before LIMIT @limit)
+              SELECT id FROM mail WHERE state = 1 AND coalesce(held_since, next_attempt_at) < @before LIMIT @limit)
             """,
             new { before, limit },
             cancellationToken

@@ -6,10 +6,7 @@ public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, strin
 {
     public ImmutableArray<MailParty> Cc { get; init; } = [];
 
-    /// <summary>The sender, or null to use Mail:From.</summary>
-    public MailParty? From { get; init; }
-
-    /// <summary>The address for replies, or null if they go to the sender.</summary>
+    /// <summary>The address for replies, or null for the organisation's contact address.</summary>
     public MailParty? ReplyTo { get; init; }
 
     /// <summary>The Message-ID of the email that this one answers, or null. A malformed one is left out.</summary>

@@ -8,5 +8,11 @@ public sealed record PreparedMail(string Id, byte[] Payload)
     /// condition under which the email is still wanted. It ignores tombstones, so the ID must be new.
     /// </summary>
     public const string InsertWhereSql =
-        "INSERT INTO mail (id, state, tries, next_attempt_at, payload) SELECT @Id, 1, 0, @now, @Payload WHERE";
+        "INSERT INTO mail (id, state, tries, next_attempt_at, payload, mailing) "
+        + "SELECT @Id, 1, 0, @now, @Payload, @Mailing WHERE";
+
+    /// <summary>The email's mailing, or an empty string if a person is waiting for it.</summary>
+    public string Mailing { get; init; } = "";
+
+    public DateTimeOffset? ExpiresAt { get; init; }
 }

@@ -21,12 +21,21 @@ public sealed class SmtpSession : IDisposable
         {
             Timeout = (int)options.Timeout.TotalMilliseconds,
             CheckCertificateRevocation = false,
-            ServerCertificateValidationCallback = outbound.CreateCertificateValidator(options.Authority),
+            ServerCertificateValidationCallback = options.Authority is { } authority
+                ? ServerCertificates.CreateExclusiveValidator(authority)
+                : outbound.CreateCertificateValidator(),
         };
     }
 
     /// <summary>Whether the last attempt to connect and authenticate failed.</summary>
     public bool HasConnectFailed { get; private set; }
+
+    /// <summary>The name in the EHLO command. See <see cref="MailIdentity.GetHostName"/>.</summary>
+    public string? HostName
+    {
+        get => _client.LocalDomain;
+        init => _client.LocalDomain = value;
+    }
 
     /// <summary>Sends an email to one recipient.</summary>
     /// <exception cref="DependencyUnavailableException">
@@ -58,24 +67,25 @@ public sealed class SmtpSession : IDisposable
         }
         catch (SmtpCommandException exception)
         {
-            // Authentication errors are retried despite their 5xx codes, because correcting the settings fixes them.
-            var code = (int)exception.StatusCode;
-            var isAuthenticationError = code is 530 or 534 or 535 or 538;
-            var verdict = code >= 500 && !isAuthenticationError ? SmtpVerdict.Refused : SmtpVerdict.Later;
-            return new SmtpResult(verdict, $"{code} {exception.Message}");
+            var stage = exception.ErrorCode switch
+            {
+                SmtpErrorCode.SenderNotAccepted => SmtpStage.Sender,
+                SmtpErrorCode.RecipientNotAccepted => SmtpStage.Recipient,
+                _ => SmtpStage.Content,
+            };
+            return SmtpReplies.Classify(stage, (int)exception.StatusCode, exception.Message);
         }
         catch (NotSupportedException exception)
         {
             throw new DependencyUnavailableException(
-                "The mail server offers no STARTTLS or no supported authentication mechanism. Check Mail:Security.",
+                "The mail server offers no STARTTLS or no supported authentication mechanism.",
                 exception
             );
         }
         catch (SslHandshakeException exception)
         {
             throw new DependencyUnavailableException(
-                "The mail server's certificate is not trusted, or the port does not use TLS. "
-                    + "Check Mail:Authority and Mail:Security.",
+                "The mail server's certificate is not trusted, or the port does not use TLS.",
                 exception
             );
         }

@@ -33,4 +33,17 @@ public sealed class LeaseStore(Tables tables, TimeProvider time)
         );
         return affectedRows == 1;
     }
+
+    /// <summary>Gives up a lease if this process holds it, so that another need not wait for its end.</summary>
+    public async Task ReleaseAsync(string name, CancellationToken cancellationToken)
+    {
+        if (tables.IsPostgres)
+        {
+            await tables.WriteAsync(
+                "DELETE FROM lease WHERE name = @name AND holder = @holder",
+                new { name, holder = _holder },
+                cancellationToken
+            );
+        }
+    }
 }

@@ -37,6 +37,8 @@ function appointmentOf(file) {
 
 function start(settings, say) {
   const deferred = new Set();
+  // settings.quota lists, for each attempt in turn, whether the account's quota refuses it.
+  const quota = settings.quota ?? [];
   const server = new SMTPServer({
     secure: settings.secure ?? false,
     disabledCommands: settings.disabled ?? [],
@@ -53,6 +55,7 @@ function start(settings, say) {
         : done(refuse(535, 'wrong name or password')),
     onRcptTo: ({ address }, _session, done) => {
       if (address.startsWith('nobody')) return done(refuse(550, `no such user ${address}`));
+      if (address.startsWith('poison')) return done(refuse(554, '5.7.1 rejected by policy'));
       if (address.startsWith('later') && !deferred.has(address)) {
         deferred.add(address);
         return done(refuse(451, 'try again later'));
@@ -62,6 +65,10 @@ function start(settings, say) {
     onData: async (stream, session, done) => {
       const chunks = [];
       for await (const chunk of stream) chunks.push(chunk);
+      if (quota.shift()) {
+        done(refuse(550, '5.4.5 Daily user sending limit exceeded.'));
+        return;
+      }
       const raw = Buffer.concat(chunks);
       const mail = await PostalMime.parse(raw);
       say({

@@ -5,6 +5,8 @@ namespace Actors.Api.Operations;
 /// <param name="User">The user name. It is masked if it comes from the configuration.</param>
 /// <param name="Enabled">The value of <c>Mail:Enabled</c>.</param>
 /// <param name="SetInConfiguration">Whether <c>Mail:Host</c> is set, so that the server cannot be changed here.</param>
+/// <param name="MaxPerHour">The most emails to send per hour, or null for no limit.</param>
+/// <param name="Pause">Why the waiting emails are not being sent, or null.</param>
 internal sealed record MailServerInfo(
     string? Host,
     int? Port,
@@ -13,5 +15,7 @@ internal sealed record MailServerInfo(
     bool HasPassword,
     string? From,
     bool Enabled,
-    bool SetInConfiguration
+    bool SetInConfiguration,
+    int? MaxPerHour,
+    MailPause? Pause
 );

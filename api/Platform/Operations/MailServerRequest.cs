@@ -6,13 +6,15 @@ namespace Actors.Api.Operations;
 /// <param name="Password">
 /// The password. Omit it to keep the stored one, if the host, the port, the encryption and the user stay the same.
 /// </param>
+/// <param name="MaxPerHour">The most emails to send per hour, or null for no limit.</param>
 internal sealed record MailServerRequest(
     string? Host = null,
     string? From = null,
     int? Port = null,
     MailSecurity Security = MailSecurity.StartTls,
     string? User = null,
-    string? Password = null
+    string? Password = null,
+    int? MaxPerHour = null
 )
 {
     /// <summary>Returns only the host, so that the password cannot reach a log.</summary>

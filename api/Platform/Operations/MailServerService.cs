@@ -9,8 +9,8 @@ internal sealed class MailServerService(
     OrganisationProvider organisation,
     MailServerProvider mailServer,
     MailOptions configured,
-    SignalBus signals,
-    MailLayout layout,
+    MailThrottle throttle,
+    MailIdentity identity,
     TokenService tokens,
     AuditTrail audit,
     OutboundConnections outbound,
@@ -28,7 +28,12 @@ internal sealed class MailServerService(
         var current = mailServer.Current;
         if (current.Host is null)
         {
-            current = new MailOptions { From = current.From, Enabled = current.Enabled };
+            current = new MailOptions
+            {
+                From = current.From,
+                Enabled = current.Enabled,
+                MaxPerHour = current.MaxPerHour,
+            };
         }
 
         return new MailServerInfo(
@@ -39,7 +44,9 @@ internal sealed class MailServerService(
             HasPassword: current.Password is not null,
             current.From,
             current.Enabled,
-            isConfigured
+            isConfigured,
+            current.MaxPerHour,
+            current.IsSendingEnabled ? await throttle.FindPauseAsync(cancellationToken) : null
         );
     }
 
@@ -47,7 +54,19 @@ internal sealed class MailServerService(
         audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Host ?? ""), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
-            return await ReplaceAsync(caller, await ParseAsync(request));
+            if (request.MaxPerHour is < 1 or > MailOptions.HighestRate)
+            {
+                throw ProblemException.ForField(
+                    "maxPerHour",
+                    Translatable(
+                        "Enter a number of emails per hour from 1 to {max}, or leave it empty.",
+                        MailOptions.HighestRate
+                    )
+                );
+            }
+
+            var server = await ParseAsync(request);
+            return await ReplaceAsync(caller, server with { MaxPerHour = request.MaxPerHour });
         });
 
     public Task<MailServerInfo> RemoveMailServerAsync(Caller caller) =>
@@ -55,6 +74,21 @@ internal sealed class MailServerService(
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             return await ReplaceAsync(caller, server: null);
+        });
+
+    /// <summary>Tries the waiting emails now, if sending is paused.</summary>
+    /// <param name="scope">The scope with which the caller sends emails.</param>
+    /// <param name="campaign">The campaign for which the caller needs that scope, or null.</param>
+    public Task ResumeMailAsync(Caller caller, string scope, string? campaign = null) =>
+        audit.DoAsync(campaign is null ? caller : caller.ForCampaign(scope, campaign), scope, "", async () =>
+        {
+            var isPaused = await throttle.FindPauseAsync(CancellationToken.None) is not null;
+            if (isPaused)
+            {
+                await throttle.ResumeAsync(CancellationToken.None);
+            }
+
+            return isPaused;
         });
 
     /// <summary>Sends a test email from this process, without saving the mail server.</summary>
@@ -69,7 +103,7 @@ internal sealed class MailServerService(
             }
 
             var profile = organisation.Current;
-            var test = new MailServerTest(options, profile, layout, profile.DefaultLanguage, outbound, time);
+            var test = new MailServerTest(options, profile, identity, profile.DefaultLanguage, outbound, time);
             return await test.RunAsync(to);
         });
 
@@ -81,7 +115,7 @@ internal sealed class MailServerService(
     {
         await store.SaveMailServerAsync(server, CancellationToken.None);
         var saved = await GetMailServerAsync(caller, CancellationToken.None);
-        signals.Publish(MailQueue.SignalName);
+        await throttle.ResumeAsync(CancellationToken.None);
         return saved;
     }
 

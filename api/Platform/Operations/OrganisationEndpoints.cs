@@ -98,6 +98,17 @@ internal static class OrganisationEndpoints
             .Produces(StatusCodes.Status204NoContent)
             .WithName("removeMailServer")
             .WithSummary("Removes the saved mail server. Emails stay queued until there is another.");
+        organisation
+            .MapPost("mail-server/resume", ResumeMailAsync)
+            .Produces(StatusCodes.Status204NoContent)
+            .WithName("resumeMail")
+            .WithSummary("Tries the waiting emails now. A pause ends when the mail server accepts one.");
+    }
+
+    private static async Task<IResult> ResumeMailAsync(Caller caller, MailServerService service)
+    {
+        await service.ResumeMailAsync(caller, Scopes.Admin);
+        return Results.NoContent();
     }
 
     private static async Task<ListPage<ModuleInfo>> ListModulesAsync(

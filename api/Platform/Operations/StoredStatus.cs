@@ -11,6 +11,9 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>Whether secrets are stored in clear, because Secrets:Key is not set.</summary>
     public bool SecretsAreUnencrypted { get; init; }
 
+    /// <summary>Why the waiting emails are not being sent, or null.</summary>
+    public MailPause? MailPause { get; init; }
+
     /// <summary>The number of erasures that keep failing.</summary>
     public int FailingErasures { get; init; }
 

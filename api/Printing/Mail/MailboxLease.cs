@@ -9,6 +9,18 @@ internal sealed class MailboxLease(LeaseStore leases)
     public async Task<bool> TryAcquireAsync(CancellationToken cancellationToken) =>
         await leases.TryAcquireAsync(MailboxOptions.Section, s_leaseDuration, cancellationToken);
 
+    public async Task ReleaseAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await leases.ReleaseAsync(MailboxOptions.Section, cancellationToken);
+        }
+        catch (Exception exception) when (!Failures.IsCausedByInvalidItem(exception))
+        {
+            // An outage must not fail the shutdown. The lease then ends by itself.
+        }
+    }
+
     public async Task RenewAsync(CancellationToken cancellationToken)
     {
         if (!await TryAcquireAsync(cancellationToken))

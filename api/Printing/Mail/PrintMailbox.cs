@@ -39,6 +39,12 @@ internal sealed partial class PrintMailbox(
     /// </summary>
     private readonly HashSet<UniqueId> _deferredMails = [];
 
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken);
+        await lease.ReleaseAsync(cancellationToken);
+    }
+
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         if (!await lease.TryAcquireAsync(cancellationToken))

@@ -11,7 +11,8 @@ internal sealed class PrinterMailService(
     MailCodeStore codes,
     MailQueue mails,
     MailboxOptions mailbox,
-    IOptions<PrintingOptions> options
+    IOptions<PrintingOptions> options,
+    TimeProvider time
 )
 {
     private const int CodeLength = 8;
@@ -120,6 +121,10 @@ internal sealed class PrinterMailService(
             ),
         ];
         var id = PrintMailIds.Create(member, Guid.NewGuid());
-        return new(id, [new(recipient)], subject, string.Join("\n\n", paragraphs)) { Language = language.Code };
+        return new(id, [new(recipient)], subject, string.Join("\n\n", paragraphs))
+        {
+            Language = language.Code,
+            ExpiresAt = time.GetUtcNow() + MailCodeStore.CodeLifetime,
+        };
     }
 }

@@ -165,10 +165,11 @@ internal sealed class CodeService(
                 .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
             TallyProblems.ThrowIfRejected(saved);
             return MailCountResponse.From(
-                await mails.RequestEmailsAsync(
+                await mails.RequestAwaitedAsync(
                     slug,
                     [holder],
                     [MailState.Sent, MailState.Failed],
+                    attendeeLanguage: null,
                     CancellationToken.None
                 )
             );
@@ -196,8 +197,17 @@ internal sealed class CodeService(
             }
 
             MailState[] finished = [MailState.Sent, MailState.Failed];
+            var addresses = found.Select(holder => Recipients.GetKey(holder.Recipient));
             return MailCountResponse.From(
-                await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
+                addresses.Distinct(StringComparer.Ordinal).Count() == 1
+                    ? await mails.RequestAwaitedAsync(
+                        slug,
+                        found,
+                        finished,
+                        attendeeLanguage: null,
+                        CancellationToken.None
+                    )
+                    : await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
             );
         });
 

@@ -49,7 +49,10 @@ internal sealed class TicketMailSender(
         var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
             ? DefaultCodeMail.Translate(requested.Template, language)
             : requested.Template;
-        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle);
+        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
+        {
+            Mailing = requested.IsAwaited ? null : $"tickets/{template.Campaign}",
+        };
         await store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
 

@@ -25,7 +25,10 @@ internal sealed class MessageMailSender(
             try
             {
                 var bundle = TicketBundle.Create(context, requested.Holders, requested.Template.GetSite(publicOptions));
-                var mail = eventMail.CreateMessage($"attendees-{Guid.NewGuid():N}", requested.Template, bundle);
+                var mail = eventMail.CreateMessage($"attendees-{Guid.NewGuid():N}", requested.Template, bundle) with
+                {
+                    Mailing = requested.IsAwaited ? null : $"messages/{requested.Template.Campaign}",
+                };
                 await store.EnqueueAsync(requested, queue.Prepare(mail)[0], cancellationToken);
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))

@@ -27,7 +27,11 @@ internal sealed class MessageMailer(
         await store.SyncWithQueueAsync(cancellationToken);
         if (mailServer.Current.IsSendingEnabled)
         {
-            await sender.EnqueueAsync(await store.ListRequestedAsync(BatchSize, cancellationToken), cancellationToken);
+            var requested = await store.ListRequestedAsync(BatchSize, cancellationToken);
+            foreach (var batch in requested.GroupBy(mail => mail.Message))
+            {
+                await sender.EnqueueAsync([.. batch], cancellationToken);
+            }
         }
     }
 }

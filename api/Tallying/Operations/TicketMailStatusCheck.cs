@@ -16,7 +16,7 @@ internal sealed class TicketMailStatusCheck(CodeMailStore store)
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
-        if (GetQueue(stored).Overdue > 0)
+        if (GetQueue(stored).Overdue > 0 && stored.MailPause is null)
         {
             yield return Findings.Create(
                 StatusSubjects.Queues,

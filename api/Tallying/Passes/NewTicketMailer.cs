@@ -22,7 +22,13 @@ internal sealed class NewTicketMailer(
         }
 
         await EnsureMessageAsync(caller, slug);
-        await mails.RequestEmailsAsync(slug, [holder], statesToResend: [], CancellationToken.None);
+        await mails.RequestAwaitedAsync(
+            slug,
+            [holder],
+            statesToResend: [],
+            attendeeLanguage: null,
+            CancellationToken.None
+        );
         return true;
     }
 

@@ -36,11 +36,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
             language,
             bundle.FormatLinks()
         );
-        return new OutgoingMail(id, [bundle.Recipient], subject, text)
-        {
-            Language = language.Code,
-            ReplyTo = EventMailParts.FindReplyAddress(organisation),
-        };
+        return new OutgoingMail(id, [bundle.Recipient], subject, text) { Language = language.Code };
     }
 
     /// <param name="kind">The words above the event's name, or an empty string.</param>

@@ -13,7 +13,7 @@ internal static class TicketCalendar
 
     /// <summary>Returns the file's content, or null if the ticket has no dates.</summary>
     /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
-    public static string? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
+    public static MailCalendar? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
     {
         var times = ticket.Times;
         if (times.Periods.IsEmpty)
@@ -22,14 +22,14 @@ internal static class TicketCalendar
         }
 
         var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
-        var calendar = new Calendar { Method = "PUBLISH", ProductId = "-//Actors//Tickets//EN" };
+        var calendar = new Calendar { Method = MailCalendar.Publish, ProductId = MailCalendar.ProductId };
         calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
         var hours = new EventHours(ticket.Validity.Rules);
         var entries = times.Periods.SelectMany(period => Split(period, ticket.EventName, hours, language));
         foreach (var (index, (period, title)) in entries.Index())
         {
             var entry = CreateEntry(period, hours.GetWindow(period));
-            entry.Uid = index == 0 ? $"{ticket.PublicId}@actors" : $"{ticket.PublicId}-{index + 1}@actors";
+            entry.Uid = MailCalendar.CreateUid(index == 0 ? $"{ticket.PublicId}" : $"{ticket.PublicId}-{index + 1}");
             entry.DtStamp = ToUtc(now);
             entry.Sequence = sequence;
             entry.Summary = title;
@@ -42,7 +42,7 @@ internal static class TicketCalendar
             calendar.Events.Add(entry);
         }
 
-        return new CalendarSerializer().SerializeToString(calendar);
+        return new(MailCalendar.Publish, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
     /// <summary>Reduces a course or a pass to its first and last day, so that it does not fill the calendar.</summary>

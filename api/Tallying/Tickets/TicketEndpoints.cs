@@ -95,6 +95,8 @@ internal static class TicketEndpoints
         HttpContext http,
         IGrainFactory grains,
         TicketTimesStore store,
+        MailIdentity identity,
+        MailServerProvider mailServer,
         TimeProvider time,
         string campaign,
         string uuid
@@ -111,7 +113,8 @@ internal static class TicketEndpoints
         var rules = await grains.GetEntryRulesGrain(campaign).GetAsync();
         var revision = await store.GetRevisionAsync(campaign, ticket.Links.Certificate, http.RequestAborted);
         var sequence = int.CreateSaturating(rules.Revision + revision);
-        return TicketCalendar.Write(ticket, sequence, language, time.GetUtcNow()) is { } content
+        var calendar = TicketCalendar.Write(ticket, sequence, language, time.GetUtcNow());
+        return calendar?.WithOrganizer(identity.FindSender(mailServer.Current)).Text is { } content
             ? Results.File(Encoding.UTF8.GetBytes(content), "text/calendar; charset=utf-8", ticket.GetFileName("ics"))
             : RedirectToPage(ticket);
     }

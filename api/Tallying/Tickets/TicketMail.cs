@@ -38,7 +38,8 @@ internal sealed class TicketMail(
             sections.Add(new(description, MailLayout.ConvertToHtml(description)));
         }
 
-        var closing = WriteClosing(tickets.Count, canReply: mail.ReplyTo is not null, language);
+        var canReply = MailIdentity.FindReplyAddress(organisations.Current) is not null;
+        var closing = WriteClosing(tickets.Count, canReply, language);
         if (tickets.Count <= MaxShownTickets)
         {
             sections.AddRange([.. tickets.Select((ticket, index) => ShowTicket(ticket, index, language)), closing]);

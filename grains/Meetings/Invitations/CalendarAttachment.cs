@@ -6,10 +6,7 @@ using Calendar = Ical.Net.Calendar;
 
 namespace Actors.Meetings;
 
-/// <summary>
-/// Builds the iCalendar attachment of an invitation. The attachment's METHOD is PUBLISH, not REQUEST. REQUEST would
-/// make calendar apps send replies to a mailbox that is never read (RFC 5546, sections 3.2.1 and 3.2.2).
-/// </summary>
+/// <summary>Builds the iCalendar attachment of an invitation. <see cref="MailIdentity"/> adds its organizer.</summary>
 internal static class CalendarAttachment
 {
     private const int DefaultDurationMinutes = 30;
@@ -17,7 +14,7 @@ internal static class CalendarAttachment
     private static readonly TimeSpan s_alarmLeadTime = TimeSpan.FromMinutes(15);
 
     /// <summary>Creates the attachment, or returns null if the start time is unknown.</summary>
-    public static MailCalendar? Create(Invitation invitation, InvitationTexts texts, MailParty? organizer)
+    public static MailCalendar? Create(Invitation invitation, InvitationTexts texts)
     {
         if (GetTimeRange(invitation, texts.Zone) is not { } time)
         {
@@ -26,8 +23,9 @@ internal static class CalendarAttachment
 
         var appointment = new CalendarEvent
         {
-            Uid =
-                $"{invitation.Meeting:N}-{invitation.LinkNumber}-{invitation.LinkCreatedAt.ToUnixTimeSeconds()}@actors",
+            Uid = MailCalendar.CreateUid(
+                $"{invitation.Meeting:N}-{invitation.LinkNumber}-{invitation.LinkCreatedAt.ToUnixTimeSeconds()}"
+            ),
             Sequence = invitation.Sequence,
             DtStamp = ToUtc(invitation.RequestedAt),
             Start = ToUtc(time.Start),
@@ -37,11 +35,6 @@ internal static class CalendarAttachment
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Transparency = TransparencyType.Opaque,
         };
-        if (organizer is not null)
-        {
-            appointment.Organizer = new Organizer("mailto:" + organizer.Address) { CommonName = organizer.Name };
-        }
-
         if (!invitation.IsCancelled)
         {
             appointment.Url = new Uri(invitation.Url);
@@ -56,11 +49,11 @@ internal static class CalendarAttachment
             );
         }
 
-        var method = invitation.IsCancelled ? "CANCEL" : "PUBLISH";
+        var method = invitation.IsCancelled ? MailCalendar.Cancel : MailCalendar.Publish;
         var calendar = new Calendar
         {
             Method = method,
-            ProductId = "-//Actors//Meetings//EN",
+            ProductId = MailCalendar.ProductId,
             Events = { appointment },
         };
         return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar)!);

@@ -17,5 +17,6 @@ internal sealed record Invitation(
     DateTimeOffset LinkCreatedAt,
     DateTimeOffset RequestedAt,
     string Url,
-    bool IsUpdate = false
+    bool IsUpdate = false,
+    bool IsOneOfMany = false
 );

@@ -56,7 +56,8 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
             link.Created,
             link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
             url,
-            IsUpdate: link.Rescheduled is not null
+            IsUpdate: link.Rescheduled is not null,
+            IsOneOfMany: saved.Links.Count(other => other.HasToNotify) > 1
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }

@@ -1,11 +1,7 @@
 namespace Actors.Meetings;
 
 /// <summary>Queues invitation and cancellation emails for personal links.</summary>
-internal sealed class InvitationSender(
-    MailQueue mails,
-    MailServerProvider mailServer,
-    IOptions<PublicOptions> organisation
-)
+internal sealed class InvitationSender(MailQueue mails, IOptions<PublicOptions> organisation)
 {
     /// <summary>Returns the start of the IDs of all emails about a meeting.</summary>
     public static string GetMailIdPrefix(Guid meeting) => $"meeting-{meeting:N}-";
@@ -21,7 +17,6 @@ internal sealed class InvitationSender(
     public ValueTask EnqueueAsync(Invitation invitation, CancellationToken cancellationToken)
     {
         var texts = InvitationTexts.ForLocale(invitation.Link.Locale, organisation.Value.Zone);
-        var organizer = mailServer.Current.From is { } sender ? MailAddresses.Parse(sender) : null;
 
         // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
         // same for a retry but increases when an invitation is resent, updated or cancelled.
@@ -33,7 +28,8 @@ internal sealed class InvitationSender(
             {
                 Html = texts.GetHtmlBody(invitation),
                 Language = texts.LanguageCode,
-                Calendar = CalendarAttachment.Create(invitation, texts, organizer),
+                Calendar = CalendarAttachment.Create(invitation, texts),
+                Mailing = invitation.IsOneOfMany ? GetMailIdPrefix(invitation.Meeting) : null,
             },
             cancellationToken
         );

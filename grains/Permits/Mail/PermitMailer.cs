@@ -134,7 +134,13 @@ internal sealed class PermitMailer(
         var mapping = await source.ReadMappingAsync(cancellationToken);
         var content = templates.Render(template, values, MailLanguage, mapping.IsForWorkPermits());
         await mails.EnqueueAsync(
-            complete(new OutgoingMail(id, to, content.Subject, content.Text) { Html = content.Html }),
+            complete(
+                new OutgoingMail(id, to, content.Subject, content.Text)
+                {
+                    Html = content.Html,
+                    Mailing = $"permits/{template}",
+                }
+            ),
             cancellationToken
         );
         return true;

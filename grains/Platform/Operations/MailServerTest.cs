@@ -9,25 +9,13 @@ namespace Actors.Operations;
 public sealed class MailServerTest(
     MailOptions mail,
     OrganisationProfile organisation,
-    MailLayout layout,
+    MailIdentity identity,
     Language language,
     OutboundConnections outbound,
     TimeProvider time
 )
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
-
-    private static readonly LocalizableText s_accountRemedy = Translatable(
-        "Check the user name and password of the mail server."
-    );
-
-    private static readonly LocalizableText s_encryptionRemedy = Translatable(
-        "Check that the encryption matches the port. For a certificate from a private authority, set Mail:Authority."
-    );
-
-    private static readonly LocalizableText s_connectionRemedy = Translatable(
-        "Check the server name, the port, the encryption and the firewall."
-    );
 
     private static string ProcessName => ProcessInfo.CurrentName;
 
@@ -58,13 +46,7 @@ public sealed class MailServerTest(
                 isTimeout
                     ? Translatable("{server} did not respond within {seconds} s.", server, s_timeout.TotalSeconds)
                     : Translatable("The connection to {server} failed.", server),
-                exception.InnerException switch
-                {
-                    MailKit.Security.AuthenticationException or MailKit.ServiceNotAuthenticatedException =>
-                        s_accountRemedy,
-                    MailKit.Security.SslHandshakeException or NotSupportedException => s_encryptionRemedy,
-                    _ => s_connectionRemedy,
-                },
+                MailFaultTexts.GetRemedy(SmtpReplies.Classify(exception)),
                 isTimeout ? null : exception.Message
             );
         }
@@ -82,11 +64,10 @@ public sealed class MailServerTest(
             );
         }
 
-        // The reason starts with the SMTP reply code: 4xx is a transient failure, and 53x concerns authentication.
-        var remedy = result.Reason switch
+        var remedy = result switch
         {
-            ['4', ..] => Translatable("The error is temporary. Try again in a few minutes."),
-            ['5', '3', ..] => s_accountRemedy,
+            { Fault: { } fault } => MailFaultTexts.GetRemedy(fault),
+            { Verdict: SmtpVerdict.Later } => Translatable("The error is temporary. Try again in a few minutes."),
             _ => Translatable("Check the recipient’s address, and that the mail server allows this sender."),
         };
         return Findings.Create(
@@ -108,13 +89,12 @@ public sealed class MailServerTest(
             language.L("Sending email works. This test was sent by {process}.", ProcessName) + "\n"
         );
         using var timeout = new CancellationTokenSource(s_timeout, time);
-        using var session = new SmtpSession(mail, new OAuthTokenCache(outbound, time), outbound);
+        using var session = new SmtpSession(mail, new OAuthTokenCache(outbound, time), outbound)
+        {
+            HostName = identity.GetHostName(mail),
+        };
         var result = await session.SendAsync(
-            MailMessages.Create(
-                layout.Apply(test with { Language = language.Code }),
-                layout.NameSender(from),
-                time.GetUtcNow()
-            ),
+            identity.CreateMessage(test with { Language = language.Code }, mail, time.GetUtcNow()),
             from.Address,
             to.Address,
             timeout.Token

@@ -7,7 +7,7 @@ namespace Actors.Operations;
 internal sealed class ProbeGrain(
     MailServerProvider mailServer,
     OrganisationProvider organisations,
-    MailLayout layout,
+    MailIdentity identity,
     OutboundConnections outbound,
     TimeProvider time
 ) : Grain, IProbeGrain
@@ -30,7 +30,7 @@ internal sealed class ProbeGrain(
         }
 
         var organisation = organisations.Current;
-        var test = new MailServerTest(mail, organisation, layout, organisation.DefaultLanguage, outbound, time);
+        var test = new MailServerTest(mail, organisation, identity, organisation.DefaultLanguage, outbound, time);
         return await test.RunAsync(address);
     }
 }

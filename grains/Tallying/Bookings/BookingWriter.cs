@@ -60,7 +60,15 @@ public sealed class BookingWriter(
 
         var tickets = await bookings.ListTicketsAsync(campaign, booking.Id, cancellationToken);
         var sent = command.Send
-            ? (await mails.RequestEmailsAsync(campaign, tickets, statesToResend: [], cancellationToken)).Tickets
+            ? (
+                await mails.RequestAwaitedAsync(
+                    campaign,
+                    tickets,
+                    statesToResend: [],
+                    attendeeLanguage: null,
+                    cancellationToken
+                )
+            ).Tickets
             : 0;
         return new SaveBookingOutcome.Saved(booking, tickets, IsNew: stored.IsEmpty, sent);
     }

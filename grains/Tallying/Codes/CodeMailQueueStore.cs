@@ -6,7 +6,7 @@ namespace Actors.Tallying;
 public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeProvider time)
 {
     /// <summary>
-    /// No email is added while the mail queue holds this many tickets. Each has a PDF, so an outage of the mail server
+    /// The number of tickets in the mail queue that mailings share. Each has a PDF, so an outage of the mail server
     /// must not let a whole event's emails pile up there.
     /// </summary>
     public const int MaxQueued = 2_000;
@@ -41,35 +41,36 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
 
     /// <summary>Returns the next emails to queue, each with the requested tickets of one recipient.</summary>
     /// <param name="maxUnattempted">
-    /// The most tickets that may wait in the mail queue for their first attempt. The last email can exceed it.
+    /// The most tickets that may wait in the mail queue for their first attempt. The last email can exceed it. Mailings
+    /// share this number, and awaited emails have as many places of their own.
     /// </param>
     public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(
         int maxUnattempted,
         CancellationToken cancellationToken
     )
     {
-        var room = await tables.FindAsync<long>(
-            OutboxSql.SelectRoom("tally_code_mail"),
-            new { maxUnattempted },
-            cancellationToken
-        );
-        var awaited = await tables.ListAsync<RecipientRow>(
+        var awaited = await ListRecipientsAsync(campaign: null, maxUnattempted, mailings: 1, cancellationToken);
+        var campaigns = await tables.ListAsync<string>(
             $"""
-            SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
-            WHERE {IsAwaitedSql} AND {RequestedCondition} LIMIT @limit
+            SELECT l.campaign FROM tally_letter l WHERE EXISTS (
+              SELECT 1 FROM {MailWithCertificateSql} WHERE m.campaign = l.campaign AND {RequestedCondition})
             """,
-            new { limit = Math.Max(0, room) },
+            parameters: null,
             cancellationToken
         );
-        var next = await tables.ListAsync<RecipientRow>(
-            $"""
-            SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
-            WHERE {RequestedCondition} AND EXISTS (SELECT 1 FROM tally_letter l WHERE l.campaign = m.campaign)
-            ORDER BY m.campaign, m.recipient LIMIT @limit
-            """,
-            new { limit = Math.Max(0, room - awaited.Length) },
-            cancellationToken
-        );
+        List<RecipientRow> next = [];
+        foreach (var campaign in campaigns)
+        {
+            next.AddRange(
+                await ListRecipientsAsync(
+                    campaign,
+                    maxUnattempted - awaited.Length,
+                    campaigns.Length,
+                    cancellationToken
+                )
+            );
+        }
+
         List<RequestedMail> requested = [];
         foreach (var recipient in awaited.Concat(next).Distinct())
         {
@@ -87,7 +88,7 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
                 !tickets.IsEmpty && await mails.FindTemplateAsync(recipient.Campaign, cancellationToken) is { } template
             )
             {
-                requested.Add(new(template, tickets));
+                requested.Add(new(template, tickets) { IsAwaited = awaited.Contains(recipient) });
             }
         }
 
@@ -129,6 +130,7 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
                 requested.Template.Campaign,
                 mail.Id,
                 mail.Payload,
+                mail.Mailing,
                 now = time.GetUtcNow(),
                 rows = ColumnTypes.ToJson(rows),
             },
@@ -179,6 +181,36 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
             ids => $"{CopyStateSql(ids)} {CancelUnqueuedSql} AND m.state = 1 AND m.mail IN {ids}",
             cancellationToken
         );
+
+    /// <param name="campaign">The campaign of a mailing, or null for the awaited emails of all campaigns.</param>
+    private async Task<ImmutableArray<RecipientRow>> ListRecipientsAsync(
+        string? campaign,
+        int maxUnattempted,
+        int mailings,
+        CancellationToken cancellationToken
+    )
+    {
+        var condition = campaign is null ? IsAwaitedSql : "m.campaign = @campaign AND NOT m.is_awaited";
+        var order = campaign is null ? "" : "ORDER BY m.recipient";
+        var room = await tables.FindAsync<long>(
+            OutboxSql.SelectRoom("tally_code_mail", condition),
+            new
+            {
+                campaign,
+                maxUnattempted,
+                mailings,
+            },
+            cancellationToken
+        );
+        return await tables.ListAsync<RecipientRow>(
+            $"""
+            SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
+            WHERE {condition} AND {RequestedCondition} {order} LIMIT @limit
+            """,
+            new { campaign, limit = Math.Max(0, room) },
+            cancellationToken
+        );
+    }
 
     /// <summary>Reads the IDs of the emails first, because on SQLite even an empty write makes scans wait.</summary>
     private async Task UpdateQueuedAsync(

@@ -69,16 +69,28 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         IEnumerable<Holder> people,
         MailState[] statesToResend,
         CancellationToken cancellationToken
-    ) => RequestEmailsAsync(campaign, people, statesToResend, attendeeLanguage: null, cancellationToken);
+    ) => RequestAsync(campaign, people, statesToResend, isAwaited: false, attendeeLanguage: null, cancellationToken);
 
+    /// <summary>
+    /// Requests emails that a person is waiting for. They overtake mailings and need no template. A ticket that is
+    /// waiting in a mailing moves ahead.
+    /// </summary>
     /// <param name="attendeeLanguage">
-    /// The language of an attendee who asked for the email, or null if staff did. An attendee's email overtakes
-    /// mailings, needs no template, and is not cancelled with a mailing.
+    /// The language of an attendee who asked for the email, or null if staff did. Staff can cancel only their own.
     /// </param>
-    internal async Task<MailingSize> RequestEmailsAsync(
+    public Task<MailingSize> RequestAwaitedAsync(
         string campaign,
         IEnumerable<Holder> people,
         MailState[] statesToResend,
+        string? attendeeLanguage,
+        CancellationToken cancellationToken
+    ) => RequestAsync(campaign, people, statesToResend, isAwaited: true, attendeeLanguage, cancellationToken);
+
+    private async Task<MailingSize> RequestAsync(
+        string campaign,
+        IEnumerable<Holder> people,
+        MailState[] statesToResend,
+        bool isAwaited,
         string? attendeeLanguage,
         CancellationToken cancellationToken
     )
@@ -98,11 +110,14 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Recipients.Batch(
                 people
                     .Where(holder => holder.CanBeIssued && holder.Recipient.Length > 0)
-                    .Select(holder => ToRow(holder, attendeeLanguage)),
+                    .Select(holder => ToRow(holder, isAwaited, attendeeLanguage)),
                 row => row.Recipient
             ),
             $"""
             {RecallSql(replaced)}
+            UPDATE mail SET mailing = '' WHERE id IN (
+              SELECT prior.mail FROM {rowSource} CROSS JOIN tally_code_mail prior
+              WHERE item.is_awaited AND prior.certificate = item.certificate);
             INSERT INTO tally_code_mail AS m (campaign, mail, {Tables.GetColumnNames(Types)})
             SELECT @campaign, '', {Tables.GetColumnNames(Types)} FROM {rowSource}
             WHERE EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
@@ -110,7 +125,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
               name_key = excluded.name_key, address = excluded.address, entry = excluded.entry, state = excluded.state,
               error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END,
               language = coalesce(excluded.language, m.language), is_awaited = excluded.is_awaited
-            WHERE m.entry <> excluded.entry OR m.state IN ({resendStates}) OR (excluded.is_awaited AND m.state = 0)
+            WHERE m.entry <> excluded.entry OR m.state IN ({resendStates})
+              OR (excluded.is_awaited AND NOT m.is_awaited AND m.state = 0)
             """,
             cancellationToken
         );
@@ -143,7 +159,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         var waiting = await tables.ListAsync(
             """
             SELECT certificate FROM tally_code_mail
-            WHERE campaign = @campaign AND state IN (0, 1) AND NOT is_awaited ORDER BY state DESC, recipient
+            WHERE campaign = @campaign AND state IN (0, 1) AND NOT (is_awaited AND language IS NOT NULL)
+            ORDER BY state DESC, recipient
             """,
             new { campaign },
             (Guid certificate) => new { certificate },
@@ -313,7 +330,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    private static NewRow ToRow(Holder holder, string? attendeeLanguage)
+    private static NewRow ToRow(Holder holder, bool isAwaited, string? attendeeLanguage)
     {
         var recipient = Recipients.GetKey(holder.Recipient);
         var isValid = recipient.Length > 0;
@@ -326,7 +343,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             State: isValid ? RequestedState : (int)MailState.Failed,
             Error: isValid ? null : CodeMail.InvalidAddressError,
             attendeeLanguage,
-            IsAwaited: attendeeLanguage is not null
+            isAwaited
         );
     }
 

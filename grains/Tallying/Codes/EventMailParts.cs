@@ -14,10 +14,5 @@ public static class EventMailParts
             <div>{Encode(string.Join(" · ", facts.Where(fact => !string.IsNullOrEmpty(fact))))}</div>
             """;
 
-    public static MailParty? FindReplyAddress(OrganisationProfile organisation) =>
-        organisation.ContactEmail is { } contact && MailAddresses.IsValid(contact)
-            ? MailAddresses.Parse(contact)
-            : null;
-
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 }

@@ -29,14 +29,18 @@ internal static class OutboxSql
     public static string ToEntry(string address) => ColumnTypes.ToJson(new TextPair(Attendee.EmailField, address));
 
     /// <summary>
-    /// Returns a query for how many more rows may enter the queue, so that at most <c>@maxUnattempted</c> wait for
-    /// their first attempt. Other email then never waits behind a whole mailing. The result can be negative.
+    /// Returns a query for how many more rows of one mailing may enter the queue. Each mailing has its own share of
+    /// <c>@maxUnattempted</c> and of the queue, so that none waits for another. The result can be negative.
     /// </summary>
-    public static string SelectRoom(string outbox) =>
+    /// <param name="condition">Selects the rows of the mailing.</param>
+    /// <remarks><c>@mailings</c> is the number of mailings. Shares are rounded up.</remarks>
+    public static string SelectRoom(string outbox, string condition) =>
         $"""
             SELECT min(room) AS room FROM (
-              SELECT {CodeMailQueueStore.MaxQueued} - count(*) AS room FROM {outbox} WHERE state = 1
-              UNION ALL SELECT @maxUnattempted - count(*) FROM {outbox} m CROSS JOIN mail q
-              WHERE q.id = m.mail AND m.state = 1 AND q.tries = 0) AS limits
+              SELECT ({CodeMailQueueStore.MaxQueued} + @mailings - 1) / @mailings - count(*) AS room FROM {outbox} m
+              WHERE m.state = 1 AND {condition}
+              UNION ALL SELECT (@maxUnattempted + @mailings - 1) / @mailings - count(*)
+              FROM {outbox} m CROSS JOIN mail q
+              WHERE q.id = m.mail AND m.state = 1 AND q.tries = 0 AND {condition}) AS limits
             """;
 }

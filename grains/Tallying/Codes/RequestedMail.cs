@@ -3,6 +3,9 @@ namespace Actors.Tallying;
 /// <summary>An email that was requested but is not in the mail queue yet. It has at least one ticket.</summary>
 public sealed record RequestedMail(CodeMailTemplate Template, ImmutableArray<RequestedTicket> Tickets)
 {
+    /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
+    public bool IsAwaited { get; init; }
+
     /// <summary>The language that the recipient used, or null for that of the template.</summary>
     public string? Language => Tickets.Select(ticket => ticket.Language).FirstOrDefault(code => code is not null);
 

@@ -28,27 +28,55 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the next emails of the oldest message, so that a correction arrives after it.</summary>
+    /// <summary>
+    /// Returns the messages to a single address, and the next emails of each campaign's oldest other message. A
+    /// correction therefore arrives after what it corrects.
+    /// </summary>
     /// <param name="maxUnattempted">See <see cref="OutboxSql.SelectRoom"/>.</param>
     public async Task<ImmutableArray<RequestedMessage>> ListRequestedAsync(
         int maxUnattempted,
         CancellationToken cancellationToken
     )
     {
-        var room = await tables.FindAsync<long>(
-            OutboxSql.SelectRoom("tally_message_mail"),
-            new { maxUnattempted },
-            cancellationToken
-        );
-        var message = await tables.FindAsync<MessageRow>(
+        var messages = await tables.ListAsync<MessageRow>(
             $"""
-            SELECT id, campaign, subject, body, site, language FROM tally_message l
-            WHERE {HasRequestedSql} ORDER BY created_at LIMIT 1
+            SELECT id, campaign, subject, body, site, language, NOT EXISTS (
+              SELECT 1 FROM tally_message_mail other WHERE other.message = l.id AND other.recipient <> (
+                SELECT min(m.recipient) FROM tally_message_mail m WHERE m.message = l.id AND m.state = 0)) AS is_awaited
+            FROM tally_message l WHERE {HasRequestedSql} ORDER BY created_at
             """,
             parameters: null,
             cancellationToken
         );
-        if (message is null || room <= 0)
+        var mailings = messages.Where(row => !row.IsAwaited).DistinctBy(row => row.Campaign, StringComparer.Ordinal);
+        var next = messages.Where(row => row.IsAwaited).Take(maxUnattempted).Concat(mailings).ToList();
+        List<RequestedMessage> requested = [];
+        foreach (var message in next)
+        {
+            requested.AddRange(await ListShareAsync(message, maxUnattempted, next.Count, cancellationToken));
+        }
+
+        return [.. requested];
+    }
+
+    private async Task<ImmutableArray<RequestedMessage>> ListShareAsync(
+        MessageRow message,
+        int maxUnattempted,
+        int mailings,
+        CancellationToken cancellationToken
+    )
+    {
+        var room = await tables.FindAsync<long>(
+            OutboxSql.SelectRoom("tally_message_mail", "m.message = @Id"),
+            new
+            {
+                message.Id,
+                maxUnattempted,
+                mailings,
+            },
+            cancellationToken
+        );
+        if (room <= 0)
         {
             return [];
         }
@@ -77,7 +105,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
                 (HolderRow row) => row.ToHolder(),
                 cancellationToken
             );
-            requested.Add(new(message.Id, recipient, template, holders));
+            requested.Add(new(message.Id, recipient, template, holders, message.IsAwaited));
         }
 
         return [.. requested];
@@ -108,6 +136,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
                 requested.Recipient,
                 mail.Id,
                 mail.Payload,
+                mail.Mailing,
                 now = time.GetUtcNow(),
                 rows = ColumnTypes.ToJson(
                     requested.Holders.Select(holder => new { Wanted = holder.Id, holder.Change })
@@ -219,6 +248,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
         string Subject,
         string Body,
         string Site,
-        string? Language
+        string? Language,
+        bool IsAwaited
     );
 }

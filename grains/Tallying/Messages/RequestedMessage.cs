@@ -6,5 +6,6 @@ public sealed record RequestedMessage(
     Guid Message,
     string Recipient,
     CodeMailTemplate Template,
-    ImmutableArray<Holder> Holders
+    ImmutableArray<Holder> Holders,
+    bool IsAwaited
 );

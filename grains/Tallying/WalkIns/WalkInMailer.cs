@@ -8,7 +8,13 @@ internal sealed class WalkInMailer(HolderStore holders, CodeMailStore mails)
     {
         if (await holders.FindAsync(campaign, certificate, cancellationToken) is { } holder)
         {
-            await mails.RequestEmailsAsync(campaign, [holder], statesToResend: [], cancellationToken);
+            await mails.RequestAwaitedAsync(
+                campaign,
+                [holder],
+                statesToResend: [],
+                attendeeLanguage: null,
+                cancellationToken
+            );
         }
     }
 }

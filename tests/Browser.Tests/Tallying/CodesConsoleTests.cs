@@ -70,6 +70,44 @@ public sealed class CodesConsoleTests
     }
 
     [Fact]
+    public async Task Tickets_MailAccountOverItsQuota_ShowWhyAndAreSentAfterTheSettingsChange()
+    {
+        await using var full = await MailServer.StartAsync(settings: new { quota = Enumerable.Repeat(true, 99) });
+        await using var working = await MailServer.StartAsync();
+        await using var api = await ApiProcess.StartAsync(Cancellation);
+        using var door = await CampaignClient.CreateAsync(api, "gala", Cancellation);
+        using var client = api.CreateClient();
+        var server = new
+        {
+            host = "127.0.0.1",
+            port = full.Port,
+            security = "none",
+            from = "desk@example.org",
+        };
+        using var saved = await client.PutAsJsonAsync("/api/organisation/mail-server", server, Cancellation);
+        var booking = new
+        {
+            buyerEmail = "jo@example.org",
+            tickets = new[] { new { id = Guid.NewGuid() } },
+            send = true,
+        };
+        using var booked = await client.PostAsJsonAsync("/api/campaigns/gala/bookings", booking, Cancellation);
+
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/gala/tickets");
+        await Expect(desk.MainContent).ToContainTextAsync("has reached its sending limit");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-tickets-paused");
+        await desk.ClickAsync("Resume now");
+        await Expect(desk.StatusNotice).ToContainTextAsync("Trying again");
+        await desk.ClickAsync("Email settings");
+        await desk.Field("Emails per hour").FillAsync("1800");
+        await desk.Field("Port").FillAsync($"{working.Port}");
+        await desk.ClickAsync("Save changes");
+
+        Assert.Equal("jo@example.org", (string?)(await working.WaitForNextMailAsync())["to"]![0]);
+        await Expect(desk.MainContent).Not.ToContainTextAsync("is paused");
+    }
+
+    [Fact]
     public async Task QrCodes_ArePrintedAndEmailedOnce_DespiteAnApiCrash()
     {
         await using var smtp = await MailServer.StartAsync();

@@ -16,15 +16,13 @@ internal sealed class MailQueueFaults
     private sealed class Store(Tables tables, MailQueueFaults faults) : MailStore(tables, unownedKinds: [])
     {
         public override async ValueTask<bool> EnqueueAsync(
-            string id,
-            byte[] payload,
+            PreparedMail mail,
             DateTimeOffset dueAt,
-            DateTimeOffset? expiresAt,
             CancellationToken cancellationToken
         )
         {
             ThrowIf(faults.ShouldFailEnqueue);
-            var isNew = await base.EnqueueAsync(id, payload, dueAt, expiresAt, cancellationToken);
+            var isNew = await base.EnqueueAsync(mail, dueAt, cancellationToken);
             ThrowIf(faults.ShouldFailAfterStoring);
             return isNew;
         }

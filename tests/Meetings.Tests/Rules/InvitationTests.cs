@@ -1,6 +1,3 @@
-using Actors.Http;
-using Microsoft.Extensions.Logging.Abstractions;
-
 namespace Actors.Meetings.Tests.Rules;
 
 /// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
@@ -15,8 +12,8 @@ public sealed class InvitationTests : IDisposable
 
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
-    private readonly SignalBus _signals = new();
-    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
+
+    private TestOutbox Outbox => field ??= new(_time);
 
     [Fact]
     public async Task Update_HasTheSameUidAHigherSequenceAndTheNewTime()
@@ -148,7 +145,12 @@ public sealed class InvitationTests : IDisposable
         Assert.Equal(
             2,
             (
-                await _store.ClaimDueAsync(_time.GetUtcNow(), _time.GetUtcNow().AddHours(1), 10, CancellationToken.None)
+                await Outbox.Store.ClaimDueAsync(
+                    _time.GetUtcNow(),
+                    _time.GetUtcNow().AddHours(1),
+                    10,
+                    CancellationToken.None
+                )
             ).Length
         );
     }
@@ -193,12 +195,7 @@ public sealed class InvitationTests : IDisposable
             JoinUrl
         );
 
-    private InvitationSender CreateInvitationSender() =>
-        new(
-            new MailQueue(_store, _signals, _time),
-            MailServerProvider.Fixed(new MailOptions { From = "Le guichet <counter@example.org>" }),
-            Options.Create(new PublicOptions())
-        );
+    private InvitationSender CreateInvitationSender() => new(Outbox.Queue, Options.Create(new PublicOptions()));
 
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {
@@ -211,16 +208,7 @@ public sealed class InvitationTests : IDisposable
             Authority = _caCertificatePath,
             From = "Le guichet <counter@example.org>",
         };
-        using var sender = new MailSender(
-            _store,
-            MailServerProvider.Fixed(options),
-            OutboundConnections.CreateDirect(),
-            _signals,
-            _time,
-            NullLogger<MailSender>.Instance,
-            new MailLayout(Actors.Organisations.OrganisationProvider.Fixed(new()))
-        );
-        Assert.Equal(1, await sender.SendDueAsync(CancellationToken.None));
+        Assert.Equal(1, await Outbox.SendDueAsync(options));
         return await server.WaitForNextMailAsync();
     }
 }

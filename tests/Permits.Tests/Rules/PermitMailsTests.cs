@@ -1,7 +1,5 @@
 using System.Net.Sockets;
-using Actors.Http;
 using Actors.Organisations;
-using Microsoft.Extensions.Logging.Abstractions;
 using static Actors.Permits.Tests.Rules.PermitExamples;
 
 namespace Actors.Permits.Tests.Rules;
@@ -11,8 +9,6 @@ public sealed class PermitMailsTests : IDisposable
 {
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly TestClock _time = new();
-    private readonly SignalBus _signals = new();
-    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
     private readonly DossierSourceStore _source = TestStorage.CreateStore<DossierSourceStore>();
     private readonly PermitOptions _options = new();
 
@@ -29,6 +25,8 @@ public sealed class PermitMailsTests : IDisposable
             Starts = new DateOnly(2026, 3, 1),
             Ends = new DateOnly(2027, 4, 1),
         };
+
+    private TestOutbox Outbox => field ??= new(_time);
 
     [Fact]
     public async Task SendAlert_ForAnOverlongPermit_MailsApplicantAndInstructors()
@@ -229,7 +227,7 @@ public sealed class PermitMailsTests : IDisposable
 
     private PermitMailer Mails =>
         new(
-            new MailQueue(_store, _signals, _time),
+            Outbox.Queue,
             new MailTemplates(new MailOptions()),
             _source,
             new DossierLinkProvider(_source, Microsoft.Extensions.Options.Options.Create(_options)),
@@ -255,18 +253,8 @@ public sealed class PermitMailsTests : IDisposable
 
     private Task<int> SendDueMailsAsync(MailServer server) => SendDueMailsAsync(CreateMailOptions(server.Port));
 
-    private async Task<int> SendDueMailsAsync(MailOptions options)
-    {
-        using var sender = new MailSender(
-            _store,
-            MailServerProvider.Fixed(options),
-            OutboundConnections.CreateDirect(),
-            _signals,
-            _time,
-            NullLogger<MailSender>.Instance
-        );
-        return await sender.SendDueAsync(Cancellation);
-    }
+    private Task<int> SendDueMailsAsync(MailOptions options) => Outbox.SendDueAsync(options);
 
-    private async Task<MailState> GetMailStateAsync(string id) => (await _store.ReadAsync(id, Cancellation))!.State;
+    private async Task<MailState> GetMailStateAsync(string id) =>
+        (await Outbox.Store.ReadAsync(id, Cancellation))!.State;
 }

@@ -47,6 +47,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     DELETE /api/organisation/mail-server
         admin                     GET    /api/organisation/mail-server
         admin                     PUT    /api/organisation/mail-server
+        admin                     POST   /api/organisation/mail-server/resume
         admin                     GET    /api/organisation/modules
         admin                     PUT    /api/organisation/modules/{name}
         admin                     DELETE /api/sample-data

@@ -35,6 +35,7 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
     [
         "DELETE /api/organisation/logo",
         "PUT /api/organisation/logo",
+        "POST /api/organisation/mail-server/resume",
         "PUT /api/organisation/modules/{name}",
         "PUT /api/privacy/retention",
         "DELETE /api/sample-data",

@@ -58,12 +58,6 @@ public sealed class MailLayoutTests
     public void ConvertToHtml_Url_IsLinkedOnlyIfItIsAWebUrlAloneOnItsLine(string text, bool isLinked) =>
         Assert.Equal(isLinked, MailLayout.ConvertToHtml(text).Contains("<a ", StringComparison.Ordinal));
 
-    [Theory]
-    [InlineData(null, "Town <Hall>")]
-    [InlineData("The counter", "The counter")]
-    public void NameSender_UsesTheOrganisationOnlyForASenderWithoutAName(string? name, string expected) =>
-        Assert.Equal(expected, CreateLayout().NameSender(new("desk@example.org", name)).Name);
-
     private static MailLayout CreateLayout(OrganisationLogo? logo = null) =>
         new(OrganisationProvider.Fixed(s_town, logo));
 }

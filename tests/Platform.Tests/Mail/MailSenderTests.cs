@@ -1,6 +1,3 @@
-using Actors.Http;
-using Microsoft.Extensions.Logging.Abstractions;
-
 namespace Actors.Platform.Tests.Mail;
 
 public sealed class MailSenderTests : IDisposable
@@ -8,10 +5,10 @@ public sealed class MailSenderTests : IDisposable
     private static readonly object s_smtpCredentials = new { user = "actors", password = "pass word" };
     private readonly string _caCertificatePath = Path.GetTempFileName();
     private readonly FakeTimeProvider _time = new();
-    private readonly SignalBus _signals = new();
-    private readonly MailStore _store = TestStorage.CreateStore<MailStore>();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private TestOutbox Outbox => field ??= new(_time);
 
     [Fact]
     public async Task Send_WithStartTlsAndPlainAuthentication_DeliversTheWholeMail()
@@ -241,22 +238,10 @@ public sealed class MailSenderTests : IDisposable
             Password = withAccount ? "pass word" : null,
         };
 
-    private Task QueueAsync(OutgoingMail mail) =>
-        new MailQueue(_store, _signals, _time).EnqueueAsync(mail, Cancellation).AsTask();
+    private Task QueueAsync(OutgoingMail mail) => Outbox.Queue.EnqueueAsync(mail, Cancellation).AsTask();
 
-    private async Task<int> SendDueMailsAsync(MailOptions options)
-    {
-        using var sender = new MailSender(
-            _store,
-            MailServerProvider.Fixed(options),
-            OutboundConnections.CreateDirect(),
-            _signals,
-            _time,
-            NullLogger<MailSender>.Instance
-        );
-        return await sender.SendDueAsync(Cancellation);
-    }
+    private Task<int> SendDueMailsAsync(MailOptions options) => Outbox.SendDueAsync(options);
 
     private async Task<QueuedMail> ReadQueuedMailAsync(string id, string recipient) =>
-        (await _store.ReadAsync($"{id}>{recipient}", Cancellation))!;
+        (await Outbox.Store.ReadAsync($"{id}>{recipient}", Cancellation))!;
 }

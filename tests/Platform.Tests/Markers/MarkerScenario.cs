@@ -39,6 +39,8 @@ internal sealed partial class MarkerScenario : IAsyncDisposable
 
     public BbbDouble Bbb { get; }
 
+    public int MailPort => _smtp.Port;
+
     /// <summary>The settings that both a silo and an API process accept.</summary>
     public string[] SiloSettings =>
         [

@@ -6,6 +6,20 @@ namespace Actors.SystemTests.Storage;
 public sealed class PostgresJobSchedulerTests : JobSchedulerConformance<PostgresHarness>
 {
     [Fact]
+    public async Task Lease_ReleasedByItsHolder_IsFreeAtOnce()
+    {
+        var one = Storage.GetService<LeaseStore>();
+        var other = Storage.GetServiceOfAnotherProcess<LeaseStore>();
+        await one.TryAcquireAsync("mailbox", TimeSpan.FromHours(1), Cancellation);
+        await other.ReleaseAsync("mailbox", Cancellation);
+        Assert.False(await other.TryAcquireAsync("mailbox", TimeSpan.FromHours(1), Cancellation));
+
+        await one.ReleaseAsync("mailbox", Cancellation);
+
+        Assert.True(await other.TryAcquireAsync("mailbox", TimeSpan.FromHours(1), Cancellation));
+    }
+
+    [Fact]
     public async Task JobLeader_ThatStopsRenewingItsLease_IsReplaced()
     {
         var one = new LeaseJobLeader(Storage.GetService<LeaseStore>(), Storage.Clock);

@@ -58,6 +58,7 @@ internal static class AuditPhrases
             "PUT /api/organisation/mail-server",
             "DELETE /api/organisation/mail-server"
         ),
+        new(Translatable("Resumed sending emails"), "ResumeMail", "POST /api/organisation/mail-server/resume"),
         new(
             Translatable("Sent a test email"),
             "TestMailServer",

@@ -111,6 +111,13 @@ internal static class SettingTexts
                     Translatable("Its files replace the standard wording of emails.")
                 ),
                 new(
+                    "Mail:MaxPerHour",
+                    Translatable("Emails per hour"),
+                    Translatable(
+                        "Emails are spaced evenly to stay within your provider’s limit. Leave it empty for no limit."
+                    )
+                ),
+                new(
                     "Mail:Timeout",
                     Translatable("Wait for the mail server"),
                     Translatable("After this time, the email is tried again later.")

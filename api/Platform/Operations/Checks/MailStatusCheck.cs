@@ -3,12 +3,18 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Operations;
 
 /// <summary>Checks that queued emails are sent.</summary>
-internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mail", Translatable("Emails"), order: 500)
+internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
+    : QueueStatusCheck("mail", Translatable("Emails"), order: 500)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,
         CancellationToken cancellationToken
-    ) => stored with { Mail = await store.ReadMailQueueAsync(cancellationToken) };
+    ) =>
+        stored with
+        {
+            Mail = await store.ReadMailQueueAsync(cancellationToken),
+            MailPause = await throttle.FindPauseAsync(cancellationToken),
+        };
 
     public override QueueInfo GetQueue(StoredStatus stored) => stored.Mail;
 
@@ -21,6 +27,19 @@ internal sealed class MailStatusCheck(StatusStore store) : QueueStatusCheck("mai
                 Error,
                 Translatable("Emails are queued, but no process sends them."),
                 Translatable("Set up the mail server in Settings › Email.")
+            );
+        }
+        else if (stored.MailPause is { } pause)
+        {
+            yield return Findings.Create(
+                StatusSubjects.Queues,
+                Warning,
+                Translatable("Sending emails is paused. {reason}", MailFaultTexts.GetReason(pause.Fault)),
+                Translatable(
+                    "{remedy} Sending resumes automatically, or from Settings › Email.",
+                    MailFaultTexts.GetRemedy(pause.Fault)
+                ),
+                pause.Reply
             );
         }
         else if (stored.Mail is { Retrying: > 0 } or { Overdue: > 0 } or { Failed: > 0 })

@@ -70,7 +70,7 @@ internal sealed class SignUpMailer(
             }
         }
 
-        await tickets.RequestEmailsAsync(
+        await tickets.RequestAwaitedAsync(
             recipient.Campaign,
             found,
             statesToResend: [],
@@ -91,7 +91,7 @@ internal sealed class SignUpMailer(
         var padding = Task.Delay(s_lostTicketDuration, TimeProvider.System, cancellationToken);
         if (!found.IsEmpty && await quota.TryCountTicketsAsync(campaign, address, cancellationToken))
         {
-            await tickets.RequestEmailsAsync(
+            await tickets.RequestAwaitedAsync(
                 campaign,
                 found,
                 [MailState.Sent, MailState.Failed],

@@ -41,7 +41,6 @@ internal sealed class SignUpNoticeWriter(
         {
             Html = html,
             Language = language.Code,
-            ReplyTo = EventMailParts.FindReplyAddress(organisation),
             Banner = EventMailParts.RenderBanner(wording.Title, eventName, dates, rules.Event.Place),
             DefaultPrivacyUrl = $"{site}/privacy",
             ExpiresAt = notice.Until,

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging.Abstractions;
+
 namespace Actors.Platform.Tests.Stores;
 
 public abstract class MailStoreConformance<THarness> : StorageConformance<THarness>
@@ -55,8 +57,8 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
     public async Task ExpiringMail_OvertakesOlderMail_AndIsDeletedOnceExpired()
     {
         await Store.EnqueueAsync("mailing", [1], Now.AddHours(-1), Cancellation);
-        await Store.EnqueueAsync("offer", [1], Now.AddMinutes(-1), Now.AddDays(1), Cancellation);
-        await Store.EnqueueAsync("hold", [1], Now, Now.AddMinutes(15), Cancellation);
+        await Store.EnqueueAsync(new("offer", [1]) { ExpiresAt = Now.AddDays(1) }, Now.AddMinutes(-1), Cancellation);
+        await Store.EnqueueAsync(new("hold", [1]) { ExpiresAt = Now.AddMinutes(15) }, Now, Cancellation);
 
         var claimed = await Store.ClaimDueAsync(Now, Now.AddMinutes(5), 2, Cancellation);
         await Store.MarkSentAsync("hold", Cancellation);
@@ -64,6 +66,43 @@ public abstract class MailStoreConformance<THarness> : StorageConformance<THarne
         Assert.Equal(["hold", "offer"], claimed.Select(mail => mail.Id));
         Assert.Equal(1, await Store.DeleteExpiredAsync(Now.AddHours(1), 10, Cancellation));
         Assert.Null(await Store.ReadAsync("hold", Cancellation));
+    }
+
+    [Fact]
+    public async Task ClaimNext_AwaitedMailGoesFirst_AndMailingsTakeTurns()
+    {
+        string[] expected = ["awaited", "a1", "b1", "c1", "a2", "b2", "a3"];
+        foreach (var id in expected[1..])
+        {
+            await Store.EnqueueAsync(new(id, [1]) { Mailing = id[..1] }, Now.AddHours(-1), Cancellation);
+        }
+
+        await Store.EnqueueAsync("awaited", [1], Now, Cancellation);
+        var claims = new MailClaims(Store, Storage.Clock, NullLogger.Instance);
+
+        foreach (var id in expected)
+        {
+            Assert.Equal(id, (await claims.ClaimNextAsync())!.Id);
+        }
+    }
+
+    [Fact]
+    public async Task HeldMail_IsWokenUnlessClaimed_AndStillMeetsItsRetentionPeriod()
+    {
+        var later = Now.AddHours(1);
+        await Store.EnqueueAsync("a", [1], Now, Cancellation);
+        var mail = Assert.Single(await Store.ClaimDueAsync(Now, later, 1, Cancellation));
+        await Store.HoldAsync(mail with { Tries = 0, LastError = "421" }, Now.AddDays(-2), Cancellation);
+
+        await Store.WakeHeldAsync(Now, maxTries: 0, Cancellation);
+        Assert.Single(await Store.ClaimDueAsync(Now, Now.AddMinutes(1), 1, Cancellation));
+        await Store.RenewClaimAsync("a", later, Cancellation);
+        await Store.WakeHeldAsync(Now, maxTries: 9, Cancellation);
+
+        Assert.Equal(later, await Store.GetNextDueTimeAsync(Cancellation));
+        await Store.ReleaseAsync("a", Now, Cancellation);
+        Assert.Equal(Now, await Store.GetNextDueTimeAsync(Cancellation));
+        Assert.Equal(1, await Store.DeleteUnsentAsync(Now.AddDays(-1), 10, Cancellation));
     }
 
     [Fact]

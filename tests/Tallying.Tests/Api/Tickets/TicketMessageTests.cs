@@ -24,6 +24,25 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
     }
 
     [Fact]
+    public async Task Calendar_OfATicket_NamesTheSenderAsItsOrganizer()
+    {
+        await _campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                startDate = "2036-03-16",
+                endDate = "2036-03-17",
+            }
+        );
+        var ticket = await TestTicket.IssueAsync(_campaign, "Ada");
+
+        var file = await _campaign.AnonymousClient.GetStringAsync(ticket.GetFileUrl("event.ics"), Cancellation);
+
+        Assert.Contains("ORGANIZER;CN=\"Montclair\":mailto:desk@example.org", file.Split("\r\n"));
+    }
+
+    [Fact]
     public async Task Mailing_DeliversABrandedTicketWithAQrCodeThatVerifies()
     {
         var ticket = await TestTicket.IssueAsync(_campaign, "Ada <i>", "ada@example.org");

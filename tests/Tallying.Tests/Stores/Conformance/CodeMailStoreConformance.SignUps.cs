@@ -12,7 +12,7 @@ public abstract partial class CodeMailStoreConformance<THarness>
         await RequestMailsAsync();
         var own = await Holders.ListByRecipientAsync("expo", "zoe@example.org", Cancellation);
 
-        await Store.RequestEmailsAsync("expo", own, statesToResend: [], "fr", Cancellation);
+        await Store.RequestAwaitedAsync("expo", own, statesToResend: [], "fr", Cancellation);
 
         Assert.Equal("expo", Assert.Single(await Outbox.ListWithoutTemplateAsync(Cancellation)));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);

@@ -330,12 +330,13 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
         Guid? id = null,
         bool revoked = false,
         string? buyer = null,
-        DateTimeOffset? end = null
+        DateTimeOffset? end = null,
+        string campaign = "expo"
     )
     {
         var certificate = new CertificateInfo(
             id ?? Guid.NewGuid(),
-            "expo",
+            campaign,
             [new("name", name)],
             [new("email", email)],
             null,

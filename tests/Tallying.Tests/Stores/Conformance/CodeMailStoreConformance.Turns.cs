@@ -1,0 +1,52 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public abstract partial class CodeMailStoreConformance<THarness>
+{
+    [Fact]
+    public async Task Mailing_ThatFillsTheQueue_BlocksNeitherAWalkInNorAnotherEvent()
+    {
+        await Task.WhenAll("abcdefghijkl".Select(name => SaveCertificateAsync($"{name}", $"{name}@example.org")));
+        await QueueAllAsync();
+        await SaveCertificateAsync("Guest", "guest@example.org", campaign: "gala");
+        await Store.SaveTemplateAsync(new("gala", "Code", "Hello", ""), Cancellation);
+        var guests = await Holders.ListAsync("gala", since: null, Cancellation);
+        await Store.RequestEmailsAsync("gala", guests, statesToResend: [], Cancellation);
+        var walkIn = await SaveCertificateAsync("Walk-in", "zoe@example.org");
+        await new WalkInMailer(Holders, Store).RequestAsync("expo", walkIn, Cancellation);
+
+        var next = await Outbox.ListRequestedAsync(10, Cancellation);
+
+        Assert.Equal(
+            [("Walk-in", true), ("Guest", false)],
+            next.Select(mail => (mail.Tickets[0].Holder.Name, mail.IsAwaited))
+        );
+    }
+
+    [Fact]
+    public async Task Resend_OfATicketThatIsQueuedInAMailing_MovesItAhead()
+    {
+        await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
+        await RequestMailsAsync();
+        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        await Outbox.EnqueueAsync(mail, new("zoe", [1]) { Mailing = "expo" }, _june, Cancellation);
+        Assert.Equal("expo", (await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
+
+        await Store.RequestAwaitedAsync("expo", [mail.Tickets[0].Holder], [], attendeeLanguage: null, Cancellation);
+
+        Assert.Empty((await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
+    }
+
+    [Theory]
+    [InlineData("ada", true)]
+    [InlineData(null, false)]
+    public async Task Message_IsAwaitedOnlyIfItHasOneAddress(string? search, bool isAwaited)
+    {
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        await SaveCertificateAsync("Bob", "bob@example.org");
+
+        await AddMessageAsync(search);
+
+        Assert.Equal(isAwaited, (await MessageQueue.ListRequestedAsync(10, Cancellation))[0].IsAwaited);
+    }
+}
