@@ -323,7 +323,7 @@ internal sealed record SavedDossierResponse(string Id, bool Changed, ImmutableAr
 
 /// <summary>A stored dossier and its alerts.</summary>
 /// <param name="Id">The dossier's key in its source, such as <c>123-456789</c>.</param>
-/// <param name="Url">The dossier's URL in démarche numérique.</param>
+/// <param name="Url">The dossier's URL in démarche numérique, or null for a permit that staff entered.</param>
 /// <param name="Record">The dossier's data.</param>
 /// <param name="Alerts">The open and closed alerts.</param>
 /// <param name="SavedAt">When the dossier's data last changed.</param>
@@ -334,7 +334,7 @@ internal sealed record SavedDossierResponse(string Id, bool Changed, ImmutableAr
 /// <param name="CertificateId">The ID of the certificate (QR code) issued for the permit, or null.</param>
 internal sealed record DossierResponse(
     string Id,
-    string Url,
+    string? Url,
     Dossier Record,
     IReadOnlyList<AlertResponse> Alerts,
     DateTimeOffset SavedAt,
@@ -346,7 +346,7 @@ internal sealed record DossierResponse(
     public static DossierResponse From(DossierInfo info, DossierLinks links, Language language) =>
         new(
             info.Record.Key,
-            links.GetUrl(info.Record.Key),
+            ManualPermits.IsKey(info.Record.Key) ? null : links.GetUrl(info.Record.Key),
             info.Record with
             {
                 Faults = DossierFaultTexts.Translate(info.Record.Faults, language),

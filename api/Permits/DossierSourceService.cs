@@ -57,10 +57,9 @@ internal sealed class DossierSourceService(
             var sample = connection is null || UsesKinto ? null : await ReadSampleAsync(sources.Create(connection));
             DossierSourceRules.EnsureComplete(request.Mapping, sample?.Fields);
             await store.SaveAsync(connection, request.Mapping, CancellationToken.None);
-            if (UsesKinto || connection is not null)
-            {
-                await grains.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
-            }
+
+            // Without a source, the run does nothing but clear the warnings about the one that was disconnected.
+            await grains.GetScheduleGrain(PermitJobs.FetchDossiersJob).RunNowAsync();
 
             return await GetDossierSourceAsync(caller, CancellationToken.None);
         });

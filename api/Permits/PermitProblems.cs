@@ -56,4 +56,33 @@ internal static class PermitProblems
         409,
         Translatable("The dossier has no valid permit.")
     );
+    public static readonly Problem PermitUnknown = new(
+        "permit_unknown",
+        404,
+        Translatable("This permit does not exist.")
+    );
+    public static readonly Problem PermitFromSource = new(
+        "permit_from_source",
+        409,
+        Translatable("This permit comes from a dossier. Correct or delete it in the source system.")
+    );
+    public static readonly Problem NumberTaken = new(
+        "permit_number_taken",
+        409,
+        Translatable("Another permit has this number. Use another number, or leave it empty.")
+    );
+    public static readonly Problem NumberRetired = new(
+        "permit_number_retired",
+        409,
+        Translatable("The permit with this number was erased on request or at the end of its retention period.")
+    );
+
+    /// <summary>Returns why an entered permit was not stored, or null if it was.</summary>
+    public static Problem? FindRefusal(SaveDossierStatus status) =>
+        status switch
+        {
+            SaveDossierStatus.Saved or SaveDossierStatus.Unchanged => null,
+            SaveDossierStatus.NumberTaken => NumberTaken,
+            _ => NumberRetired,
+        };
 }

@@ -20,6 +20,9 @@ public sealed class PermitsApiModule : IApiModule
         services.AddValidation();
         services.AddSingleton<IModuleSample, PermitsSample>();
         services.AddSingleton<PermitService>();
+        services.AddSingleton<PermitRegisterService>();
+        services.AddSingleton<PermitImportService>();
+        services.AddSingleton<PermitHandoutPdf>();
         services.AddSingleton<PermitAlertService>();
         services.AddSingleton<PermitReportService>();
         services.AddSingleton<PermitScheduleService>();
@@ -48,6 +51,8 @@ public sealed class PermitsApiModule : IApiModule
         app.MapGet("/permits", () => Results.Redirect("/console/permits")).ExcludeFromDescription();
         var routes = app.MapGroup("").WithTags("Permits");
         routes.MapValidityCheck();
+        routes.MapPermitRegister();
+        routes.MapPermitImport();
         routes.MapDossiers();
         routes.MapDossierSource();
         routes.MapAlerts();

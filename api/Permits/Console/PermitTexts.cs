@@ -28,4 +28,13 @@ internal static class PermitTexts
             PermitJobs.MailDashboardJob => state.L("Dashboard email"),
             _ => name,
         };
+
+    public static string GetStatusName(this ConsoleState state, PermitStatus status) =>
+        status switch
+        {
+            PermitStatus.Valid => state.PageLanguage.P("permit status", "Valid"),
+            PermitStatus.Upcoming => state.PageLanguage.P("permit status", "Not valid yet"),
+            PermitStatus.Expired => state.PageLanguage.P("permit status", "Expired"),
+            _ => state.PageLanguage.P("permit status", "Withdrawn"),
+        };
 }

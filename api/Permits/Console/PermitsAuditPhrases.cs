@@ -8,6 +8,20 @@ internal static class PermitsAuditPhrases
     public static IReadOnlyList<AuditPhrase> All { get; } =
     [
         new(
+            Translatable("Viewed permits"),
+            "SearchPermits",
+            "GetPermit",
+            "GET /api/permits",
+            "GET /api/permits/*",
+            "GET /api/permits/*/handout.pdf"
+        ),
+        new(Translatable("Entered a permit"), "EnterPermit", "POST /api/permits"),
+        new(Translatable("Corrected a permit"), "CorrectPermit", "PUT /api/permits/*"),
+        new(Translatable("Withdrew a permit"), "WithdrawPermit", "POST /api/permits/*/withdraw"),
+        new(Translatable("Reinstated a permit"), "ReinstatePermit", "POST /api/permits/*/reinstate"),
+        new(Translatable("Imported permits"), "ImportPermits", "POST /api/permits/import"),
+        new(Translatable("Undid an import of permits"), "UndoPermitImport", "POST /api/permits/imports/*/undo"),
+        new(
             Translatable("Viewed dossiers"),
             "GetDossier",
             "ListFaulty",
@@ -17,7 +31,7 @@ internal static class PermitsAuditPhrases
         ),
         new(Translatable("Saved a dossier"), "SaveDossier", "PUT /api/dossiers/*"),
         new(Translatable("Imported dossiers"), "Import /console/permits", "POST /api/dossiers/import"),
-        new(Translatable("Deleted a dossier"), "DeleteDossier", "DELETE /api/dossiers/*"),
+        new(Translatable("Deleted a dossier"), "DeleteDossier", "DELETE /api/dossiers/*", "DELETE /api/permits/*"),
         new(Translatable("Issued a permit’s QR code"), "Issue", "POST /api/dossiers/*/certificate"),
         new(
             Translatable("Viewed alerts"),

@@ -39,7 +39,7 @@ internal static class PermitsSettingTexts
                 new(
                     "Permits:StaffDomains",
                     Translatable("Email domains of your staff"),
-                    Translatable("Messages from other addresses count as the applicant’s.")
+                    Translatable("Subdomains are included. A dossier’s own case officers count as staff in any domain.")
                 ),
                 new(
                     "Permits:SystemSenders",

@@ -17,7 +17,7 @@ internal sealed record PermitsToday(int Alerts) : IHomeSummary
                 language.N("{count} permit alert is open", "{count} permit alerts are open", Alerts),
                 language.L("Neither handled nor snoozed"),
                 language.L("View alerts"),
-                "/console/permits"
+                "/console/permits/alerts"
             );
         }
     }

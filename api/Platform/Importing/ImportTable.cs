@@ -315,6 +315,11 @@ public sealed partial record ImportTable(
     {
         var withNumberWord = NumberSynonymsRegex().Replace(ColumnText.Truncate(name), " no ");
         var withoutArticles = FrenchArticlesRegex().Replace(withNumberWord, "");
+        if (string.IsNullOrWhiteSpace(withoutArticles))
+        {
+            // "Du" alone is the start of a period, and must not match a column without a name.
+            return NameKey.From(name);
+        }
 
         // Only the accent tells this abbreviation from the name Mel.
         var spelledOut = withoutArticles.Replace("mél", "mail", StringComparison.OrdinalIgnoreCase);

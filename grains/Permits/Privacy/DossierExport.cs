@@ -18,6 +18,7 @@ internal static class DossierExport
         [
             .. dossier.Fields.Select(item => new PersonalDataField(item.Label, Label: null, item.Value)),
         ];
+        var replaced = stored.Imports.Select(step => step.Replaced).OfType<PermitEntry>();
         return
         [
             new("dossier", Translatable("Dossier"), [DescribeDossier(stored)]),
@@ -31,6 +32,7 @@ internal static class DossierExport
                 [.. lookups.Take(PersonalDataSection.MaxItems).Select(DescribeLookup)],
                 IsTruncated: lookups.Length > PersonalDataSection.MaxItems
             ),
+            new("replaced", Translatable("Values that an import replaced"), [.. replaced.Select(DescribeEntry)]),
         ];
     }
 
@@ -58,9 +60,23 @@ internal static class DossierExport
             new("isIntroduction", Translatable("Introduction permit"), dossier.IsIntroduction),
             new("starts", Translatable("First day of the permit"), dossier.Starts),
             new("ends", Translatable("Last day of the permit"), dossier.Ends),
+            new("reference", Translatable("Internal reference"), dossier.Reference),
+            new("withdrawnAt", Translatable("Withdrawn on"), stored.WithdrawnAt),
             new("hasCertificate", Translatable("Issued as a QR code"), stored.Certificate is not null),
         ];
     }
+
+    private static PersonalDataField[] DescribeEntry(PermitEntry entry) =>
+        [
+            new("firstName", Translatable("First name"), entry.FirstName),
+            new("lastName", Translatable("Last name"), entry.LastName),
+            new("birthDate", Translatable("Date of birth"), entry.BirthDate),
+            new("starts", Translatable("First day of the permit"), entry.Starts),
+            new("ends", Translatable("Last day of the permit"), entry.Ends),
+            new("purpose", Translatable("Purpose of the permit"), entry.Purpose),
+            new("siret", Translatable("SIRET number"), entry.Siret),
+            new("reference", Translatable("Internal reference"), entry.Reference),
+        ];
 
     private static LocalizableText DescribeState(DossierState state) =>
         state switch

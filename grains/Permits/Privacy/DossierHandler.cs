@@ -79,7 +79,7 @@ internal sealed class DossierHandler(
     {
         var number = $"{dossier.Number}";
         var isIdentified = dossier.Key == text || dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..] == text;
-        return isIdentified || match.IsMatch([number, GetName(dossier), dossier.Email ?? ""]);
+        return isIdentified || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""]);
     }
 
     private static string GetName(Dossier dossier) => $"{dossier.FirstName} {dossier.LastName}".Trim();

@@ -35,6 +35,9 @@ public sealed class PermitRegister(Tables tables)
                 ["ends"] = "ends",
             },
         };
+
+        // Documents write "n° 123456", and staff copy it from there.
+        query = query with { Search = query.Search?.Replace("n°", "", StringComparison.OrdinalIgnoreCase) };
         var page = await tables.PageAsync<byte[]>(list, query, new { today = today.DayNumber }, cancellationToken);
         return new([.. page.Items.Select(Decode).OfType<RegisteredPermit>()], page.Total);
     }

@@ -12,7 +12,7 @@ public sealed class PermitsConsoleTests
     {
         await using var office = await PermitOfficeFixture.OpenAsync();
         await using var desk = await ConsoleBrowser.OpenAsync(office.Api.BaseAddress, "/permits", locale: "fr-FR");
-        await Expect(desk.MainContent).ToContainTextAsync("Aucun dossier pour l’instant");
+        await Expect(desk.MainContent).ToContainTextAsync("Aucune autorisation pour l’instant");
         var lastMonth = new DateOnly(office.Today.Year, office.Today.Month, 1).AddDays(-5);
         var decided = new DateTimeOffset(lastMonth, new TimeOnly(10, 0), TimeSpan.Zero);
         await office.AddAcceptedDossierAsync(
@@ -27,6 +27,7 @@ public sealed class PermitsConsoleTests
         await office.AddAcceptedDossierAsync(378402, s_nord, office.Today, office.Today.AddDays(700));
         await office.AddAcceptedDossierAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
+        await EnterAndWithdrawPermitAsync(desk, office.Today);
         await desk.ClickAsync("Problèmes d’import");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-problems");
@@ -37,7 +38,7 @@ public sealed class PermitsConsoleTests
 
         await using var reader = await ConsoleBrowser.OpenAsync(
             office.Api.BaseAddress,
-            "/console/permits",
+            "/console/permits/alerts",
             await office.CreateTokenAsync("permits.read")
         );
         await Expect(reader.Row()).ToContainTextAsync(["permit start date missing", "more than 12 months"]);
@@ -45,6 +46,29 @@ public sealed class PermitsConsoleTests
         await reader.ClickAsync("Schedules");
         await Expect(reader.MainContent).ToContainTextAsync("Monthly reports");
         await Expect(reader.MainContent.Locator("button")).ToHaveCountAsync(0);
+    }
+
+    private static async Task EnterAndWithdrawPermitAsync(ConsoleBrowser desk, DateOnly today)
+    {
+        await desk.ClickAsync("Nouvelle autorisation");
+        await desk.Field("Nom de famille").FillAsync("Lefèvre");
+        await desk.Field("Date de naissance").FillAsync("1965-02-03");
+        await desk.Field("Dernier jour de l’autorisation").FillAsync($"{today.AddDays(30):O}");
+        await desk.SubmitDialogAsync();
+        await Expect(desk.DetailValue("Titulaire")).ToHaveTextAsync("Lefèvre");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-permit");
+        Assert.Equal("%PDF"u8.ToArray(), (await desk.DownloadAsync("Télécharger la fiche (PDF)"))[..4]);
+
+        await desk.ClickAsync("Retirer l’autorisation");
+        await desk.SubmitDialogAsync();
+        await desk.ClickAsync("Toutes les autorisations");
+        await Expect(desk.Row("Lefèvre")).ToContainTextAsync("Retirée");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-list");
+
+        await desk.ClickAsync("Importer des autorisations");
+        await Expect(desk.MainContent).ToContainTextAsync("une ligne par autorisation");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-import");
+        await desk.ClickAsync("Toutes les autorisations");
     }
 
     private static async Task ReadReportsAsync(ConsoleBrowser desk, DateOnly lastMonth)

@@ -9,7 +9,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     public async Task Staff_CanMarkAnAlertHandledAddACommentAndSnoozeIt()
     {
         var key = await CreateDossierWithAlertAsync(378401);
-        await using var page = await host.OpenPageAsync("/console/permits");
+        await using var page = await host.OpenPageAsync("/console/permits/alerts");
 
         await page.ClickAsync("Mark as handled", within: key);
         await page.ClickAsync("Comment", within: key);
@@ -51,7 +51,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
     {
         var key = await CreateDossierWithAlertAsync(378402);
         await using var page = await host.OpenPageAsync(
-            "/console/permits",
+            "/console/permits/alerts",
             user: await host.SignInWithScopesAsync(PermitScopes.Read)
         );
 

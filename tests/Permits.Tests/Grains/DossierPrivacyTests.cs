@@ -87,6 +87,36 @@ public sealed class DossierPrivacyTests
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveDossierAsync(extended));
     }
 
+    [Fact]
+    public async Task ManualPermit_IsExportedErasedAndExpiredLikeADossier()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var handler = services.GetServices<IPersonalDataHandler>().Single(candidate => candidate.Kind == Kind);
+        var entry = new PermitEntry("Zoé", "Roux", new DateOnly(1965, 2, 3), s_december, s_december.AddDays(90));
+        var key = ManualPermits.GetKey(100_001);
+        var erased = world.Cluster.Grains.GetDossierGrain(key);
+        await erased.EnterAsync(new(entry));
+        await erased.EnterAsync(new(entry with { LastName = "Lefèvre" }, MayReplace: true, Guid.NewGuid()));
+        var expiringKey = ManualPermits.GetKey(100_002);
+        await world.Cluster.Grains.GetDossierGrain(expiringKey).EnterAsync(new(entry));
+
+        Assert.Equal(key, Assert.Single(await handler.FindAsync(new("zoe lefevre"), Cancellation)).Id);
+        var export = await handler.ExportAsync(key, Cancellation);
+        Assert.Contains(export![^1].Items[0], item => item.Value is "Roux");
+
+        await services.GetRequiredService<ErasureStore>().RequestAsync(Kind, key, Cancellation);
+        await world.AdvanceUntilAsync(async () => await erased.GetAsync() is null);
+        Assert.Equal(SaveDossierStatus.Erased, await erased.EnterAsync(new(entry)));
+
+        await world.Cluster.StopAsync();
+        world.Cluster.Clock.Advance(TimeSpan.FromDays(2 * 365));
+        await world.Cluster.StartAgainAsync();
+        var register = world.Cluster.Services.GetRequiredService<PermitRegister>();
+        await world.AdvanceUntilAsync(async () => await register.FindAsync(expiringKey, Cancellation) is null);
+        Assert.Null(await world.FindPermitAsync(100_002));
+    }
+
     private static SampleDossier CreateAccepted(long number, DateOnly ends) =>
         new SampleDossier().WithNumber(number).WithState("closed", s_decisionTime).WithDates(s_december, ends);
 

@@ -77,6 +77,10 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "/api/alerts/{dossierId}/{code:int}",
             "/api/dossiers/{id}",
             "/api/dossiers/{id}/certificate",
+            "/api/permits/{id}",
+            "/api/permits/{id}/handout.pdf",
+            "/api/permits/{id}/reinstate",
+            "/api/permits/{id}/withdraw",
             "/api/schedules/{id}/run",
             "/api/schedules/{id}/runs/{runId}",
             // These IDs are public.

@@ -78,7 +78,7 @@ const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
     L(
       'If they are correct, the permit has expired, is not valid yet, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
     ),
-    L('If you are the holder, contact the issuing office through the messages in your online application.'),
+    L('If you are the holder, contact the issuing office.'),
   ],
 });
 
@@ -116,6 +116,8 @@ function translateFieldLabel(label: string): string {
       return L('Occupation');
     case "Nombre d'heures":
       return L('Number of hours');
+    case 'Objet':
+      return L('Purpose of the permit');
     default:
       return label;
   }

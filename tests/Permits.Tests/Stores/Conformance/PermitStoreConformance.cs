@@ -94,6 +94,47 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         );
     }
 
+    [Fact]
+    public async Task Register_FindsPermitsByNameNumberStatusOriginAndImport()
+    {
+        var day = new DateOnly(2026, 3, 1);
+        var importId = Guid.NewGuid();
+        var entry = new PermitEntry("Zoé", "Lefèvre", new DateOnly(1965, 2, 3), day, day, Reference: "AT-26/7");
+        var manual = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry);
+        var fetched = manual with { Key = "1-100002", Number = 100_002, LastName = "Roux" };
+        var dossiers = Storage.GetService<DossierStore>();
+        await dossiers.WriteAsync(Create(manual).WithImport(importId, replaced: null), Cancellation);
+        await dossiers.WriteAsync(Create(fetched) with { WithdrawnAt = PermitSample.Noon }, Cancellation);
+        await dossiers.WriteAsync(Create(fetched with { Key = "1-3", State = DossierState.Refused }), Cancellation);
+        var register = Storage.GetService<PermitRegister>();
+
+        Assert.Equal([manual.Key, fetched.Key], await SearchAsync("ZOE"));
+        Assert.Equal([manual.Key], await SearchAsync("lefevre at-26/7"));
+        Assert.Equal([fetched.Key], await SearchAsync("N° 100 002"));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Valid));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Expired, daysLater: 1));
+        Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Upcoming, daysLater: -1));
+        Assert.Equal([fetched.Key], await SearchAsync("", PermitStatus.Withdrawn));
+        Assert.Equal(PermitSample.Noon, (await register.FindAsync(fetched.Key, Cancellation))?.WithdrawnAt);
+        Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
+        Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
+        Assert.Equal(new(importId, PermitSample.Noon, 1), Assert.Single(await register.ListImportsAsync(Cancellation)));
+        Assert.Equal(manual.Key, Assert.Single(await register.ListImportedKeysAsync(importId, Cancellation)));
+        Assert.Equal(2, (await dossiers.CountByGroupAndStateAsync(Cancellation)).Sum(count => count.Count));
+
+        static StoredDossier Create(Dossier record) =>
+            StoredDossier.From(old: null, record, PermitSample.Noon) with
+            {
+                Version = 1,
+            };
+
+        async Task<string[]> SearchAsync(string text, PermitStatus? status = null, int daysLater = 0)
+        {
+            var page = await register.SearchAsync(status, day.AddDays(daysLater), new(text, "lastName"), Cancellation);
+            return [.. page.Items.Select(permit => permit.Record.Key)];
+        }
+    }
+
     private static PermitLookup CreateLookup(int i) =>
         new(PermitSample.Noon.AddMinutes(i), i % 2, i % 3 == 0, $"client {i}");
 

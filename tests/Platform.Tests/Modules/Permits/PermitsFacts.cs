@@ -24,7 +24,18 @@ internal sealed class PermitsFacts : ModuleFacts
             anyone                    GET    /api/liveness
             permits.read              GET    /api/mails/{template}/preview
             permits.read              GET    /api/mails/{template}/preview.txt
+            permits.read              GET    /api/permits
+            permits.write             POST   /api/permits
+            permits.read              GET    /api/permits/{id}
+            permits.write             PUT    /api/permits/{id}
+            permits.write             DELETE /api/permits/{id}
+            permits.read              GET    /api/permits/{id}/handout.pdf
+            permits.write             POST   /api/permits/{id}/reinstate
+            permits.write             POST   /api/permits/{id}/withdraw
             permits.admin             GET    /api/permits/checks
+            permits.read+permits.write POST   /api/permits/import
+            permits.write             GET    /api/permits/imports
+            permits.write             POST   /api/permits/imports/{importId}/undo
             permits.read              GET    /api/permits/overview
             permits.read              GET    /api/permits/reports
             permits.read              GET    /api/permits/reports/{group}/{month}/report.xlsx
@@ -39,6 +50,9 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/schedules/{id}/runs/{runId}
             anyone                    GET    /api/v1/apt_validity_check/{ds_id}/{date}
             permits.read              GET    /console/permits
+            permits.read              GET    /console/permits/{dossierId}
+            permits.read              GET    /console/permits/alerts
+            permits.read+permits.write GET    /console/permits/import
             permits.read              GET    /console/permits/departments
             permits.read              GET    /console/permits/problems
             permits.read              GET    /console/permits/reports

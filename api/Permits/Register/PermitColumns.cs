@@ -1,0 +1,114 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Permits;
+
+/// <summary>The columns of a list of permits, and how a row is read from them.</summary>
+internal static class PermitColumns
+{
+    public static readonly ImportField LastName = new(
+        "lastName",
+        Translatable("Surname"),
+        "surname, last name, family name, nom de famille, nom, nom d’usage, nom de naissance, nom du "
+            + "titulaire, titulaire, bénéficiaire, nom complet, nom et prénom, nom prénom, holder, holder name, "
+            + "permit holder, full name, name"
+    );
+
+    public static readonly ImportField FirstName = new(
+        "firstName",
+        Translatable("First name"),
+        "first name, first names, given name, given names, forename, prénom, prénoms, prénom du titulaire"
+    );
+
+    public static readonly ImportField BirthDate = new(
+        "birthDate",
+        Translatable("Date of birth"),
+        "date of birth, birth date, dob, born, born on, birthday, date de naissance, naissance, né le, né(e) "
+            + "le, ddn",
+        IsDate: true
+    );
+
+    public static readonly ImportField Starts = new(
+        "starts",
+        Translatable("First day of the permit"),
+        "starts, start, start date, valid from, from, first day, date de début, date de début APT, début, "
+            + "début de validité, date de début de validité, date d’effet, valable du, valide du, valable à partir "
+            + "du, premier jour, du",
+        IsDate: true
+    );
+
+    public static readonly ImportField Ends = new(
+        "ends",
+        Translatable("Last day of the permit"),
+        "ends, end, end date, valid until, valid to, until, to, expires, expiry, expiry date, expiration "
+            + "date, last day, date de fin, date de fin APT, fin, fin de validité, date de fin de validité, date "
+            + "d’expiration, expiration, expire le, échéance, valable jusqu’au, valide jusqu’au, jusqu’au, au, "
+            + "dernier jour",
+        IsDate: true
+    );
+
+    public static readonly ImportField Number = new(
+        "number",
+        Translatable("Permit number"),
+        "permit number, n° d’autorisation, n° de permis, n° APT, dossier number, n° de dossier, ds_id, "
+            + "number, permit, autorisation, dossier"
+    );
+
+    public static readonly ImportField Purpose = new(
+        "purpose",
+        Translatable("Purpose of the permit"),
+        "purpose, permit type, objet, type d’autorisation"
+    );
+
+    public static readonly ImportField Siret = new(
+        "siret",
+        Translatable("SIRET number"),
+        "siret, n° siret, siret employeur, employer siret"
+    );
+
+    public static readonly ImportField Reference = new(
+        "reference",
+        Translatable("Internal reference"),
+        "reference, ref"
+    );
+
+    /// <summary>How far ahead a permit's dates can be if their year has two digits.</summary>
+    private const int MaxYearsAhead = 50;
+
+    public static IReadOnlyList<ImportField> All { get; } =
+    [LastName, FirstName, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference];
+
+    /// <remarks>An office's own number, such as AT-26-042, becomes the reference: the check cannot take it.</remarks>
+    public static PermitRequest Read(ImportTable table, SheetRow row, DateOnly today)
+    {
+        var numberText = table.GetCell(row, Number);
+        var number = PermitRequestRules.ParseNumber(numberText);
+        return new PermitRequest
+        {
+            Number = number,
+            FirstName = table.GetCell(row, FirstName),
+            LastName = table.GetCell(row, LastName),
+            BirthDate = PermitDates.Parse(table.GetCell(row, BirthDate), table.Dates, today.Year),
+            Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, today.Year + MaxYearsAhead),
+            Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
+            Purpose = table.GetCell(row, Purpose),
+            Siret = table.GetCell(row, Siret),
+            Reference = ImportRow.JoinDetails(number is null ? numberText : null, table.GetCell(row, Reference)),
+        };
+    }
+
+    public static ImmutableArray<ImportChange> ListChanges(PermitEntry old, PermitEntry entry)
+    {
+        ImportChange[] values =
+        [
+            new(LastName.Label, old.LastName, entry.LastName),
+            new(FirstName.Label, old.FirstName, entry.FirstName),
+            new(BirthDate.Label, $"{old.BirthDate:O}", $"{entry.BirthDate:O}"),
+            new(Starts.Label, $"{old.Starts:O}", $"{entry.Starts:O}"),
+            new(Ends.Label, $"{old.Ends:O}", $"{entry.Ends:O}"),
+            new(Purpose.Label, old.Purpose ?? "", entry.Purpose ?? ""),
+            new(Siret.Label, old.Siret ?? "", entry.Siret ?? ""),
+            new(Reference.Label, old.Reference ?? "", entry.Reference ?? ""),
+        ];
+        return [.. values.Where(value => value.Old != value.New)];
+    }
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+using Actors.Api.Importing;
+
+namespace Actors.Api.Permits;
+
+/// <summary>Reads the dates in a list of permits, written in figures or with a French or English month.</summary>
+internal static partial class PermitDates
+{
+    private const int MinMonthNameLength = 3;
+
+    private static readonly string[] s_months = (
+        "JANUARY FEBRUARY MARCH APRIL MAY JUNE JULY AUGUST SEPTEMBER OCTOBER NOVEMBER DECEMBER "
+        + "JANVIER FEVRIER MARS AVRIL MAI JUIN JUILLET AOUT SEPTEMBRE OCTOBRE NOVEMBRE DECEMBRE"
+    ).Split(' ');
+
+    /// <summary>Returns the date without its time, or null if it is invalid or its order is unknown.</summary>
+    /// <param name="latestYear">The latest year that two digits can mean.</param>
+    public static DateOnly? Parse(string text, DateOrder order, int latestYear)
+    {
+        var parts = DateRegex().Match(text).Groups;
+        var first = parts["first"].Value;
+        var second = parts["second"].Value;
+        var third = parts["third"].Value;
+        var (year, month, day) = order switch
+        {
+            _ when FindMonth(first) is { } named => (third, named, second),
+            _ when first.Length == 4 => (first, second, third),
+            _ when FindMonth(second) is { } named => (third, named, first),
+            DateOrder.DayFirst => (third, second, first),
+            DateOrder.MonthFirst => (third, first, second),
+            _ => ("", "", ""),
+        };
+        if (year.Length == 2 && int.TryParse(year, CultureInfo.InvariantCulture, out var shortYear))
+        {
+            year = $"{latestYear - ((latestYear - shortYear) % 100)}";
+        }
+
+        var iso = $"{year}-{month}-{day}";
+        return DateOnly.TryParseExact(iso, "yyyy-M-d", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            ? date
+            : null;
+    }
+
+    /// <summary>Returns the number of the only month that starts with a word, or null.</summary>
+    private static string? FindMonth(string word)
+    {
+        if (word.Length < MinMonthNameLength || char.IsAsciiDigit(word[0]))
+        {
+            return null;
+        }
+
+        var key = NameKey.From(word);
+        var numbers = s_months
+            .Index()
+            .Where(month => month.Item.StartsWith(key, StringComparison.Ordinal))
+            .Select(month => (month.Index % 12) + 1)
+            .Distinct()
+            .ToList();
+        return numbers is [var number] ? $"{number}" : null;
+    }
+
+    [GeneratedRegex(
+        @"^(?<first>\d+|\p{L}+)(er|st|nd|rd|th)?[-/.\s]+(?<second>\d+|\p{L}+)(st|nd|rd|th)?[-/.,\s]+(?<third>\d+)"
+            + @"([T,\s]+(à )?\d\d?[:hH].*)?$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex DateRegex();
+}

@@ -1,0 +1,130 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Permits;
+
+/// <summary>Decides what one import does with each row. It stores nothing.</summary>
+/// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
+internal sealed class PermitImportPlanner(
+    ImportTable table,
+    PermitMatcher stored,
+    IReadOnlySet<long> sourceNumbers,
+    DateOnly today
+)
+{
+    private static readonly ImportProblem s_numberTaken = new(
+        PermitProblems.NumberTaken.Code,
+        PermitProblems.NumberTaken.Title
+    );
+    private static readonly ImportProblem s_numberAssigned = new(
+        "number_assigned",
+        Translatable("The public check needs 6 to 15 digits. A number is assigned, and yours is kept as a reference.")
+    );
+    private static readonly ImportProblem s_staysWithdrawn = new(
+        "stays_withdrawn",
+        Translatable("This permit was withdrawn, and stays withdrawn.")
+    );
+    private static readonly ImportProblem s_notWithdrawn = new(
+        "not_withdrawn",
+        Translatable("This permit is already in the list. To end it, withdraw it on its page.")
+    );
+    private static readonly ImportProblem s_dateOrderUnknown = new(
+        "date_order_unknown",
+        Translatable("Choose whether the day or the month comes first in the dates.")
+    );
+
+    /// <summary>The first line of each permit. A permit without a number is identified by its values.</summary>
+    private readonly Dictionary<(long? Number, PermitEntry? Entry), int> _lines = [];
+
+    public PlannedPermit[] Plan(QuestionList questions)
+    {
+        var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
+        return [.. table.Rows.Select(row => PlanRow(row, screening))];
+    }
+
+    /// <summary>An empty cell or a missing column keeps the stored value.</summary>
+    private static PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry)
+    {
+        var old = known.Entry;
+        var merged = entry with
+        {
+            FirstName = entry.FirstName.Length == 0 && entry.LastName == old.LastName ? old.FirstName : entry.FirstName,
+            Purpose = entry.Purpose ?? old.Purpose,
+            Siret = entry.Siret ?? old.Siret,
+            Reference = entry.Reference ?? old.Reference,
+        };
+        var compared = row with
+        {
+            Outcome = merged == old ? ImportOutcome.Unchanged : ImportOutcome.Updated,
+            Changes = PermitColumns.ListChanges(old, merged),
+        };
+        return new(compared.WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null), known.Number, merged);
+    }
+
+    private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
+    {
+        var request = PermitColumns.Read(table, source, today);
+        var entry = request.ToEntry();
+        var known = stored.Find(request.Number, entry);
+        var number = known?.Number ?? request.Number;
+        var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
+        var details = ImportRow.JoinDetails($"{number}", entry.Reference, $"{request.BirthDate:O}", period);
+        var row = new ImportRow(source, $"{entry.FirstName} {entry.LastName}".Trim(), details, ImportOutcome.New);
+
+        var status = screening.GetStatus(source);
+        if (status is not RowStatus.Valid)
+        {
+            var outcome = status is RowStatus.Undecided ? ImportOutcome.Undecided : ImportOutcome.Skipped;
+            var isStillListed = outcome is ImportOutcome.Skipped && known is { IsWithdrawn: false };
+            row = row.WarnIfProblem(screening.FindReason(source)).WarnIfProblem(isStillListed ? s_notWithdrawn : null);
+            return new(row with { Outcome = outcome }, number, entry);
+        }
+
+        if ((Validate(source, request) ?? Claim(source.Line, number, entry, known)) is { } problem)
+        {
+            return new(row.RejectIfProblem(problem), number, entry);
+        }
+
+        if (known is not null)
+        {
+            return PlanUpdate(row, known, entry);
+        }
+
+        var hasOwnNumber = number is null && table.GetCell(source, PermitColumns.Number).Length > 0;
+        return new(row.WarnIfProblem(hasOwnNumber ? s_numberAssigned : null), number, entry);
+    }
+
+    private ImportProblem? Validate(SheetRow source, PermitRequest request)
+    {
+        var problem = table.Validate(source, PermitColumns.Number, PermitColumns.Siret);
+        if (problem is not null || request.FindError(today) is not { } error)
+        {
+            return problem;
+        }
+
+        var needsOrder =
+            table.Dates is DateOrder.Unknown
+            && PermitColumns.Read(table with { Dates = DateOrder.DayFirst }, source, today) != request;
+        return needsOrder ? s_dateOrderUnknown : new ImportProblem("invalid", error.Text);
+    }
+
+    /// <summary>Reserves a permit for a line, unless it belongs to another person or an earlier line.</summary>
+    private ImportProblem? Claim(int line, long? number, PermitEntry entry, KnownPermit? known)
+    {
+        var isTaken = known is null
+            ? number is { } given && sourceNumbers.Contains(given)
+            : !PermitMatcher.HasSameHolder(known.Entry, entry);
+        if (isTaken)
+        {
+            return s_numberTaken;
+        }
+
+        var identity = (number, number is null ? entry : null);
+        return _lines.TryAdd(identity, line)
+            ? null
+            : new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", _lines[identity]));
+    }
+}
+
+/// <summary>A row of an import with the values to store.</summary>
+/// <param name="Number">The permit's number, or null if one is to be assigned.</param>
+internal sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entry);

@@ -1,0 +1,140 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Permits;
+
+/// <summary>Previews, runs and undoes imports of permits from spreadsheets.</summary>
+internal sealed class PermitImportService(
+    IGrainFactory grains,
+    PermitRegister register,
+    WorkCalendar calendar,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <remarks>It needs the scope for reading too, because it shows the stored values that would change.</remarks>
+    public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(PermitScopes.Write);
+        caller.EnsureScope(PermitScopes.Read);
+        var questions = new QuestionList(table);
+        var plan = await PlanAsync(table, questions, cancellationToken);
+        return new ImportResult(table, [.. plan.Select(permit => permit.Row)]) { Questions = questions.Questions };
+    }
+
+    /// <summary>Stores the valid rows. The import continues if the caller disconnects.</summary>
+    public Task<ImportResult> ImportPermitsAsync(Caller caller, ImportTable table, IProgress<int>? progress) =>
+        audit.DoAsync(
+            caller,
+            PermitScopes.Write,
+            about: "",
+            async () =>
+            {
+                caller.EnsureScope(PermitScopes.Read);
+                var questions = new QuestionList(table);
+                var plan = await PlanAsync(table, questions, CancellationToken.None);
+                questions.ThrowIfOpen();
+
+                var id = Guid.NewGuid();
+                var rows = await RunInBatchesAsync(plan, permit => SaveAsync(permit, id), progress);
+                return new ImportResult(table, rows)
+                {
+                    Id = rows.Exists(IsChange) ? id : null,
+                    Questions = questions.Questions,
+                };
+            },
+            static result => $"{result.Rows.Count(IsChange)} saved, {result.RejectedRows.Count} refused"
+        );
+
+    public async Task<IReadOnlyList<PermitImportSummary>> ListImportsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Write);
+        return await register.ListImportsAsync(cancellationToken);
+    }
+
+    /// <summary>Undoes an import, and returns the number of permits that were deleted or restored.</summary>
+    public Task<int> UndoPermitImportAsync(Caller caller, Guid id) =>
+        audit.DoAsync(caller, PermitScopes.Write, $"{id}", async () =>
+        {
+            var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
+            var results = await RunInBatchesAsync(
+                keys,
+                key => grains.GetDossierGrain(key).UndoImportAsync(id),
+                progress: null
+            );
+            return results.Count(isUndone => isUndone);
+        });
+
+    private static bool IsChange(ImportRow row) => row.Outcome is ImportOutcome.New or ImportOutcome.Updated;
+
+    private static async Task<List<TResult>> RunInBatchesAsync<TItem, TResult>(
+        IEnumerable<TItem> items,
+        Func<TItem, Task<TResult>> call,
+        IProgress<int>? progress
+    )
+    {
+        var results = new List<TResult>();
+        try
+        {
+            foreach (var batch in items.Chunk(FanOut.DefaultLimit))
+            {
+                results.AddRange(await Task.WhenAll(batch.Select(call)));
+                progress?.Report(results.Count);
+            }
+
+            return results;
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var detail = Translatable("Because of an outage, only some permits were processed. Repeat this action.");
+            throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
+        }
+    }
+
+    private async Task<PlannedPermit[]> PlanAsync(
+        ImportTable table,
+        QuestionList questions,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = await register
+            .ReadManualAsync(cancellationToken)
+            .Select(permit => new KnownPermit(
+                permit.Number,
+                ManualPermits.ToEntry(permit.Record),
+                permit.WithdrawnAt is not null
+            ))
+            .ToListAsync(cancellationToken);
+        var numbers = table.Rows.Select(row =>
+            PermitRequestRules.ParseNumber(table.GetCell(row, PermitColumns.Number))
+        );
+        var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
+        var today = calendar.GetLocalDate(time.GetUtcNow());
+        return new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today).Plan(questions);
+    }
+
+    private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId)
+    {
+        var row = permit.Row;
+        if (!IsChange(row))
+        {
+            return row;
+        }
+
+        var grain = grains.GetDossierGrain(ManualPermits.GetKey(permit.Number ?? ManualPermits.CreateNumber()));
+        var command = new EnterPermit(permit.Entry, MayReplace: row.Outcome is ImportOutcome.Updated, importId);
+        try
+        {
+            var refusal = PermitProblems.FindRefusal(await grain.EnterAsync(command));
+            return refusal is null ? row : row.RejectIfProblem(new ImportProblem(refusal.Code, refusal.Title));
+        }
+        catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
+        {
+            return row.RejectIfProblem(
+                new ImportProblem("not_stored", Translatable("This permit could not be stored."))
+            );
+        }
+    }
+}

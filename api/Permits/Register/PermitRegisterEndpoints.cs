@@ -1,0 +1,153 @@
+using System.Net.Mime;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Actors.Api.Permits;
+
+/// <summary>The endpoints that list, enter and withdraw permits.</summary>
+internal static class PermitRegisterEndpoints
+{
+    private const string Example = """
+        {"firstName":"Ada","lastName":"Lovelace","birthDate":"1990-12-10","starts":"2027-01-15","ends":"2027-07-14"}
+        """;
+
+    public static void MapPermitRegister(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/api/permits", SearchAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("listPermits")
+            .WithSummary(
+                "Searches permits by name, number or reference. `status` is `valid`, `upcoming`, `expired` or"
+                    + " `withdrawn`. Sort by `number`, `lastName` or `ends`."
+            );
+        app.MapPost("/api/permits", EnterAsync)
+            .RequireScope(PermitScopes.Write)
+            .WithExample(Example)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("enterPermit")
+            .WithSummary("Creates a permit that has no dossier source. Repeating the request returns the same one.");
+        app.MapGet("/api/permits/{id}", GetAsync)
+            .RequireScope(PermitScopes.Read)
+            .WithName("getPermit")
+            .WithSummary("Returns a permit.");
+        app.MapPut("/api/permits/{id}", CorrectAsync)
+            .RequireScope(PermitScopes.Write)
+            .WithExample(Example)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("correctPermit")
+            .WithSummary("Replaces the values of an entered or imported permit. Its number cannot change.");
+        app.MapDelete("/api/permits/{id}", DeleteAsync)
+            .RequireScope(PermitScopes.Write)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("deletePermit")
+            .WithSummary("Deletes an entered or imported permit.");
+        app.MapPost("/api/permits/{id}/withdraw", WithdrawAsync)
+            .RequireScope(PermitScopes.Write)
+            .WithName("withdrawPermit")
+            .WithSummary("Makes a permit of any origin fail the public check, and revokes its certificate.");
+        app.MapPost("/api/permits/{id}/reinstate", ReinstateAsync)
+            .RequireScope(PermitScopes.Write)
+            .WithName("reinstatePermit")
+            .WithSummary("Undoes a withdrawal. A revoked certificate must be issued again.");
+        app.MapGet("/api/permits/{id}/handout.pdf", DownloadAsync)
+            .RequireScope(PermitScopes.Read)
+            .ProducesFile(MediaTypeNames.Application.Pdf)
+            .WithName("downloadPermitHandout")
+            .WithSummary("Returns a sheet for the holder, with a QR code that opens the public check.");
+    }
+
+    private static Task<ListPage<PermitResponse>> SearchAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string? status,
+        [AsParameters] ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        PermitStatus? wanted = status switch
+        {
+            null or "" => null,
+            "valid" => PermitStatus.Valid,
+            "upcoming" => PermitStatus.Upcoming,
+            "expired" => PermitStatus.Expired,
+            "withdrawn" => PermitStatus.Withdrawn,
+            _ => throw ProblemException.ForField(
+                "status",
+                Translatable("'status' must be valid, upcoming, expired or withdrawn.")
+            ),
+        };
+        return permits.SearchPermitsAsync(caller, wanted, query, cancellationToken);
+    }
+
+    private static async Task<Results<Created<PermitResponse>, Ok<PermitResponse>>> EnterAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        PermitRequest body,
+        CancellationToken cancellationToken
+    )
+    {
+        var (permit, isNew) = await permits.EnterPermitAsync(caller, body, cancellationToken);
+        return isNew ? TypedResults.Created($"/api/permits/{permit.Id}", permit) : TypedResults.Ok(permit);
+    }
+
+    private static Task<PermitResponse> GetAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        CancellationToken cancellationToken
+    ) => permits.GetPermitAsync(caller, id, cancellationToken);
+
+    private static Task<PermitResponse> CorrectAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        PermitRequest body,
+        CancellationToken cancellationToken
+    ) => permits.CorrectPermitAsync(caller, id, body, cancellationToken);
+
+    private static async Task<NoContent> DeleteAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        await permits.DeletePermitAsync(caller, id, cancellationToken);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> WithdrawAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        await permits.WithdrawPermitAsync(caller, id, cancellationToken);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> ReinstateAsync(
+        Caller caller,
+        PermitRegisterService permits,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        await permits.ReinstatePermitAsync(caller, id, cancellationToken);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<FileContentHttpResult> DownloadAsync(
+        HttpContext http,
+        Caller caller,
+        PermitRegisterService permits,
+        PermitHandoutPdf handout,
+        string id,
+        string? language
+    )
+    {
+        var permit = await permits.GetPermitAsync(caller, id, http.RequestAborted);
+        var file = handout.Write(permit, http.GetDocumentLanguage(language, PermitLanguage.TranslationArea));
+        return TypedResults.File(file, MediaTypeNames.Application.Pdf, $"{permit.Number}.pdf");
+    }
+}

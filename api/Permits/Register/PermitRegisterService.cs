@@ -1,0 +1,149 @@
+namespace Actors.Api.Permits;
+
+/// <summary>Authorizes, validates and audits what staff do with single permits.</summary>
+internal sealed class PermitRegisterService(
+    IGrainFactory grains,
+    PermitRegister register,
+    PermitService dossiers,
+    WorkCalendar calendar,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    private DateOnly Today => calendar.GetLocalDate(time.GetUtcNow());
+
+    public async Task<ListPage<PermitResponse>> SearchPermitsAsync(
+        Caller caller,
+        PermitStatus? status,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        await audit.AddAccessAsync(caller);
+        var today = Today;
+        var page = await register.SearchAsync(status, today, query, cancellationToken);
+        return page.Select(permit => PermitResponse.From(permit, today, caller.BaseUrl));
+    }
+
+    public async Task<PermitResponse> GetPermitAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(PermitScopes.Read);
+        var permit = await ReadAsync(caller, id, cancellationToken);
+        await audit.AddAccessAsync(caller, subject: id);
+        return permit;
+    }
+
+    /// <summary>Creates a permit. Repeating the request returns the same permit.</summary>
+    public Task<(PermitResponse Permit, bool IsNew)> EnterPermitAsync(
+        Caller caller,
+        PermitRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoAsync(
+            caller,
+            PermitScopes.Write,
+            about: "",
+            async () =>
+            {
+                var entry = Validate(request);
+                var number = request.Number ?? await FindOrCreateNumberAsync(entry, cancellationToken);
+                var sourceNumbers = await register.FindSourceNumbersAsync([number], cancellationToken);
+                if (sourceNumbers.Contains(number))
+                {
+                    throw new ProblemException(PermitProblems.NumberTaken);
+                }
+
+                var id = ManualPermits.GetKey(number);
+                var isNew = await SaveAsync(id, new EnterPermit(entry));
+                return (Permit: await ReadAsync(caller, id, cancellationToken), IsNew: isNew);
+            },
+            static result => result.Permit.Id
+        );
+
+    public Task<PermitResponse> CorrectPermitAsync(
+        Caller caller,
+        string id,
+        PermitRequest request,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, PermitScopes.Write, id, async () =>
+        {
+            var permit = await ReadManualAsync(caller, id, cancellationToken);
+            if (request.Number is { } number && number != permit.Number)
+            {
+                throw ProblemException.ForField(
+                    "number",
+                    Translatable("To change the number, delete the permit and enter it again.")
+                );
+            }
+
+            await SaveAsync(id, new EnterPermit(Validate(request), MayReplace: true));
+            return await ReadAsync(caller, id, cancellationToken);
+        });
+
+    public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, PermitScopes.Write, id, () =>
+            SetWithdrawnAsync(caller, id, isWithdrawn: true, cancellationToken)
+        );
+
+    public Task ReinstatePermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        audit.DoAsync(caller, PermitScopes.Write, id, () =>
+            SetWithdrawnAsync(caller, id, isWithdrawn: false, cancellationToken)
+        );
+
+    public async Task DeletePermitAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(PermitScopes.Write);
+        await ReadManualAsync(caller, id, cancellationToken);
+        await dossiers.DeleteDossierAsync(caller, id);
+    }
+
+    private async Task<bool> SetWithdrawnAsync(
+        Caller caller,
+        string id,
+        bool isWithdrawn,
+        CancellationToken cancellationToken
+    )
+    {
+        await ReadAsync(caller, id, cancellationToken);
+        await grains.GetDossierGrain(id).SetWithdrawnAsync(isWithdrawn);
+        return true;
+    }
+
+    private PermitEntry Validate(PermitRequest request) =>
+        request.FindError(Today) is { } error
+            ? throw ProblemException.ForField(error.Field, error.Text)
+            : request.ToEntry();
+
+    /// <remarks>A withdrawn permit does not count, because staff may be replacing it.</remarks>
+    private async Task<long> FindOrCreateNumberAsync(PermitEntry entry, CancellationToken cancellationToken)
+    {
+        var query = new ListQuery(ColumnText.Truncate($"{entry.LastName} {entry.FirstName}"), Limit: 1_000);
+        var namesakes = await register.SearchAsync(status: null, Today, query, cancellationToken);
+        var same = namesakes.Items.FirstOrDefault(permit =>
+            permit.WithdrawnAt is null
+            && permit.Record.Key == ManualPermits.GetKey(permit.Number)
+            && ManualPermits.ToEntry(permit.Record) == entry
+        );
+        return same?.Number ?? ManualPermits.CreateNumber();
+    }
+
+    private async Task<bool> SaveAsync(string id, EnterPermit command)
+    {
+        var status = await grains.GetDossierGrain(id).EnterAsync(command);
+        return PermitProblems.FindRefusal(status) is { } refusal
+            ? throw new ProblemException(refusal)
+            : status is SaveDossierStatus.Saved;
+    }
+
+    private async Task<PermitResponse> ReadManualAsync(Caller caller, string id, CancellationToken cancellationToken)
+    {
+        var permit = await ReadAsync(caller, id, cancellationToken);
+        return permit.IsManual ? permit : throw new ProblemException(PermitProblems.PermitFromSource);
+    }
+
+    private async Task<PermitResponse> ReadAsync(Caller caller, string id, CancellationToken cancellationToken) =>
+        DossierReader.IsValidKey(id) && await register.FindAsync(id, cancellationToken) is { } permit
+            ? PermitResponse.From(permit, Today, caller.BaseUrl)
+            : throw new ProblemException(PermitProblems.PermitUnknown);
+}

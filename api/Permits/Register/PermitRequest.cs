@@ -1,0 +1,31 @@
+namespace Actors.Api.Permits;
+
+/// <summary>The values of a permit that has no dossier source. A text can have 200 characters.</summary>
+public sealed record PermitRequest
+{
+    /// <summary>The number for the public check, of 6 to 15 digits. Omit it to have one assigned.</summary>
+    public long? Number { get; set; }
+
+    public string? FirstName { get; set; }
+
+    /// <summary>The holder's surname. Required.</summary>
+    public string? LastName { get; set; }
+
+    /// <summary>The holder's date of birth, which the public check asks for. Required.</summary>
+    public DateOnly? BirthDate { get; set; }
+
+    /// <summary>The first valid day. Required.</summary>
+    public DateOnly? Starts { get; set; }
+
+    /// <summary>The last valid day. Required.</summary>
+    public DateOnly? Ends { get; set; }
+
+    /// <summary>What the permit allows. The public check shows it.</summary>
+    public string? Purpose { get; set; }
+
+    /// <summary>The employer's SIRET, of 14 digits. The public check shows it.</summary>
+    public string? Siret { get; set; }
+
+    /// <summary>The office's own identifier. Only staff see it.</summary>
+    public string? Reference { get; set; }
+}

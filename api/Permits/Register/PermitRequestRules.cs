@@ -1,0 +1,79 @@
+namespace Actors.Api.Permits;
+
+/// <summary>The rules for the values of a permit, which the console, the API and imports share.</summary>
+internal static class PermitRequestRules
+{
+    private const int SiretLength = 14;
+
+    /// <summary>The page of the public check refuses earlier birth dates.</summary>
+    private const int MinYear = 1900;
+    private const int MaxYear = 2999;
+
+    public static LocalizableText NumberRule { get; } =
+        Translatable("A permit number has 6 to 15 digits. Leave it empty to have one assigned.");
+
+    /// <summary>Returns the first error with the name of its field, or null if the request is valid.</summary>
+    public static (string Field, LocalizableText Text)? FindError(this PermitRequest request, DateOnly today)
+    {
+        var entry = request.ToEntry();
+        (string Field, string? Text)[] texts =
+        [
+            ("firstName", entry.FirstName),
+            ("lastName", entry.LastName),
+            ("purpose", entry.Purpose),
+            ("reference", entry.Reference),
+        ];
+        if (Array.Find(texts, item => item.Text is [_, ..] && !TextRules.IsValidName(item.Text)).Field is { } name)
+        {
+            return (name, Translatable("Use plain text of at most {max} characters.", TextRules.MaxNameLength));
+        }
+
+        return entry switch
+        {
+            _ when request.Number is < ManualPermits.MinNumber or > ManualPermits.MaxNumber => ("number", NumberRule),
+            { LastName: "" } => ("lastName", Translatable("The surname is missing.")),
+            _ when entry.BirthDate.Year < MinYear || entry.BirthDate > today => (
+                "birthDate",
+                Translatable("The date of birth is missing, invalid or in the future.")
+            ),
+            { Starts.Year: < MinYear or > MaxYear } => (
+                "starts",
+                Translatable("The first day of the permit is missing or invalid.")
+            ),
+            { Ends.Year: < MinYear or > MaxYear } => (
+                "ends",
+                Translatable("The last day of the permit is missing or invalid.")
+            ),
+            _ when entry.Ends < entry.Starts => ("ends", Translatable("The permit ends before it starts.")),
+            { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
+                "siret",
+                Translatable("A SIRET number has 14 digits.")
+            ),
+            _ => null,
+        };
+    }
+
+    public static PermitEntry ToEntry(this PermitRequest request) =>
+        new(
+            JoinWords(request.FirstName) ?? "",
+            JoinWords(request.LastName) ?? "",
+            request.BirthDate.GetValueOrDefault(),
+            request.Starts.GetValueOrDefault(),
+            request.Ends.GetValueOrDefault(),
+            JoinWords(request.Purpose),
+            JoinWords(request.Siret, separator: ""),
+            JoinWords(request.Reference)
+        );
+
+    /// <summary>Parses a number that the public check accepts. Returns null for any other text.</summary>
+    public static long? ParseNumber(string text) =>
+        long.TryParse(JoinWords(text, separator: ""), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number is >= ManualPermits.MinNumber and <= ManualPermits.MaxNumber
+            ? number
+            : null;
+
+    private static string? JoinWords(string? text, string separator = " ") =>
+        string.IsNullOrWhiteSpace(text)
+            ? null
+            : string.Join(separator, text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+}

@@ -1,0 +1,75 @@
+namespace Actors.Api.Permits;
+
+/// <summary>A permit as staff see it.</summary>
+/// <param name="Id">The permit's ID, which is also that of its dossier.</param>
+/// <param name="Starts">The first valid day, or null if the permit has no dates.</param>
+/// <param name="Ends">The last valid day, or null if the permit has no dates.</param>
+/// <param name="Fields">The other values that the public check shows, with their French labels.</param>
+/// <param name="IsManual">Whether staff entered or imported the permit, and can therefore correct it.</param>
+/// <param name="IsSample">Whether it is sample data, which fails the public check whatever its status.</param>
+/// <param name="IsCertificateStale">Whether the latest change has yet to reach the permit's signed QR code.</param>
+/// <param name="CheckUrl">A link that runs the public check. It contains the number and the date of birth.</param>
+internal sealed record PermitResponse(
+    string Id,
+    long Number,
+    string FirstName,
+    string LastName,
+    DateOnly BirthDate,
+    DateOnly? Starts,
+    DateOnly? Ends,
+    string? Purpose,
+    string? Siret,
+    string? Reference,
+    IReadOnlyList<DossierField> Fields,
+    PermitStatus Status,
+    DateTimeOffset? WithdrawnAt,
+    bool IsManual,
+    bool IsSample,
+    bool IsCertificateStale,
+    string CheckUrl
+)
+{
+    public static PermitResponse From(RegisteredPermit permit, DateOnly today, string baseUrl)
+    {
+        var record = permit.Record;
+        var entry = ManualPermits.ToEntry(record);
+        var isManual = ManualPermits.IsKey(record.Key);
+        return new(
+            record.Key,
+            permit.Number,
+            entry.FirstName,
+            entry.LastName,
+            entry.BirthDate,
+            record.Starts,
+            record.Ends,
+            isManual ? entry.Purpose : null,
+            entry.Siret,
+            entry.Reference,
+            isManual ? [] : record.Fields,
+            permit.GetStatus(today),
+            permit.WithdrawnAt,
+            isManual,
+            ManualPermits.IsSampleKey(record.Key),
+            permit.Certificate is { IsStale: true },
+            $"{baseUrl.TrimEnd('/')}/permit#{permit.Number:D6}/{entry.BirthDate:yyyy-MM-dd}"
+        );
+    }
+
+    public string GetHolderName() => $"{FirstName} {LastName}".Trim();
+
+    /// <summary>Returns the labelled values that both staff and the holder see.</summary>
+    public IEnumerable<DossierField> ListFacts(Language language)
+    {
+        DossierField[] facts =
+        [
+            new(language.L("Permit holder"), GetHolderName()),
+            new(language.L("Permit number"), $"{Number:D6}"),
+            new(language.L("Date of birth"), language.FormatDate(BirthDate)),
+            new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
+            new(language.L("Last day of the permit"), Ends is { } ends ? language.FormatDate(ends) : ""),
+            new(language.L("Purpose of the permit"), Purpose ?? ""),
+            new(language.L("SIRET number"), Siret ?? ""),
+        ];
+        return facts.Where(fact => fact.Value.Length > 0);
+    }
+}

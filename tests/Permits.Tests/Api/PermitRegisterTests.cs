@@ -1,0 +1,103 @@
+namespace Actors.Permits.Tests.Api;
+
+[Collection(PermitCollection.Name)]
+public sealed class PermitRegisterTests(PermitApi api)
+{
+    private const string Header = "Permit number,Last name,DOB,Valid from,Expiry date\n";
+
+    private IGrainFactory Grains => api.Services.GetRequiredService<IGrainFactory>();
+
+    [Fact]
+    public async Task Withdraw_EndsTheCheckAndTheCertificate_UntilThePermitIsReinstated()
+    {
+        var permit = await SendAsync("/api/permits", Describe("Okafor"));
+        var path = $"/api/permits/{permit["id"]}";
+        var number = (long)permit["number"]!;
+        Assert.Equal(number, (long)(await SendAsync("/api/permits", Describe("Okafor")))["number"]!);
+        Assert.Empty((await api.GetJsonAsync($"/api/dossiers/{permit["id"]}"))["alerts"]!.AsArray());
+        await Grains.GetCampaignGrain("market").ApplyAsync(new CampaignChange("Market"));
+        var issued = await SendAsync($"/api/dossiers/{permit["id"]}/certificate", """{"campaignId":"market"}""");
+        using var handout = await api.SendAsync(HttpMethod.Get, $"{path}/handout.pdf");
+        Assert.Equal("application/pdf", handout.Content.Headers.ContentType?.MediaType);
+
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"{path}/withdraw");
+        Assert.True((await Grains.GetCertificateGrain((Guid)issued["id"]!).GetAsync())!.Revoked);
+        using var corrected = await api.SendAsync(HttpMethod.Put, path, Describe("Okafor-Diaz"));
+        Assert.Equal(HttpStatusCode.OK, corrected.StatusCode);
+        Assert.False(await IsValidAsync(number));
+
+        using var reinstated = await api.SendAsync(HttpMethod.Post, $"{path}/reinstate");
+        Assert.True(await IsValidAsync(number));
+    }
+
+    [Fact]
+    public async Task Source_WithTheNumberOfAManualPermit_ChangesNeitherItNorAWithdrawal()
+    {
+        await SendAsync("/api/permits", Describe("Marchand", 720_001));
+        var taken = await SendAsync("/api/permits", Describe("Other", 720_001));
+        Assert.Equal("permit_number_taken", (string?)taken["code"]);
+        var dossier = new SampleDossier().WithNumber(720_001).WithDates(api.Today, api.Today.AddDays(30));
+        await api.PutDossierAsync(dossier);
+        Assert.True(await IsValidAsync(720_001, "1990-12-10"));
+
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"/api/permits/{dossier.Key}/withdraw");
+        await api.PutDossierAsync(dossier.WithDates(api.Today, api.Today.AddDays(60)));
+        dossier.Json["ds_key"] = ManualPermits.GetKey(720_001);
+        using var overwritten = await api.SendAsync(HttpMethod.Put, $"/api/dossiers/{dossier.Key}", dossier.ToString());
+
+        Assert.Equal(HttpStatusCode.BadRequest, overwritten.StatusCode);
+        Assert.False(await IsValidAsync(720_001, "1990-12-10"));
+        Assert.True(await IsValidAsync(720_001));
+    }
+
+    [Fact]
+    public async Task Import_IsPreviewedRepeatedAndUndoneInTurn()
+    {
+        const string First =
+            Header
+            + "720011,Quist,2/3/1965,1/31/2020,1/31/2098\nAT-7,Quist,2/3/1970,1/31/2020,1/31/2098\n"
+            + ",Quist,2/3/1975,1/31/2020,1/31/2098\n720012,Quist,2/3/1980,1/31/2020,1/31/2019";
+        const string Second = Header + "720011,Quist,1965-02-03,2020-01-31,2021-01-31";
+
+        Assert.Equal(
+            """{"new":3,"refused":1}""",
+            (await ImportAsync(First, "&preview=true"))["counts"]!.ToJsonString()
+        );
+        Assert.Equal(0, (int)(await api.GetJsonAsync("/api/permits?search=quist"))["total"]!);
+        var first = await ImportAsync(First);
+        Assert.Equal("""{"unchanged":3,"refused":1}""", (await ImportAsync(First))["counts"]!.ToJsonString());
+        var stranger = await ImportAsync(Header + "720011,Other,1999-02-03,2020-01-31,2021-01-31");
+        Assert.Equal("permit_number_taken", (string?)stranger["refused"]![0]!["code"]);
+        var second = await ImportAsync(Second);
+        Assert.False(await IsValidAsync(720_011));
+
+        await SendAsync($"/api/permits/imports/{second["id"]}/undo");
+        Assert.True(await IsValidAsync(720_011));
+        Assert.Equal(3, (int)(await SendAsync($"/api/permits/imports/{first["id"]}/undo"))["count"]!);
+        Assert.Equal(0, (int)(await api.GetJsonAsync("/api/permits?search=quist"))["total"]!);
+    }
+
+    private static string Describe(string lastName, long? number = null) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                number,
+                lastName,
+                birthDate = "1965-02-03",
+                starts = "2020-01-01",
+                ends = "2098-01-01",
+            }
+        );
+
+    private Task<JsonNode> ImportAsync(string file, string query = "") =>
+        SendAsync($"/api/permits/import?suggestions=true{query}", file, "text/csv");
+
+    private async Task<JsonNode> SendAsync(string path, string? body = null, string type = "application/json")
+    {
+        using var response = await api.SendAsync(HttpMethod.Post, path, body, type);
+        return await response.ReadJsonAsync();
+    }
+
+    private async Task<bool> IsValidAsync(long number, string born = "1965-02-03") =>
+        (string?)(await api.GetJsonAsync($"/api/v1/apt_validity_check/{number}/{born}"))["status"] == "valid";
+}

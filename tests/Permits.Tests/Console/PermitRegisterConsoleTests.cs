@@ -1,0 +1,62 @@
+namespace Actors.Permits.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class PermitRegisterConsoleTests(ConsoleHost host)
+{
+    [Fact]
+    public async Task Search_ForAValidPermitFromASource_FindsAndOpensIt()
+    {
+        var dossier = new SampleDossier().WithNumber(730_001);
+        dossier.Json["metadata"]!["group"]!["type"] = "introduction";
+        await host.PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
+        await using var page = await host.OpenPageAsync("/console/permits");
+
+        await page.FillAsync("Search", "lovelace 730001");
+        page.ShouldHaveRow("730001", "Ada Lovelace", "Valid");
+        await page.ClickAsync("730001");
+
+        page.ShouldShow("/permit#730001/1990-12-10");
+        Assert.False(page.ShowsText("Correct the permit"));
+    }
+
+    [Fact]
+    public async Task Clerk_EntersCorrectsWithdrawsReinstatesAndDeletesAPermit()
+    {
+        await using var page = await host.OpenPageAsync("/console/permits");
+        await page.ClickAsync("New permit");
+        await page.FillAsync("Surname", "Lefevre");
+        await page.FillAsync("Date of birth", "1965-02-03");
+        await page.FillAsync("Last day of the permit", "2001-01-01");
+        await page.SubmitExpectingErrorAsync("The permit ends before it starts.");
+        await page.FillAsync("Last day of the permit", "2098-01-01");
+        await page.SubmitAsync();
+        await page.WaitUntilAsync(() => page.ShowsText("For the holder"));
+
+        await page.ClickAsync("Correct the permit");
+        await page.FillAsync("Surname", "Lefèvre");
+        await page.SubmitAsync();
+        await page.ClickAndConfirmAsync("Withdraw the permit", "Withdraw the permit of Lefèvre?");
+        page.ShouldShow("Withdrawn on");
+        await page.ClickAndConfirmAsync("Reinstate the permit", "Reinstate the permit of Lefèvre?");
+        Assert.Single(await host.ListItemsAsync("/api/permits?search=lefevre&status=valid"));
+        await page.ClickAndConfirmAsync("Delete the permit", "for good?");
+        Assert.Empty(await host.ListItemsAsync("/api/permits?search=lefevre"));
+    }
+
+    [Fact]
+    public async Task Clerk_ImportsAFrenchFile_AndTakesItBack()
+    {
+        await using var page = await host.OpenPageAsync("/console/permits/import");
+        await page.ChooseFileAsync(
+            "autorisations.csv",
+            "N°;Nom;Prénom;Né(e) le;Du;Au\n2026-042;Bérégovoy;Zoé;23/02/65;1er mars 2026;31/12/2098"u8.ToArray()
+        );
+        page.ShouldHaveRow("Zoé Bérégovoy", "1965-02-23", "yours is kept as a reference");
+        await page.SubmitAsync();
+        Assert.Single(await host.ListItemsAsync("/api/permits?search=beregovoy+2026-042"));
+
+        await page.ClickAndConfirmAsync("Undo the import", "1 permit");
+
+        Assert.Empty(await host.ListItemsAsync("/api/permits?search=beregovoy"));
+    }
+}
