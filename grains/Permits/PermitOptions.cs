@@ -95,11 +95,12 @@ public sealed class PermitOptions : ISettings
     public IReadOnlyList<string> Holidays { get; set; } = [];
 
     /// <summary>
-    /// The email domains of instructors. A message from any other address is treated as the applicant's. Default:
-    /// direccte.gouv.fr and dreets.gouv.fr (the offices were renamed in 2021).
+    /// The email domains of staff, including their subdomains. A dossier's own instructors count as staff in any
+    /// domain. Default: the present and former domains of the French labour administration.
     /// </summary>
     [NotSecret]
-    public IReadOnlyList<string> StaffDomains { get; set; } = ["direccte.gouv.fr", "dreets.gouv.fr"];
+    public IReadOnlyList<string> StaffDomains { get; set; } =
+    ["direccte.gouv.fr", "dieccte.gouv.fr", "dreets.gouv.fr", "drieets.gouv.fr", "deets.gouv.fr", "travail.gouv.fr"];
 
     /// <summary>
     /// Automated senders whose messages are ignored, in addition to those of démarche numérique. Default: none.

@@ -86,11 +86,11 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
                     .PublicFields.Where(reference => fields.GetText(reference) is not null)
                     .Select(reference => new DossierField(reference.Label, fields.GetText(reference)!)),
             ],
-            Messages = ReadMessages(data["commentaires"]),
             Email = data["email"].GetText(),
             Instructors = ReadEmailAddresses(data["instructeurs"]),
             InstructorsHistory = ReadEmailAddresses(metadata["instructors_history"]),
         };
+        dossier = dossier with { Messages = ReadMessages(data["commentaires"], dossier) };
         foreach (var fault in FindMissingValues(dossier))
         {
             // Without an argument, the fault names the default field.
@@ -191,7 +191,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     /// <summary>
     /// Parses the messages between the applicant and instructors, merging consecutive messages from the same side.
     /// </summary>
-    private ImmutableArray<DossierMessageSequence> ReadMessages(LenientJsonValue comments)
+    private ImmutableArray<DossierMessageSequence> ReadMessages(LenientJsonValue comments, Dossier dossier)
     {
         var messages = new List<(DateTimeOffset At, bool IsFromStaff)>();
         foreach (var comment in comments.GetItems())
@@ -200,7 +200,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
             if (!MessageSenders.IsSystem(sender, options.Value) && comment["created_at"].GetTime(_zone) is { } at)
             {
                 var isInstructor = comment["from_instructor"].Json.ValueKind is JsonValueKind.True;
-                messages.Add((at, isInstructor || MessageSenders.IsStaff(sender, options.Value)));
+                messages.Add((at, isInstructor || MessageSenders.IsStaff(sender, dossier, options.Value)));
             }
         }
 

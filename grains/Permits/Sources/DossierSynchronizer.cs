@@ -56,6 +56,7 @@ public sealed class DossierSynchronizer(
             Mapping = mapping,
             options.Value.StaffDomains,
             options.Value.SystemSenders,
+            MessageSenders.RulesVersion,
         };
         return Convert.ToHexStringLower(SHA256.HashData(DossierCodec.Encode(settings)));
     }

@@ -122,6 +122,33 @@ public sealed class DossierReaderTests
         Assert.Equal(messages, record.Messages.Length);
     }
 
+    [Theory]
+    [InlineData("agent@drieets.gouv.fr", true)]
+    [InlineData("Agent@IDF.DRIEETS.gouv.fr", true)]
+    [InlineData("UD 971 <ud@deets.gouv.fr>", true)]
+    [InlineData("Claire@Mairie.example", true)]
+    [InlineData("former@prefecture.example", true)]
+    [InlineData("other@mairie.example", false)]
+    [InlineData("agent@faux-dreets.gouv.fr", false)]
+    [InlineData("agent@dreets.gouv.fr.example.org", false)]
+    [InlineData("agent@dreets.gouv.fr <x@example.org>", false)]
+    [InlineData("applicant@dreets.gouv.fr", false)]
+    [InlineData("", false)]
+    public void Read_Message_IsFromStaffByPartInTheDossierAndThenByDomain(string sender, bool isStaff)
+    {
+        var record = ReadModifiedSample(dossier =>
+        {
+            dossier["metadata"]!["instructors_history"] = new JsonArray("former@prefecture.example");
+            dossier["ds_data"]!["instructeurs"] = new JsonArray("claire@mairie.example");
+            dossier["ds_data"]!["email"] = "applicant@dreets.gouv.fr";
+            dossier["ds_data"]!["commentaires"] = JsonNode.Parse(
+                $$"""[{"email":"{{sender}}","created_at":"2026-01-07T10:00:00Z"}]"""
+            );
+        });
+
+        Assert.Equal(isStaff, Assert.Single(record.Messages).IsOurs);
+    }
+
     [Fact]
     public void Read_FieldsWithOneLabel_AreToldApartByTheirIds()
     {
