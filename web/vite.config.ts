@@ -39,6 +39,7 @@ export default defineConfig({
         print: 'print.html',
         terminal: 'terminal.html',
         meeting: 'meeting.html',
+        news: 'news.html',
         notifications: 'notifications.html',
         permit: 'permit.html',
         event: 'src/event/event.css',

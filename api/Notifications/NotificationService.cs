@@ -8,6 +8,7 @@ internal sealed class NotificationService(
     IGrainFactory grains,
     DeliveryStore deliveries,
     PushHistory history,
+    TopicStore topics,
     UserTokens tokens,
     IOptions<PushOptions> options,
     TimeProvider time,
@@ -45,7 +46,7 @@ internal sealed class NotificationService(
     }
 
     /// <summary>
-    /// Sends a message to a user, a list of users or a group. A retry with the same message ID does not send the
+    /// Sends a message to users, a group, a topic or everyone. A retry with the same message ID does not send the
     /// message twice. If the request has no ID, one is derived from the caller and the idempotency key.
     /// </summary>
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
@@ -54,12 +55,23 @@ internal sealed class NotificationService(
         audit.DoRoutineAsync(
             caller,
             PushScopes.Send,
-            message.Group is { } group ? $"group {group}" : $"user {message.User}",
+            message switch
+            {
+                { Everyone: true } => "everyone",
+                { TopicId: { } topic } => $"topic {topic}",
+                { Group: { } group } => $"group {group}",
+                _ => $"user {message.User}",
+            },
             async () =>
             {
                 if (RequestBodies.GetValidationError(message, services) is { } error)
                 {
                     throw ProblemException.ForField(ProblemException.WholeBody, error);
+                }
+
+                if (message.TopicId is { } topicId && await topics.FindAsync(topicId, CancellationToken.None) is null)
+                {
+                    throw ProblemException.ForField("topicId", Translatable("There is no such topic."));
                 }
 
                 var id = message.Id ?? CreateMessageId(caller, key);
@@ -77,9 +89,10 @@ internal sealed class NotificationService(
     /// Returns a message's progress and one recipient's deliveries. <paramref name="id"/> is a message ID or a
     /// notification ID.
     /// </summary>
-    public async Task<(MessageInfo Message, ImmutableArray<DeliveryInfo> Deliveries)> GetMessageProgressAsync(
+    public async Task<MessageProgressResponse> GetMessageProgressAsync(
         Caller caller,
-        string id
+        string id,
+        CancellationToken cancellationToken
     )
     {
         caller.EnsureScope(PushScopes.Send);
@@ -88,9 +101,12 @@ internal sealed class NotificationService(
             throw new ProblemException(PushProblems.NotificationUnknown);
         }
 
-        var grain = grains.GetMessageGrain(NotificationIds.GetMessageId(id));
+        var messageId = NotificationIds.GetMessageId(id);
+        var report = await history.FindMessageAsync(PushHistory.GetMessageReference(messageId), cancellationToken)
+            ?? throw new ProblemException(PushProblems.NotificationUnknown);
+        var grain = grains.GetMessageGrain(messageId);
         var message = await grain.GetAsync() ?? throw new ProblemException(PushProblems.NotificationUnknown);
-        return (message, await grain.GetDeliveriesAsync(id));
+        return MessageProgressResponse.Create(id, message, report.Message, await grain.GetDeliveriesAsync(id));
     }
 
     public Task<ListedGroup> ReplaceGroupAsync(Caller caller, string group, GroupMembersRequest users) =>

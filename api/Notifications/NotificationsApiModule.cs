@@ -28,6 +28,10 @@ public sealed class NotificationsApiModule : IApiModule
         // Other sites import these scripts as modules, which requires CORS.
         services.AddSingleton(new CrossOriginFolder("/push/"));
         services.AddSingleton<PushHistoryService>();
+        services.AddSingleton<MessageStopService>();
+        services.AddSingleton<TopicService>();
+        services.AddSingleton<TopicSubscriptionService>();
+        services.AddSingleton<IStartPageSection, NewsSection>();
         services.AddSingleton<PublikNotificationService>();
         services.AddNotificationsConsole();
         services.AddNotificationsOperations();
@@ -46,6 +50,8 @@ public sealed class NotificationsApiModule : IApiModule
         routes.MapPortal();
         routes.MapPublikNotifications();
         routes.MapGroups();
+        routes.MapTopics();
+        routes.MapNews();
         routes.MapPushServices();
         routes.MapPushHistory();
         app.MapPushTest();

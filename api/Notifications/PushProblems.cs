@@ -64,6 +64,38 @@ internal static class PushProblems
         Translatable("At most five tests per minute are allowed.")
     );
 
+    public static readonly Problem NotificationFinished = new(
+        "notification_finished",
+        409,
+        Translatable("This message is already finished, so there is nothing to stop.")
+    );
+
+    public static readonly Problem TopicUnknown = new("topic_unknown", 404, Translatable("There is no such topic."));
+
+    public static readonly Problem TopicNameTaken = new(
+        "topic_name_taken",
+        409,
+        Translatable("A topic with this name already exists.")
+    );
+
+    public static readonly Problem TooManyTopics = new(
+        "too_many_topics",
+        409,
+        Translatable("There are too many topics. Remove one first.")
+    );
+
+    public static readonly Problem SubscriptionUnknown = new(
+        "subscription_unknown",
+        404,
+        Translatable("This device is not subscribed.")
+    );
+
+    public static readonly Problem TooManySubscribers = new(
+        "too_many_subscribers",
+        409,
+        Translatable("No more devices can subscribe at the moment.")
+    );
+
     public static IResult ToResult(NotificationStatus status, Problem unknown) =>
         status switch
         {

@@ -11,6 +11,10 @@ public interface IPushQueueGrain : IGrainWithStringKey
     [Alias("wake"), Idempotent, AlwaysInterleave]
     Task WakeAsync();
 
+    /// <summary>Makes the queue read its unsent deliveries again, because their message was stopped.</summary>
+    [Alias("reload"), Idempotent, AlwaysInterleave]
+    Task ReloadAsync();
+
     /// <summary>
     /// Pauses sending until the given time. When one partition receives a Retry-After header from the push service, it
     /// calls this method on the other partitions.

@@ -7,11 +7,13 @@ namespace Actors.Notifications;
 /// <param name="IsBulk">
 /// Whether the message was sent to a list of users or a group. Such messages have a lower delivery priority.
 /// </param>
+/// <param name="IsBroadcast">Whether the message was sent to everyone, which has the lowest priority.</param>
 [GenerateSerializer, Immutable, Alias("actors.notifications.notify")]
 public sealed record NotifyUser(
     string Id,
     string Message,
     NotificationContent Content,
     DateTimeOffset Created,
-    bool IsBulk
+    bool IsBulk,
+    bool IsBroadcast = false
 );

@@ -8,6 +8,7 @@ namespace Actors.Notifications;
 internal sealed partial class MessageGrain(
     MessageStore messages,
     GroupStore groups,
+    BroadcastStore broadcasts,
     DeliveryStore deliveries,
     SkippedItemTracker skipped,
     TimeProvider time,
@@ -39,7 +40,8 @@ internal sealed partial class MessageGrain(
             command.User,
             total,
             new(Notified: 0, Last: null, IsDone: false),
-            PushHistory.GetSearchKey(command.Content)
+            PushHistory.GetSearchKey(command.Content),
+            command.Audience
         );
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))
@@ -115,6 +117,11 @@ internal sealed partial class MessageGrain(
                 return;
             }
 
+            if (message.Audience is not null)
+            {
+                await QueueForPublicDevicesAsync(message, content, cancellationToken);
+            }
+
             var progress = message.Progress;
             while (!progress.IsDone && !cancellationToken.IsCancellationRequested)
             {
@@ -130,6 +137,21 @@ internal sealed partial class MessageGrain(
         {
             _isFanningOut = false;
         }
+    }
+
+    private async Task QueueForPublicDevicesAsync(
+        StoredMessage message,
+        NotificationContent content,
+        CancellationToken cancellationToken
+    )
+    {
+        var expires = DeliveryPlan.GetExpiry(content, message.Due, DeliveryRules.GiveUpAfter);
+        ImmutableArray<PushQueueKey> queues;
+        do
+        {
+            queues = await broadcasts.QueueNextBatchAsync(message, expires, RecipientBatchSize, CancellationToken.None);
+            GrainFactory.WakeQueues(queues.Distinct().Select(queue => queue.ToString()));
+        } while (!queues.IsEmpty && !cancellationToken.IsCancellationRequested);
     }
 
     private NotificationContent? DecodeOrSkip(StoredMessage message)
@@ -152,10 +174,12 @@ internal sealed partial class MessageGrain(
     )
     {
         var users = await ReadRecipientsAsync(message, progress);
-        var isExpired = content.ValidTo <= time.GetUtcNow();
-        if (!isExpired)
+        var isBulk = message.User is null;
+        var isAbandoned =
+            content.ValidTo <= time.GetUtcNow()
+            || (isBulk && await messages.IsStoppedAsync(Id, CancellationToken.None));
+        if (!isAbandoned)
         {
-            var isBulk = message.User is null;
             var created = message.Due > message.Created ? message.Due : message.Created;
             var queues = new HashSet<string>(StringComparer.Ordinal);
             await FanOut.RunAndCountAsync(
@@ -166,7 +190,7 @@ internal sealed partial class MessageGrain(
                     var id = isBulk ? NotificationIds.ForRecipient(Id, user) : Id;
                     await skipped.RunOrSkipAsync(nameof(MessageGrain), $"notification {id}", async () =>
                     {
-                        var command = new NotifyUser(id, Id, content, created, isBulk);
+                        var command = new NotifyUser(id, Id, content, created, isBulk, message.Audience is not null);
                         var woken = await GrainFactory.GetUserGrain(user).NotifyAsync(command);
 
                         // No lock is needed, because a grain's turns never run in parallel.
@@ -179,11 +203,11 @@ internal sealed partial class MessageGrain(
             GrainFactory.WakeQueues(queues);
         }
 
-        var isLast = isExpired || message.User is not null || users.Length < RecipientBatchSize;
+        var isLast = isAbandoned || message.User is not null || users.Length < RecipientBatchSize;
 
-        // A user ID is personal data, so store it only while a message to a group needs it to resume.
-        var resumeAfter = isLast || message.Group is null ? null : users[^1];
-        var next = new MessageProgress(progress.Notified + (isExpired ? 0 : users.Length), resumeAfter, isLast);
+        // A user ID is personal data, so store it only while the fan-out needs it to resume.
+        var resumeAfter = isLast || message is { Group: null, Audience: null } ? null : users[^1];
+        var next = new MessageProgress(progress.Notified + (isAbandoned ? 0 : users.Length), resumeAfter, isLast);
         await messages.SaveProgressAsync(Id, next, CancellationToken.None);
         return next;
     }
@@ -194,6 +218,11 @@ internal sealed partial class MessageGrain(
         if (message.User is { } user)
         {
             return [user];
+        }
+
+        if (message.Audience is SendMessage.Everyone)
+        {
+            return await broadcasts.ListUsersAsync(progress.Last, RecipientBatchSize, CancellationToken.None);
         }
 
         if (message.Group is { } group)

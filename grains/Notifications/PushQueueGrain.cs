@@ -24,6 +24,12 @@ internal sealed partial class PushQueueGrain(
     private const int DeliveriesPerLoad = 256;
 
     /// <summary>
+    /// The number of concurrent requests for broadcasts. Eight queues then leave some of the sender's 64 connections
+    /// free for other messages, even without HTTP/2.
+    /// </summary>
+    private const int MaxBroadcastRequests = 6;
+
+    /// <summary>
     /// The number of concurrent requests, in addition to <see cref="MaxRequests"/>, that only messages with a single
     /// recipient may use. This keeps such messages from waiting behind bulk messages.
     /// </summary>
@@ -41,6 +47,7 @@ internal sealed partial class PushQueueGrain(
     private bool _shouldCheckDatabase;
     private bool _hasLoadedAllDueDeliveries;
     private bool _isLoading;
+    private bool _isBufferOutdated;
     private bool _isStopping;
 
     private PushQueueKey Key => PushQueueKey.Parse(this.GetId());
@@ -80,6 +87,12 @@ internal sealed partial class PushQueueGrain(
         _wakeSignal.TrySetResult();
         ScheduleSendLoop(TimeSpan.Zero);
         return Task.CompletedTask;
+    }
+
+    public Task ReloadAsync()
+    {
+        _isBufferOutdated = true;
+        return WakeAsync();
     }
 
     public Task PauseAsync(DateTimeOffset until)
@@ -152,6 +165,13 @@ internal sealed partial class PushQueueGrain(
         else
         {
             await FillBufferAsync();
+            if (_isBufferOutdated)
+            {
+                // Check after loading, because a query that was already running can return outdated rows too.
+                _isBufferOutdated = false;
+                ClearBuffer();
+            }
+
             SendBufferedDeliveries();
         }
 
@@ -194,13 +214,15 @@ internal sealed partial class PushQueueGrain(
         {
             _shouldCheckDatabase = false;
             _hasLoadedAllDueDeliveries = false;
-            await LoadDueDeliveriesAsync(DeliveryPriority.Direct, atFront: true);
+            var isBroadcasting = _buffer is [{ Delivery.Priority: DeliveryPriority.Broadcast }, ..];
+            var overtaking = isBroadcasting ? DeliveryPriority.Bulk : DeliveryPriority.Direct;
+            await LoadDueDeliveriesAsync(overtaking, atFront: true);
         }
 
         if (_buffer.Count == 0 && !_hasLoadedAllDueDeliveries)
         {
             _hasLoadedAllDueDeliveries =
-                await LoadDueDeliveriesAsync(DeliveryPriority.Bulk, atFront: false) < DeliveriesPerLoad;
+                await LoadDueDeliveriesAsync(DeliveryPriority.Broadcast, atFront: false) < DeliveriesPerLoad;
         }
     }
 
@@ -249,7 +271,12 @@ internal sealed partial class PushQueueGrain(
             return 1;
         }
 
-        return priority is DeliveryPriority.Direct ? MaxRequests + ExtraRequestsForDirectMessages : MaxRequests;
+        return priority switch
+        {
+            DeliveryPriority.Direct => MaxRequests + ExtraRequestsForDirectMessages,
+            DeliveryPriority.Bulk => MaxRequests,
+            _ => MaxBroadcastRequests,
+        };
     }
 
     private void ClearBuffer()

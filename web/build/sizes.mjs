@@ -11,6 +11,7 @@ const outDir = '../api/wwwroot';
 const budgets = new Map([
   ['index.html', 11_400],
   ['meeting.html', 12_600],
+  ['news.html', 16_000],
   ['notifications.html', 19_800],
   ['permit.html', 13_800],
   ['print.html', 39_500],

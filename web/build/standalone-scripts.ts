@@ -24,6 +24,7 @@ const scripts: readonly StandaloneScript[] = [
     file: 'sw.js',
     lib: { entry: 'src/sw/portal.ts', formats: ['iife'], name: 'actorsPush' },
   },
+  { folder: '.', file: 'news-worker.js', lib: { entry: 'src/sw/news.ts', formats: ['iife'], name: 'sw' } },
   { folder: '.', file: 'print-worker.js', lib: { entry: 'src/sw/print.ts', formats: ['iife'], name: 'sw' } },
   {
     folder: '_ticket',

@@ -7,7 +7,11 @@ internal static class NotificationsAuditPhrases
 {
     public static IReadOnlyList<AuditPhrase> All { get; } =
     [
-        new(Translatable("Sent a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
+        new(Translatable("Wrote a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
+        new(Translatable("Stopped a notification"), "StopNotification", "POST /api/push/messages/*/stop"),
+        new(Translatable("Created a public topic"), "CreateTopic", "POST /api/push/topics"),
+        new(Translatable("Renamed a public topic"), "RenameTopic", "PUT /api/push/topics/*"),
+        new(Translatable("Removed a public topic"), "RemoveTopic", "DELETE /api/push/topics/*"),
         new(
             Translatable("Viewed notifications"),
             "ListMessages",

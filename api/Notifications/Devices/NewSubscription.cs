@@ -46,7 +46,7 @@ public sealed record NewSubscription(
     /// Decodes a key from base64url, which browsers send, or base64, which some libraries send. Returns an empty array
     /// if the text is invalid.
     /// </summary>
-    private static byte[] DecodeKey(string text)
+    internal static byte[] DecodeKey(string text)
     {
         var url = text.TrimEnd('=').Replace('+', '-').Replace('/', '_');
         return url.Length <= 100 && Base64Url.IsValid(url) ? Base64Url.DecodeFromChars(url) : [];

@@ -6,14 +6,16 @@ namespace Actors.Api.Notifications;
 /// <param name="Url">The URL that a click opens, or null.</param>
 /// <param name="User">The id of the single recipient, or null.</param>
 /// <param name="Group">The id of the recipient group, or null.</param>
-/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
-/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group, a topic or everyone.</param>
+/// <param name="Told">The number of portal users who have it in their list, with or without a device.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="Counts">The number of the message's deliveries in each state.</param>
 /// <param name="Deliveries">
 /// The deliveries to one recipient's devices. For a message to a list or group, this is empty unless you request a
-/// recipient's notification ID instead of the message ID.
+/// recipient's notification ID instead of the message ID. For a topic or everyone, it has up to 200 public devices.
 /// </param>
+/// <param name="Reference">Identifies the message in <c>/api/push/messages</c>, where it can be stopped.</param>
+/// <param name="Status">The outcome of the whole message. It is <c>sent</c> only if a device was reached.</param>
 internal sealed record MessageProgressResponse(
     string Id,
     string Origin,
@@ -27,12 +29,15 @@ internal sealed record MessageProgressResponse(
     int Told,
     bool Done,
     PushDeliveryCounts Counts,
-    IReadOnlyList<PushDeliveryResponse> Deliveries
+    IReadOnlyList<PushDeliveryResponse> Deliveries,
+    string Reference,
+    PushMessageStatus Status
 )
 {
     public static MessageProgressResponse Create(
         string id,
         MessageInfo message,
+        ListedMessage listed,
         IEnumerable<DeliveryInfo> deliveries
     ) =>
         new(
@@ -48,7 +53,9 @@ internal sealed record MessageProgressResponse(
             message.Notified,
             message.IsDone,
             PushDeliveryCounts.Create(message.Counts),
-            [.. deliveries.Select(PushDeliveryResponse.Create)]
+            [.. deliveries.Select(PushDeliveryResponse.Create)],
+            listed.Reference,
+            listed.Status
         );
 }
 

@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Api.Notifications;
 
-/// <summary>A message to send. Exactly one of <c>user</c>, <c>users</c> and <c>group</c> must be set.</summary>
+/// <summary>
+/// A message to send. Set exactly one of <c>user</c>, <c>users</c>, <c>group</c>, <c>topicId</c> and <c>everyone</c>.
+/// </summary>
 /// <param name="Origin">The sender's name, such as <c>library</c>. Users can mute a sender by this name.</param>
 /// <param name="Summary">The title.</param>
 /// <param name="Body">The text, or null.</param>
@@ -20,6 +22,8 @@ namespace Actors.Api.Notifications;
 /// <param name="Topic">A newer message with the same topic replaces this one if it is still undelivered.</param>
 /// <param name="ValidFrom">When to send the message. If null, it is sent immediately.</param>
 /// <param name="ValidTo">When the message expires. After that it is neither delivered nor listed.</param>
+/// <param name="TopicId">The public topic whose subscribers receive the message. Unrelated to <c>topic</c>.</param>
+/// <param name="Everyone">Whether to address all public subscribers and all portal users who have a device.</param>
 public sealed record NewNotification(
     [property:
         StringLength(64, MinimumLength = 1),
@@ -81,16 +85,23 @@ public sealed record NewNotification(
     ]
         string? Topic = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidFrom = null,
-    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null
+    [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? ValidTo = null,
+    [property:
+        StringLength(64, MinimumLength = 1),
+        RegularExpression(ValidationPatterns.Id, ErrorMessage = ValidationPatterns.IdMessage)
+    ]
+        string? TopicId = null,
+    bool Everyone = false
 ) : IValidatableObject
 {
     private const int DefaultTtlSeconds = 86_400;
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
-        if (new object?[] { User, Users, Group }.Count(given => given is not null) != 1)
+        if (new object?[] { User, Users, Group, TopicId }.Count(given => given is not null) != (Everyone ? 0 : 1))
         {
-            yield return Translatable("Specify exactly one of user, users and group.").ToValidationResult(nameof(User));
+            yield return Translatable("Specify exactly one of user, users, group, topicId and everyone.")
+                .ToValidationResult(nameof(User));
         }
 
         if (Users?.All(Ids.IsValidUserOrGroupId) is false)
@@ -137,8 +148,12 @@ public sealed record NewNotification(
                 Group,
             }
         );
-        ImmutableArray<byte> fingerprint = [.. SHA256.HashData(request)];
-        return new SendMessage(fingerprint, content, User, users, Group);
+
+        // The audience is appended, so that the stored fingerprints of messages without one stay valid.
+        var audience = Everyone ? SendMessage.Everyone : TopicId;
+        byte[] hashed = [.. request, .. Encoding.UTF8.GetBytes(audience ?? "")];
+        ImmutableArray<byte> fingerprint = [.. SHA256.HashData(hashed)];
+        return new SendMessage(fingerprint, content, User, users, Group, audience);
     }
 }
 

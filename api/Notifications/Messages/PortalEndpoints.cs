@@ -38,7 +38,7 @@ internal static class PortalEndpoints
             .WithExample(Example)
             .WithName("sendNotification")
             .WithSummary(
-                "Sends a message to one user, a list of users (at most 100,000) or a group. "
+                "Sends a message to one user, a list of users (at most 100,000), a group, a topic or everyone. "
                     + "A retry with the same `id` or `Idempotency-Key` header does not send the message twice."
             )
             .Produces<MessageAcceptedResponse>(StatusCodes.Status202Accepted)
@@ -91,15 +91,12 @@ internal static class PortalEndpoints
         return Results.Accepted($"/api/notifications/{id}", new MessageAcceptedResponse(id, ids));
     }
 
-    private static async Task<MessageProgressResponse> GetAsync(
+    private static Task<MessageProgressResponse> GetAsync(
         string id,
         Caller caller,
-        NotificationService notifications
-    )
-    {
-        var (message, deliveries) = await notifications.GetMessageProgressAsync(caller, id);
-        return MessageProgressResponse.Create(id, message, deliveries);
-    }
+        NotificationService notifications,
+        CancellationToken cancellationToken
+    ) => notifications.GetMessageProgressAsync(caller, id, cancellationToken);
 }
 
 /// <summary>A message that was accepted for delivery.</summary>

@@ -5,6 +5,20 @@ internal static class PushHistoryEndpoints
 {
     public static void MapPushHistory(this IEndpointRouteBuilder app)
     {
+        app.MapPost(
+                "/api/push/messages/{reference}/stop",
+                async (Caller caller, MessageStopService service, string reference) =>
+                {
+                    await service.StopNotificationAsync(caller, reference);
+                    return TypedResults.NoContent();
+                }
+            )
+            .RequireScope(PushScopes.Send)
+            .WithName("stopPushMessage")
+            .WithSummary("Stops a message that is scheduled or being sent. Devices that were reached keep it.")
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+
         var routes = app.MapGroup("/api/push")
             .RequireScope(PushScopes.Manage)
             .ProducesProblem(StatusCodes.Status400BadRequest);

@@ -35,17 +35,30 @@ public sealed class ActionLimiter(AttemptCounter counter, LimitsOptions limits, 
     }
 
     /// <summary>Counts an action. A rejection is not written to the audit log.</summary>
-    public async Task CountAsync(Caller caller, ActionLimit limit, CancellationToken cancellationToken)
+    public Task CountAsync(Caller caller, ActionLimit limit, CancellationToken cancellationToken) =>
+        CountForKeyAsync(caller.Id, limit, cancellationToken);
+
+    /// <summary>Counts an action of a visitor without an account, against each of the visitor's networks.</summary>
+    public async Task CountVisitorAsync(HttpContext http, ActionLimit limit)
+    {
+        var networks = ClientNetworks.List(http.Connection.RemoteIpAddress);
+        foreach (var (key, max) in ClientNetworks.GetLimits(networks, limit.Max))
+        {
+            await CountForKeyAsync(key, limit with { Max = max }, http.RequestAborted);
+        }
+    }
+
+    private async Task CountForKeyAsync(string key, ActionLimit limit, CancellationToken cancellationToken)
     {
         // Check first, so that retries do not prolong the wait. Check again, because parallel requests all pass here.
-        var before = await counter.GetCountAsync(limit.Name, caller.Id, cancellationToken);
+        var before = await counter.GetCountAsync(limit.Name, key, cancellationToken);
         if (before.EstimatedCount >= limit.Max)
         {
             throw CreateRejection(limit, before);
         }
 
-        await counter.AddAsync(limit.Name, caller.Id, cancellationToken);
-        var after = await counter.GetCountAsync(limit.Name, caller.Id, cancellationToken);
+        await counter.AddAsync(limit.Name, key, cancellationToken);
+        var after = await counter.GetCountAsync(limit.Name, key, cancellationToken);
         if (after.EstimatedCount >= limit.Max + 1)
         {
             throw CreateRejection(limit, after);

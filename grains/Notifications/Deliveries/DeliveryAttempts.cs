@@ -74,7 +74,8 @@ internal sealed partial class DeliveryAttempts(
             await deliveries.StoreResultsAsync(
                 [.. results.Select(result => result.Result)],
                 CancellationToken.None,
-                events
+                events,
+                hasPublicDevices: results.Exists(result => result.Due.Delivery.User is PublicDeviceStore.NoUser)
             );
         }
         catch
@@ -158,6 +159,11 @@ internal sealed partial class DeliveryAttempts(
     /// </summary>
     private void NotifyUserGrain(QueuedDelivery delivery, PushResponse response)
     {
+        if (delivery.User is PublicDeviceStore.NoUser)
+        {
+            return;
+        }
+
         var user = grains.GetUserGrain(delivery.User);
         switch (response.Kind)
         {

@@ -12,7 +12,8 @@ internal static class DeliveryOutcomes
     public static IReadOnlyList<DevicePushOutcome> GetDeviceOutcomes(
         IReadOnlyList<NotifiedDevice> devices,
         IEnumerable<DeliveryDetails> deliveries,
-        DateTimeOffset? readAt
+        DateTimeOffset? readAt,
+        bool isStopped = false
     )
     {
         var outcomes = new List<DevicePushOutcome>();
@@ -29,8 +30,17 @@ internal static class DeliveryOutcomes
             outcomes.Add(new(DeviceName: null, PushFate.NoDevice));
         }
 
-        return outcomes;
+        return isStopped ? outcomes.ConvertAll(Stop) : outcomes;
     }
+
+    private static DevicePushOutcome Stop(DevicePushOutcome outcome) =>
+        outcome.Fate is PushFate.Waiting or PushFate.QuietHours or PushFate.Retrying or PushFate.Expired
+            ? outcome with
+            {
+                Fate = PushFate.Stopped,
+                At = null,
+            }
+            : outcome;
 
     private static DevicePushOutcome GetOutcomeWithoutDelivery(NotifiedDevice device) =>
         new(device.Name, device.Hold is PushFate.DeviceOff or PushFate.Muted ? device.Hold.Value : PushFate.Unknown);

@@ -20,9 +20,13 @@ internal static class DeliveryPlan
     {
         var content = command.Content;
         var isUrgent = content.Urgency is Urgency.High;
-        var retryPeriod = TimeSpan.FromSeconds(Math.Clamp(content.Ttl, MinRetrySeconds, giveUpAfter.TotalSeconds));
-        var retryDeadline = command.Created + retryPeriod;
-        var expires = content.ValidTo is { } validTo && validTo < retryDeadline ? validTo : retryDeadline;
+        var expires = GetExpiry(content, command.Created, giveUpAfter);
+        var priority = command switch
+        {
+            { IsBroadcast: true } => DeliveryPriority.Broadcast,
+            { IsBulk: true } => DeliveryPriority.Bulk,
+            _ => DeliveryPriority.Direct,
+        };
         return
         [
             .. from device in state.Devices
@@ -35,7 +39,7 @@ internal static class DeliveryPlan
                 device.Id,
                 DeliveryKind.Show,
                 command.Message,
-                command.IsBulk ? DeliveryPriority.Bulk : DeliveryPriority.Direct,
+                priority,
                 GetTarget(user, device),
                 now,
                 due,
@@ -114,6 +118,14 @@ internal static class DeliveryPlan
                 now + giveUpAfter
             ),
         ];
+
+    /// <summary>Returns when the deliveries of a message are given up.</summary>
+    public static DateTimeOffset GetExpiry(NotificationContent content, DateTimeOffset due, TimeSpan giveUpAfter)
+    {
+        var retryPeriod = TimeSpan.FromSeconds(Math.Clamp(content.Ttl, MinRetrySeconds, giveUpAfter.TotalSeconds));
+        var retryDeadline = due + retryPeriod;
+        return content.ValidTo is { } validTo && validTo < retryDeadline ? validTo : retryDeadline;
+    }
 
     public static PushTarget GetTarget(string user, StoredDevice device)
     {

@@ -8,4 +8,7 @@ public enum DeliveryPriority
 
     /// <summary>For a message to a list of users or a group.</summary>
     Bulk = 1,
+
+    /// <summary>For a message to a public topic or to everyone.</summary>
+    Broadcast = 2,
 }

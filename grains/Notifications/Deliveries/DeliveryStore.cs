@@ -38,7 +38,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 await tables.ListAsync(
                     $"""
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
-                      d.endpoint, d.p256dh, d.auth, d.queued, d.due, d.expires, m.content, d.attempts
+                      d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
+                      CASE WHEN m.stopped AND d.kind = 0 THEN d.queued ELSE d.expires END AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
                     WHERE {InQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
@@ -64,7 +65,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
             $"""
             SELECT min(due) FROM (
               SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueWithPrioritySql} 0
-              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 1) AS priority
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 1
+              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 2) AS priority
             """,
             new { origin = queue.Origin, part = queue.Part },
             cancellationToken
@@ -103,7 +105,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
               OR EXISTS (
                 SELECT 1 FROM push_delivery d
-                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 1 AND d.due <= @now)
+                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part
+                  AND d.priority IN (1, 2) AND d.due <= @now)
             LIMIT @limit
             """,
             new { now, limit },
@@ -117,12 +120,15 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     internal async ValueTask StoreResultsAsync(
         ImmutableArray<DeliveryResult> results,
         CancellationToken cancellationToken,
-        WebhookEvent[]? events = null
+        WebhookEvent[]? events = null,
+        bool hasPublicDevices = false
     )
     {
         const string ResultColumns =
             "id text, to_device text, what smallint, new_state smallint, "
             + "attempt integer, status integer, at bigint, next bigint, reason text";
+        var rows = tables.JsonRowsSql("@results", ResultColumns);
+        var updatePublicDevices = hasPublicDevices ? PublicDeviceStore.BuildResultsSql(rows) : "";
         await tables.WriteAndSignalAsync(
             [SignalName, WebhookOutbox.SignalName],
             $"""
@@ -131,8 +137,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
               last_status = CASE WHEN item.attempt = 1 THEN item.status ELSE last_status END,
               last_reason = CASE WHEN item.attempt = 1 THEN item.reason ELSE last_reason END,
               last_attempt = CASE WHEN item.attempt = 1 THEN item.at ELSE last_attempt END
-            FROM {tables.JsonRowsSql("@results", ResultColumns)}
-            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {IsWaitingSql}
+            FROM {rows}
+            WHERE notification = item.id AND device = item.to_device AND kind = item.what AND {IsWaitingSql};
+            {updatePublicDevices}
             """,
             new
             {
@@ -400,16 +407,22 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// For speed, only the first <paramref name="limit"/> rows in insertion order are examined. These are normally the
     /// oldest.
     /// </remarks>
-    internal ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
-        tables.WriteAsync(
-            """
-            DELETE FROM push_delivery WHERE place IN (
-              SELECT place FROM (SELECT place, queued FROM push_delivery ORDER BY place LIMIT @limit) AS oldest
-              WHERE queued < @before)
+    internal async ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken)
+    {
+        const string FromOld = """
+            FROM (SELECT place, queued, message FROM push_delivery ORDER BY place LIMIT @limit) AS oldest
+            WHERE queued < @before
+            """;
+        var deleted = await tables.WriteAsync<int>(
+            $"""
+            UPDATE push_message SET purged = true WHERE id IN (SELECT message {FromOld});
+            DELETE FROM push_delivery WHERE place IN (SELECT place {FromOld}) RETURNING 1
             """,
             new { before, limit },
             cancellationToken
         );
+        return deleted.Length;
+    }
 
     private sealed record SubscriberRow(string UserId, string Device, string Endpoint);
 

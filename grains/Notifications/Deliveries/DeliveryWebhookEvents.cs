@@ -10,13 +10,14 @@ internal static class DeliveryWebhookEvents
 
     /// <summary>
     /// Creates an event for each delivery that failed, expired, or whose subscription has ended. Ignores deliveries of
-    /// kind <see cref="DeliveryKind.Remove"/>.
+    /// kind <see cref="DeliveryKind.Remove"/>, and those to public devices.
     /// </summary>
     public static WebhookEvent[] FromDeliveries(IEnumerable<(string User, DeliveryResult Result)> deliveries) =>
         [
             .. from delivery in deliveries
             let result = delivery.Result
             where result.Kind is DeliveryKind.Show && !SampleIds.IsSample(delivery.User)
+            where delivery.User is not PublicDeviceStore.NoUser
             where result.State is DeliveryState.Failed or DeliveryState.Expired or DeliveryState.Gone
             select FromDelivery(result.Notification, delivery.User, result.Device, result.State, result.At),
         ];

@@ -35,4 +35,7 @@ public enum PushFate
     /// <summary>The user acknowledged or dismissed the notification before it was sent.</summary>
     AlreadyRead = 13,
     Unsubscribed = 14,
+
+    /// <summary>The message was stopped before it reached the device.</summary>
+    Stopped = 15,
 }

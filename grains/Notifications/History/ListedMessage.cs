@@ -8,9 +8,12 @@ namespace Actors.Notifications;
 /// Identifies the message in staff URLs. It is the first 24 hexadecimal digits of the SHA-256 hash of the message ID.
 /// </param>
 /// <param name="Due">When the message is or was due to be sent.</param>
-/// <param name="Total">The number of recipients, or 0 for a message to a group.</param>
-/// <param name="Told">The number of recipients notified so far.</param>
+/// <param name="Total">The number of recipients, or 0 for a message to a group, a topic or everyone.</param>
+/// <param name="Told">The number of portal users who have it in their list, with or without a device.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
+/// <param name="TopicId">The public topic that the message addresses, or null.</param>
+/// <param name="TopicName">That topic's current name, or null if it was removed.</param>
+/// <param name="Reached">The number of devices whose push service accepted the message.</param>
 public sealed record ListedMessage(
     string Reference,
     string Origin,
@@ -23,5 +26,10 @@ public sealed record ListedMessage(
     string? Group,
     int Total,
     int Told,
-    bool Done
+    bool Done,
+    string? TopicId,
+    string? TopicName,
+    bool Everyone,
+    PushMessageStatus Status,
+    long Reached
 );

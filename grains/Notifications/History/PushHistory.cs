@@ -6,10 +6,11 @@ namespace Actors.Notifications;
 /// because it can be used to look up the URL. Results identify a message by a hash of its ID, called its
 /// <em>reference</em>.
 /// </remarks>
-public sealed class PushHistory(Tables tables)
+public sealed class PushHistory(Tables tables, TimeProvider time)
 {
     private const string MessageColumns =
-        "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done";
+        "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done, m.audience, m.stopped, "
+        + "m.purged, (SELECT t.name FROM push_topic t WHERE t.id = m.audience) AS topic_name";
     private const string MemberColumns = "group_id, user_id, added";
 
     public static string GetMessageReference(string message) =>
@@ -26,27 +27,19 @@ public sealed class PushHistory(Tables tables)
             TextSearchSql = "coalesce(m.user_id, m.group_id, '')",
             Sorts = { ["created"] = "m.created", ["summary"] = "m.search_key" },
         };
-        return await tables.PageAsync(
-            list,
-            query,
-            parameters: null,
-            (MessageRow row) => row.ToMessage(),
-            cancellationToken
-        );
+        var page = await tables.PageAsync<MessageRow>(list, query, parameters: null, cancellationToken);
+        var reports = await ReadReportsAsync(page.Items, cancellationToken);
+        return page.Select(row => reports[row.Id].Message);
     }
 
     public async Task<MessageReport?> FindMessageAsync(string reference, CancellationToken cancellationToken)
     {
-        const string Count = "SELECT count(*) FROM push_delivery d WHERE d.message = m.id AND d.kind = 0 AND d.state";
-        return await tables.FindAsync(
-            $"""
-            SELECT {MessageColumns}, ({Count} = 2) AS sent, ({Count} < 2) AS waiting, ({Count} > 2) AS undelivered
-            FROM push_message m WHERE m.reference = @reference
-            """,
+        var rows = await tables.ListAsync<MessageRow>(
+            $"SELECT {MessageColumns} FROM push_message m WHERE m.reference = @reference",
             new { reference },
-            (ReportRow row) => new MessageReport(row.ToMessage(), row.Sent, row.Waiting, row.Undelivered),
             cancellationToken
         );
+        return (await ReadReportsAsync(rows, cancellationToken)).Values.FirstOrDefault();
     }
 
     /// <summary>Lists the recipients of a message with the outcome on each of their devices.</summary>
@@ -89,12 +82,13 @@ public sealed class PushHistory(Tables tables)
         );
 
     /// <summary>Lists the next 20 scheduled messages for a user or for one of the user's groups.</summary>
-    public ValueTask<ImmutableArray<ListedMessage>> ListScheduledMessagesAsync(
+    public async ValueTask<ImmutableArray<ListedMessage>> ListScheduledMessagesAsync(
         string user,
         DateTimeOffset now,
         CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
+    )
+    {
+        var rows = await tables.ListAsync<MessageRow>(
             $"""
             SELECT {MessageColumns} FROM push_message m
             WHERE NOT done AND m.due > @now AND (m.user_id = @user OR EXISTS (
@@ -103,9 +97,11 @@ public sealed class PushHistory(Tables tables)
             ORDER BY m.due LIMIT 20
             """,
             new { user, now },
-            (MessageRow row) => row.ToMessage(),
             cancellationToken
         );
+        var reports = await ReadReportsAsync(rows, cancellationToken);
+        return [.. rows.Select(row => reports[row.Id].Message)];
+    }
 
     /// <summary>Lists the users who have at least one device.</summary>
     public Task<ListPage<ListedUser>> ListUsersAsync(ListQuery query, CancellationToken cancellationToken) =>
@@ -186,17 +182,42 @@ public sealed class PushHistory(Tables tables)
             (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Origin, row.Due, row.Expires),
             cancellationToken
         );
+        var reports = await ReadReportsAsync(page.Items, cancellationToken);
         var byNotification = deliveries.ToLookup(delivery => delivery.Info.Notification);
         return page.Select(row => new RecipientOutcome(
             row.Recipient,
-            row.ToMessage(),
+            reports[row.Id].Message,
             row.MarkedAt,
             DeliveryOutcomes.GetDeviceOutcomes(
                 ColumnTypes.FromJson<NotifiedDevice[]>(row.Devices),
                 byNotification[row.Notification],
-                row.MarkedAt
+                row.MarkedAt,
+                row.Stopped
             )
         ));
+    }
+
+    /// <summary>Counts the deliveries of each message once, and returns the reports by message ID.</summary>
+    private async Task<Dictionary<string, MessageReport>> ReadReportsAsync(
+        IEnumerable<MessageRow> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        var messages = rows.DistinctBy(row => row.Id, StringComparer.Ordinal).ToList();
+        var counts = await tables.ListAsync<StateCountRow>(
+            $"""
+            SELECT message, state, count(*) AS amount FROM push_delivery
+            WHERE message IN {tables.JsonValuesSql("@ids")} AND kind = 0 GROUP BY message, state
+            """,
+            new { ids = ColumnTypes.ToJson(messages.Select(row => row.Id)) },
+            cancellationToken
+        );
+        var byMessage = counts.ToLookup(count => count.Message, StringComparer.Ordinal);
+        return messages.ToDictionary(
+            row => row.Id,
+            row => row.ToReport([.. byMessage[row.Id]], time.GetUtcNow()),
+            StringComparer.Ordinal
+        );
     }
 
     private sealed record CountRow(string Id, long Amount);
@@ -225,8 +246,29 @@ public sealed class PushHistory(Tables tables)
         public required int Told { get; init; }
 
         public required bool Done { get; init; }
+        public required string? Audience { get; init; }
+        public required string? TopicName { get; init; }
+        public required bool Stopped { get; init; }
+        public required bool Purged { get; init; }
 
-        public ListedMessage ToMessage()
+        public MessageReport ToReport(StateCountRow[] counts, DateTimeOffset now)
+        {
+            var sent = counts.Where(count => count.State is DeliveryState.Sent).Sum(count => count.Amount);
+            var waiting = Stopped
+                ? 0
+                : counts.Where(count => count.State < DeliveryState.Sent).Sum(count => count.Amount);
+            var status = this switch
+            {
+                { Purged: true } => PushMessageStatus.Unknown,
+                { Stopped: true } => PushMessageStatus.Stopped,
+                { Done: false } when Due > now => PushMessageStatus.Scheduled,
+                _ when !Done || waiting > 0 => PushMessageStatus.Sending,
+                _ => sent > 0 ? PushMessageStatus.Sent : PushMessageStatus.NotDelivered,
+            };
+            return new(ToMessage(status, sent), sent, waiting, counts.Sum(count => count.Amount) - sent - waiting);
+        }
+
+        private ListedMessage ToMessage(PushMessageStatus status, long reached)
         {
             var content = NotificationContentCodec.Decode(Content);
             // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
@@ -243,19 +285,17 @@ public sealed class PushHistory(Tables tables)
                 GroupId,
                 Total,
                 Told,
-                Done
+                Done,
+                Audience is SendMessage.Everyone ? null : Audience,
+                TopicName,
+                Audience is SendMessage.Everyone,
+                status,
+                reached
             );
         }
     }
 
-    private sealed record ReportRow : MessageRow
-    {
-        public required long Sent { get; init; }
-
-        public required long Waiting { get; init; }
-
-        public required long Undelivered { get; init; }
-    }
+    private sealed record StateCountRow(string Message, DeliveryState State, long Amount);
 
     private sealed record RecipientOutcomeRow : MessageRow
     {

@@ -11,7 +11,8 @@ public sealed class MessageStore(Tables tables)
     /// </summary>
     private const int RecipientsPerRow = 1_000;
 
-    private const string Columns = "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done";
+    private const string Columns =
+        "id, fingerprint, content, created, due, group_id, user_id, total, told, last, done, audience";
 
     /// <summary>Adds a message and its list of recipients (empty for a group) in one transaction.</summary>
     /// <returns>The new message, or the existing message if the id is already in use.</returns>
@@ -30,7 +31,7 @@ public sealed class MessageStore(Tables tables)
             $"""
             INSERT INTO push_message ({Columns}, reference, search_key)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
-                @reference, @SearchKey)
+                @Audience, @reference, @SearchKey)
               ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {chunkRows}
               WHERE EXISTS (
@@ -52,6 +53,7 @@ public sealed class MessageStore(Tables tables)
                 message.Progress.Last,
                 message.Progress.IsDone,
                 message.SearchKey,
+                message.Audience,
                 reference = PushHistory.GetMessageReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },
@@ -116,6 +118,39 @@ public sealed class MessageStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>
+    /// Stops a message that has work left. Only a flag is written. The fan-out then ends, and the queues let the
+    /// waiting deliveries expire.
+    /// </summary>
+    /// <returns>The queues that may hold its deliveries in memory.</returns>
+    public async Task<ImmutableArray<PushQueueKey>> StopAsync(
+        string reference,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        const string IsWaiting = "d.message = push_message.id AND d.kind = 0 AND d.state < 2";
+        await tables.WriteAsync(
+            $"""
+            UPDATE push_message SET stopped = true, done = (done OR due > @now)
+            WHERE reference = @reference AND (NOT done OR EXISTS (SELECT 1 FROM push_delivery d WHERE {IsWaiting}))
+            """,
+            new { reference, now },
+            cancellationToken
+        );
+        return await tables.ListAsync<PushQueueKey>(
+            $"""
+            SELECT d.origin, d.part FROM push_message JOIN push_delivery d ON {IsWaiting} WHERE reference = @reference
+            GROUP BY d.origin, d.part ORDER BY count(*) DESC LIMIT 1000
+            """,
+            new { reference },
+            cancellationToken
+        );
+    }
+
+    internal ValueTask<bool> IsStoppedAsync(string id, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>("SELECT stopped FROM push_message WHERE id = @id", new { id }, cancellationToken);
+
     /// <summary>Returns when the first unfinished message is due, or null if there is none.</summary>
     internal ValueTask<DateTimeOffset?> FindEarliestDueTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
@@ -177,7 +212,8 @@ public sealed class MessageStore(Tables tables)
         int Total,
         int Told,
         string? Last,
-        bool Done
+        bool Done,
+        string? Audience
     )
     {
         public StoredMessage ToMessage() =>
@@ -190,7 +226,8 @@ public sealed class MessageStore(Tables tables)
                 GroupId,
                 UserId,
                 Total,
-                new MessageProgress(Told, Last, Done)
+                new MessageProgress(Told, Last, Done),
+                Audience: Audience
             );
     }
 }

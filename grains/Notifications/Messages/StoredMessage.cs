@@ -11,6 +11,7 @@ namespace Actors.Notifications;
 /// The normalized title and sender, for <see cref="PushHistory"/> searches. It is not read back, so it is empty in a
 /// message that was loaded from the database.
 /// </param>
+/// <param name="Audience">The ID of a public topic, <see cref="SendMessage.Everyone"/>, or null.</param>
 public sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
@@ -21,5 +22,6 @@ public sealed record StoredMessage(
     string? User,
     int Total,
     MessageProgress Progress,
-    string SearchKey = ""
+    string SearchKey = "",
+    string? Audience = null
 );

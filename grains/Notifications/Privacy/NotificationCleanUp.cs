@@ -12,6 +12,7 @@ internal sealed class NotificationCleanUp(
     DeliveryStore deliveries,
     GroupStore groups,
     PushUserStore users,
+    PublicDeviceStore publicDevices,
     RetentionPeriods periods,
     JobScheduler scheduler,
     TimeProvider time,
@@ -49,6 +50,10 @@ internal sealed class NotificationCleanUp(
         await Tables.DeleteInBatchesAsync(limit => groups.DeleteUnusedAsync(added, limit, cancellationToken));
 
         var cutoff = await periods.GetCutoffAsync(NotificationRetention.Users, cancellationToken);
+        await Tables.DeleteInBatchesAsync(
+            limit => publicDevices.DeleteInactiveAsync(cutoff, limit, cancellationToken),
+            limit: 100
+        );
         await KeysetPaging.FanOutAsync(
             KeysetPaging.ReadAsync<UserActivity>(last => users.ListInactiveAsync(cutoff, last, cancellationToken)),
             FanOut.DefaultLimit,

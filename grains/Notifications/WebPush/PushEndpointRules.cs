@@ -22,6 +22,16 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
         "home.arpa",
     ];
 
+    private static readonly string[] s_browserHosts =
+    [
+        "fcm.googleapis.com",
+        "jmt17.google.com",
+        "updates.push.services.mozilla.com",
+    ];
+
+    // Apple and Microsoft document only the domain of their push services.
+    private static readonly string[] s_browserDomains = ["push.apple.com", "notify.windows.com"];
+
     private readonly PushOptions _settings = settings.Value;
 
     /// <summary>
@@ -65,6 +75,24 @@ public sealed class PushEndpointRules(IOptions<PushOptions> settings)
 
         uri = parsed;
         return true;
+    }
+
+    /// <summary>
+    /// Returns whether a caller without an account may register the endpoint. Such callers must not choose where
+    /// Actors sends requests, so only the browsers' push services are allowed, unless the operator has listed others.
+    /// </summary>
+    public bool IsAllowedWithoutAccount(string endpoint)
+    {
+        if (!IsAllowed(endpoint, out var uri, out _))
+        {
+            return false;
+        }
+
+        var isKnownHost =
+            _settings.AllowedHosts.Count > 0
+            || s_browserHosts.Contains(uri.IdnHost, StringComparer.Ordinal)
+            || Array.Exists(s_browserDomains, domain => IsInDomain(uri.IdnHost, domain));
+        return _settings.AllowPrivateEndpoints || (isKnownHost && uri is { IsDefaultPort: true, Fragment: "" });
     }
 
     private static bool HasPrivateName(Uri endpoint)

@@ -44,7 +44,7 @@ internal sealed class BrowserPush
     private readonly Channel<string> _completedEvents = Channel.CreateUnbounded<string>();
     private readonly string _origin;
 
-    private BrowserPush(IPage page, ICDPSession tools, string origin)
+    private BrowserPush(IPage page, ICDPSession tools, string origin, string scope)
     {
         _page = page;
         _devTools = tools;
@@ -53,7 +53,7 @@ internal sealed class BrowserPush
         {
             foreach (var registration in update!.Value.GetProperty("registrations").EnumerateArray())
             {
-                if (registration.GetProperty("scopeURL").GetString() == _origin + "/")
+                if (registration.GetProperty("scopeURL").GetString() == _origin + scope)
                 {
                     _registrationId.TrySetResult(registration.GetProperty("registrationId").GetString()!);
                 }
@@ -70,12 +70,12 @@ internal sealed class BrowserPush
     }
 
     /// <summary>Makes the API's pages on this phone subscribe to the fake push service instead of Chromium's.</summary>
-    public static async Task<BrowserPush> AttachAsync(Phone phone, Uri server, PushDevice device)
+    public static async Task<BrowserPush> AttachAsync(Phone phone, Uri server, PushDevice device, string scope = "/")
     {
         var origin = server.GetLeftPart(UriPartial.Authority);
         await phone.Browser.GrantPermissionsAsync(["notifications"], new() { Origin = origin });
         await phone.Page.AddInitScriptAsync($"({SubscribeScript})({JsonSerializer.Serialize(device.ToJson())})");
-        var push = new BrowserPush(phone.Page, await phone.Browser.NewCDPSessionAsync(phone.Page), origin);
+        var push = new BrowserPush(phone.Page, await phone.Browser.NewCDPSessionAsync(phone.Page), origin, scope);
         await push._devTools.SendAsync("ServiceWorker.enable");
         await push._devTools.SendAsync(
             "BackgroundService.setRecording",

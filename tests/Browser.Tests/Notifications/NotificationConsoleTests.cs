@@ -56,10 +56,10 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
             StringComparison.Ordinal
         );
         await desk.ClickAsync("Messages");
-        await Expect(desk.Row("School closed")).ToContainTextAsync("Sent · 2 recipients");
+        await Expect(desk.Row("School closed")).ToContainTextAsync("Sent · 1 device reached");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-messages");
         await desk.ClickMenuAsync("Audit log");
-        await Expect(desk.Row("Sent a notification")).ToContainTextAsync(["user ada", "group Parents 6/B"]);
+        await Expect(desk.Row("Wrote a notification")).ToContainTextAsync(["user ada", "group Parents 6/B"]);
     }
 
     [Fact]

@@ -14,6 +14,9 @@ internal sealed class ScriptedPushSender : IPushSender
     /// <summary>Produces the push service's response to a message.</summary>
     public Func<PushMessage, PushResponse> Respond { get; set; } = _ => Success;
 
+    /// <summary>Keeps a request in flight until the returned task completes.</summary>
+    public Func<PushMessage, Task> Hold { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>Every attempt with its time, in order.</summary>
     public ConcurrentQueue<(DateTimeOffset At, PushMessage Message)> Attempts { get; } = new();
 
@@ -25,6 +28,7 @@ internal sealed class ScriptedPushSender : IPushSender
         var sentAt = Time.GetUtcNow();
         // Yield, because a real HTTP request never completes synchronously.
         await Task.Yield();
+        await Hold(message);
         var response = Respond(message);
         Attempts.Enqueue((sentAt, message));
         if (response.Kind is PushAnswerKind.Accepted)

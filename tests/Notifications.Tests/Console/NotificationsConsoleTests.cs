@@ -4,6 +4,53 @@ namespace Actors.Notifications.Tests.StaffConsole;
 public sealed class NotificationsConsoleTests(ConsoleHost host)
 {
     [Fact]
+    public async Task Topic_IsCreatedRenamedWrittenToAndRemoved()
+    {
+        await using var page = await host.OpenPageAsync("/console/notifications/topics");
+        await page.ClickAsync("New topic");
+        await page.FillAsync("Name", "Raod works");
+        await page.SubmitAsync();
+        await page.ClickAsync("Raod works");
+        await page.ClickAsync("Rename");
+        await page.FillAsync("Name", "Road works");
+        await page.SubmitAsync();
+
+        await using var message = await host.OpenPageAsync("/console/notifications/write");
+        await message.SelectAsync("To", "Topic Road works");
+        message.ShouldShow("No device is subscribed yet");
+        await message.FillAsync("Title", "Bridge closed");
+        await message.SetCheckboxAsync("Send to all subscribers of this topic");
+        await message.SubmitAsync();
+        await message.RefreshUntilAsync(() => message.GetDefinitionValue("Status") == "No device reached");
+        Assert.DoesNotContain("Sent", string.Concat(message.GetTexts("main")), StringComparison.Ordinal);
+
+        await page.ClickAndConfirmAsync("Remove", "Remove the topic Road works?");
+        page.ShouldHaveNoRow("Road works");
+        await message.RefreshUntilAsync(() => message.GetDefinitionValue("To") == "Removed topic");
+    }
+
+    [Fact]
+    public async Task Message_ThatIsScheduled_CanBeStopped()
+    {
+        await host.PostAsync(
+            "/api/notifications",
+            new
+            {
+                everyone = true,
+                origin = "town",
+                summary = "Fireworks",
+                validFrom = "2099-07-14T20:00:00Z",
+            }
+        );
+        await using var page = await host.OpenPageAsync("/console/notifications");
+        await page.ClickAsync("Fireworks");
+
+        await page.ClickAndConfirmAsync("Stop sending", "Stop this message?");
+
+        Assert.Equal("Stopped · 0 devices reached", page.GetDefinitionValue("Status"));
+    }
+
+    [Fact]
     public async Task Staff_CanCreateAndEditAGroup_ButNotReuseItsName()
     {
         await using var page = await host.OpenPageAsync("/console/notifications/groups");
@@ -59,7 +106,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.SubmitAsync();
 
         Assert.Equal(["School closed"], page.GetTexts("h1"));
-        await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "Sent · 2 recipients");
+        await page.RefreshUntilAsync(() => page.GetDefinitionValue("Status") == "No device reached");
         await page.ClickAsync("lina");
         page.ShouldHaveRow("School closed", "No device was registered at the time.");
         Assert.Equal(

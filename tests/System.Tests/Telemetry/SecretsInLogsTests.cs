@@ -41,6 +41,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "job",
             "jobId",
             "terminalId",
+            "topicId",
             "memberId",
             "printId",
             "readerId",

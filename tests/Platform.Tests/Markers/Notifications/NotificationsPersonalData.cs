@@ -15,6 +15,9 @@ internal sealed class NotificationsPersonalData : ModulePersonalData
             new("notification", Deleted, "A user's list of notifications"),
             new("push_delivery", Deleted, "Deliveries to a user's devices"),
             new("push_message_users", Blanked, "The recipients of a message to several users"),
+            new("push_topic", NotPersonal, "The names of public topics"),
+            new("push_public_device", Pseudonymous, "A browser's push endpoint, which is linked to no person"),
+            new("push_topic_device", Pseudonymous, "The topics of such a browser"),
         ];
 
     public override StorageDeclaration[] GrainStates =>

@@ -16,6 +16,14 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.manage               GET    /api/push/messages
             push.manage               GET    /api/push/messages/{reference}
             push.manage               GET    /api/push/messages/{reference}/recipients
+            push.send                 POST   /api/push/messages/{reference}/stop
+            push.send push.manage     GET    /api/push/messages/{reference}/failures
+            push.send push.manage     GET    /api/push/everyone
+            push.send push.manage     GET    /api/push/topics
+            push.send                 POST   /api/push/topics
+            push.send                 DELETE /api/push/topics/{topicId}
+            push.send push.manage     GET    /api/push/topics/{topicId}
+            push.send                 PUT    /api/push/topics/{topicId}
             console.read              GET    /api/push/services
             push.manage               GET    /api/push/users
             push.manage               GET    /api/push/users/{id}
@@ -29,6 +37,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.manage               GET    /console/notifications/messages/{reference}
             push.manage               GET    /console/notifications/people
             push.manage               GET    /console/notifications/people/person
+            push.manage               GET    /console/notifications/topics
             console.read              GET    /console/notifications/services
             push.manage+push.send     GET    /console/notifications/write
             anyone                    GET    /sample/device/{key}
@@ -49,6 +58,12 @@ internal sealed class NotificationsFacts : ModuleFacts
             user                      GET    /push/subscriptions/{id}
             user                      PATCH  /push/subscriptions/{id}
             user                      POST   /push/subscriptions/{id}/test
+            anyone                    PUT    /push/topic-subscription
+            anyone                    POST   /push/topic-subscription/lookup
+            anyone                    POST   /push/topic-subscription/remove
+            anyone                    GET    /push/topics
+            anyone                    GET    /news
+            anyone                    GET    /news.webmanifest
             user                      HUB    NotificationsHub.Acknowledge
             user                      HUB    NotificationsHub.Forget
             """;
@@ -56,7 +71,7 @@ internal sealed class NotificationsFacts : ModuleFacts
     public override string[] TemporaryChanges =>
         ["POST /api/settings/secrets/user-token-key", "POST /api/settings/tests/push"];
 
-    public override string[] CacheableRoutes => ["GET /notifications"];
+    public override string[] CacheableRoutes => ["GET /notifications", "GET /news", "GET /news.webmanifest"];
 
     public override string[] SignedRoutes => ["POST /api/notification/add/"];
 
@@ -65,9 +80,10 @@ internal sealed class NotificationsFacts : ModuleFacts
     public override (string Name, string Route, string Page)[] Switches =>
         [("notifications", "/api/push/messages", "/notifications")];
 
-    public override (string Name, string Path)[] PageAliases => [("notifications", "/notifications.html")];
+    public override (string Name, string Path)[] PageAliases =>
+        [("notifications", "/notifications.html"), ("notifications", "/news.html")];
 
-    public override string[] PublicPages => ["/notifications"];
+    public override string[] PublicPages => ["/notifications", "/news"];
 
     public override (string Role, string Entries)[] RoleMenus => [("notifications", "Notifications, System status")];
 

@@ -1,0 +1,25 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>Stops messages that are scheduled or still being sent.</summary>
+internal sealed class MessageStopService(
+    MessageStore messages,
+    PushHistory history,
+    IGrainFactory grains,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    public Task StopNotificationAsync(Caller caller, string reference) =>
+        audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
+        {
+            Ids.EnsureValid(reference, nameof(reference));
+            var queues = await messages.StopAsync(reference, time.GetUtcNow(), CancellationToken.None);
+            await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).ReloadAsync()));
+
+            var report = await history.FindMessageAsync(reference, CancellationToken.None)
+                ?? throw new ProblemException(PushProblems.NotificationUnknown);
+            return report.Message.Status is PushMessageStatus.Stopped
+                ? report
+                : throw new ProblemException(PushProblems.NotificationFinished);
+        });
+}

@@ -1,0 +1,62 @@
+namespace Actors.Api.Notifications;
+
+/// <summary>Lets a browser manage its own subscription to public topics, without an account.</summary>
+internal sealed class TopicSubscriptionService(
+    TopicStore topics,
+    PublicDeviceStore devices,
+    PushEndpointRules rules,
+    TimeProvider time
+)
+{
+    /// <summary>Bounds what anonymous callers can store. Only concurrent requests can exceed it.</summary>
+    internal int MaxDevices { get; init; } = 250_000;
+
+    public async Task<SubscribedTopics> SaveAsync(TopicSubscriptionRequest request, CancellationToken cancellationToken)
+    {
+        if (!rules.IsAllowedWithoutAccount(request.Subscription.Endpoint))
+        {
+            throw ProblemException.ForField(
+                "subscription.endpoint",
+                Translatable("This browser’s push service is not supported. Try another browser.")
+            );
+        }
+
+        var offered = await topics.ListAsync(cancellationToken);
+        var chosen = offered.Select(topic => topic.Id).Intersect(request.TopicIds, StringComparer.Ordinal).ToList();
+        if (chosen.Count == 0)
+        {
+            throw ProblemException.ForField("topicIds", Translatable("Choose at least one topic."));
+        }
+
+        var subscription = request.Subscription.ToSubscription();
+        var id = PublicDeviceStore.GetId(subscription.Endpoint, subscription.Auth.AsSpan());
+        if (
+            !await devices.ExistsAsync(id, cancellationToken)
+            && await devices.CountAsync(cancellationToken) >= MaxDevices
+        )
+        {
+            throw new ProblemException(PushProblems.TooManySubscribers);
+        }
+
+        return await devices.TrySaveAsync(subscription, chosen, time.GetUtcNow(), cancellationToken)
+            ? new(chosen)
+            : throw new ProblemException(PushProblems.EndpointTaken);
+    }
+
+    public async Task<SubscribedTopics> GetAsync(TopicSubscriptionKey key, CancellationToken cancellationToken) =>
+        new(await devices.ListTopicIdsAsync(await GetDeviceIdAsync(key, cancellationToken), cancellationToken));
+
+    public async Task RemoveAsync(TopicSubscriptionKey key, CancellationToken cancellationToken) =>
+        await devices.DeleteAsync([await GetDeviceIdAsync(key, cancellationToken)], cancellationToken);
+
+    private async Task<string> GetDeviceIdAsync(TopicSubscriptionKey key, CancellationToken cancellationToken)
+    {
+        var id = key.ToDeviceId();
+        return await devices.ExistsAsync(id, cancellationToken)
+            ? id
+            : throw new ProblemException(PushProblems.SubscriptionUnknown);
+    }
+}
+
+/// <summary>The public topics that a browser is subscribed to.</summary>
+internal sealed record SubscribedTopics(IReadOnlyList<string> TopicIds);

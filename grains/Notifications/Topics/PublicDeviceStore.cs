@@ -1,0 +1,111 @@
+namespace Actors.Notifications;
+
+/// <summary>Stores public devices, which are browsers that subscribed to topics without an account.</summary>
+public sealed class PublicDeviceStore(Tables tables)
+{
+    /// <summary>The user ID in a delivery to a public device. No portal user can have it.</summary>
+    internal const string NoUser = "";
+
+    /// <summary>Derives a device's ID, so that only a caller who knows its secret can find the device.</summary>
+    public static string GetId(string endpoint, ReadOnlySpan<byte> auth) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(auth, Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 16));
+
+    /// <summary>Adds a device or replaces its topics. Unknown topics are ignored.</summary>
+    /// <returns>False if the endpoint is stored with another secret.</returns>
+    public async Task<bool> TrySaveAsync(
+        PushSubscription subscription,
+        IEnumerable<string> topicIds,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = GetId(subscription.Endpoint, subscription.Auth.AsSpan());
+        var rowCount = await tables.WriteAsync(
+            $"""
+            INSERT INTO push_public_device (id, origin, part, endpoint, p256dh, auth, active_at)
+            VALUES (@id, @origin, @part, @Endpoint, @p256dh, @auth, @now) ON CONFLICT DO NOTHING;
+            UPDATE push_public_device SET p256dh = @p256dh, active_at = @now WHERE id = @id;
+            DELETE FROM push_topic_device WHERE device = @id;
+            INSERT INTO push_topic_device (topic_id, device)
+            SELECT t.id, d.id FROM push_topic t, push_public_device d
+            WHERE d.id = @id AND t.id IN {tables.JsonValuesSql("@topics")}
+            """,
+            new
+            {
+                id,
+                origin = DeviceRules.GetPushServiceOrigin(subscription),
+                part = DeliveryRules.GetPartition(id),
+                subscription.Endpoint,
+                p256dh = subscription.P256dh.ToArray(),
+                auth = subscription.Auth.ToArray(),
+                topics = JsonSerializer.Serialize(topicIds),
+                now,
+            },
+            cancellationToken
+        );
+        return rowCount > 0;
+    }
+
+    public ValueTask<bool> ExistsAsync(string id, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT EXISTS (SELECT 1 FROM push_public_device WHERE id = @id)",
+            new { id },
+            cancellationToken
+        );
+
+    public ValueTask<int> CountAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<int>("SELECT count(*) FROM push_public_device", parameters: null, cancellationToken);
+
+    public ValueTask<ImmutableArray<string>> ListTopicIdsAsync(string id, CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            """
+            SELECT t.id FROM push_topic_device s JOIN push_topic t ON t.id = s.topic_id
+            WHERE s.device = @id ORDER BY t.name_key
+            """,
+            new { id },
+            cancellationToken
+        );
+
+    /// <summary>Deletes devices, cancels their waiting deliveries, and blanks their endpoints in the others.</summary>
+    public async Task DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE push_delivery SET endpoint = '', state = CASE WHEN state < 2 THEN 5 ELSE state END
+            WHERE user_id = '' AND device IN {tables.JsonValuesSql("@ids")};
+            {BuildDeleteSql(tables.JsonValuesSql("@ids"))}
+            """,
+            new { ids = JsonSerializer.Serialize(ids) },
+            cancellationToken
+        );
+
+    internal async ValueTask<int> DeleteInactiveAsync(
+        DateTimeOffset cutoff,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var ids = await tables.ListAsync<string>(
+            "SELECT id FROM push_public_device WHERE active_at < @cutoff LIMIT @limit",
+            new { cutoff, limit },
+            cancellationToken
+        );
+        if (!ids.IsEmpty)
+        {
+            await DeleteAsync(ids, cancellationToken);
+        }
+
+        return ids.Length;
+    }
+
+    /// <summary>Returns SQL that renews the devices that were reached, and deletes those that are gone.</summary>
+    /// <param name="results">The rows of <see cref="DeliveryStore.StoreResultsAsync"/>.</param>
+    internal static string BuildResultsSql(string results) =>
+        $"""
+            UPDATE push_public_device SET active_at = item.at FROM {results}
+            WHERE push_public_device.id = item.to_device AND item.new_state = 2;
+            {BuildDeleteSql($"(SELECT item.to_device FROM {results} WHERE item.new_state = 5)")}
+            """;
+
+    private static string BuildDeleteSql(string ids) =>
+        $"DELETE FROM push_public_device WHERE id IN {ids}; DELETE FROM push_topic_device WHERE device IN {ids}";
+}

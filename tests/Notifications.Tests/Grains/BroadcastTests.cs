@@ -1,0 +1,54 @@
+namespace Actors.Notifications.Tests.Grains;
+
+public sealed class BroadcastTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Broadcast_WhileItsRequestsHang_IsOvertakenByOtherMessagesAndCanBeStopped()
+    {
+        const int PublicDevices = 600;
+        await using var world = await NotificationWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var devices = services.GetRequiredService<PublicDeviceStore>();
+        for (var number = 0; number < PublicDevices; number++)
+        {
+            var endpoint = $"{NotificationWorld.PushServiceUrl}/public/{number}";
+            await devices.TrySaveAsync(new(endpoint, [4], [1], Expires: null), [], world.Now, Cancellation);
+        }
+
+        await world.SubscribeNewDeviceAsync("ada");
+        var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        world.Sender.Hold = message =>
+            message.Urgency is "low" ? release.Task.WaitAsync(Cancellation) : Task.CompletedTask;
+        var content = NotificationContentCodec.Decode(
+            """{"origin":"town","summary":"News","body":"","ttl":86400,"urgency":1}"""u8.ToArray()
+        );
+        var broadcast = world.Cluster.Grains.GetMessageGrain("news");
+        var step = TimeSpan.FromMilliseconds(10);
+        await broadcast.SendAsync(new([1], content, User: null, [], Group: null, SendMessage.Everyone));
+        await world.AdvanceUntilAsync(async () => (await broadcast.GetAsync())!.IsDone, step);
+
+        await world.SendAsync("ada", "Personal");
+        await world.AdvanceUntilAcceptedAsync(step, "Personal");
+        var listed = content with { Summary = "Listed", Urgency = Urgency.Normal };
+        await world
+            .Cluster.Grains.GetMessageGrain("listed")
+            .SendAsync(new([1], listed, User: null, ["ada"], Group: null));
+        await world.AdvanceUntilAcceptedAsync(step, "Personal", "Listed");
+
+        var reference = PushHistory.GetMessageReference("news");
+        var queues = await services.GetRequiredService<MessageStore>().StopAsync(reference, world.Now, Cancellation);
+        await Task.WhenAll(queues.Select(queue => world.Cluster.Grains.GetPushQueueGrain(queue).ReloadAsync()));
+        release.SetResult();
+        await world.AdvanceUntilAsync(
+            async () => (await broadcast.GetAsync())!.Counts.All(count => count.State >= DeliveryState.Sent),
+            step
+        );
+
+        var report = await services.GetRequiredService<PushHistory>().FindMessageAsync(reference, Cancellation);
+        Assert.Equal(world.Sender.AcceptedTitles.Count(title => title is "News"), report!.Sent);
+        Assert.InRange(report.Sent, 1, 48);
+        Assert.Equal(PublicDevices + 1, report.Sent + report.Undelivered);
+    }
+}

@@ -1,0 +1,154 @@
+namespace Actors.Notifications.Tests.Stores;
+
+public abstract class PublicTopicConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private TopicStore Topics => Storage.GetService<TopicStore>();
+    private PublicDeviceStore Devices => Storage.GetService<PublicDeviceStore>();
+    private BroadcastStore Broadcasts => Storage.GetService<BroadcastStore>();
+    private DeliveryStore Deliveries => Storage.GetService<DeliveryStore>();
+    private MessageStore Messages => Storage.GetService<MessageStore>();
+
+    [Fact]
+    public async Task Topics_HaveDistinctNames_AndAreLimited()
+    {
+        Assert.True(await Topics.TryAddAsync(new("a", "Écoles"), Cancellation));
+        Assert.False(await Topics.TryAddAsync(new("b", "ecoles"), Cancellation));
+        for (var number = 1; number <= TopicStore.MaxTopics; number++)
+        {
+            await Topics.TryAddAsync(new($"t{number}", $"Topic {number}"), Cancellation);
+        }
+
+        Assert.Equal(TopicStore.MaxTopics, (await Topics.ListAsync(Cancellation)).Length);
+        Assert.False(await Topics.TryRenameAsync(new("t1", "ECOLES"), Cancellation));
+        Assert.True(await Topics.TryRenameAsync(new("a", "ECOLES"), Cancellation));
+    }
+
+    [Fact]
+    public async Task Device_ChangesItsTopics_OnlyWithItsSecret()
+    {
+        await SubscribeAsync("1", "roads");
+        var id = await SubscribeAsync("1", "schools");
+        var forged = new PushSubscription("https://push.example.org/1", [4], [2], Expires: null);
+
+        Assert.False(await Devices.TrySaveAsync(forged, ["roads"], Sample.Noon, Cancellation));
+        Assert.Equal([0, 1], (await Topics.ListWithCountsAsync(Cancellation)).Select(topic => topic.Devices));
+        await Topics.DeleteAsync("schools", Cancellation);
+        Assert.Null(await Topics.FindAsync("schools", Cancellation));
+        Assert.Empty(await Devices.ListTopicIdsAsync(id, Cancellation));
+    }
+
+    [Theory]
+    [InlineData("roads", 2)]
+    [InlineData(SendMessage.Everyone, 3)]
+    public async Task Broadcast_InBatches_QueuesEachDeviceOnce(string audience, int expected)
+    {
+        await SubscribeAsync("1", "roads");
+        await SubscribeAsync("2", "schools");
+        await SubscribeAsync("3", "roads");
+        var message = await AddMessageAsync(audience);
+
+        for (var batch = 0; batch < expected; batch++)
+        {
+            Assert.Single(await QueueAsync(message, limit: 1));
+        }
+
+        Assert.Empty(await QueueAsync(message, limit: 1));
+        Assert.Equal(expected, (await ReportAsync()).Waiting);
+        Assert.NotEmpty(await Deliveries.ListDueQueuesAsync(Sample.Noon, 10, Cancellation));
+    }
+
+    [Fact]
+    public async Task Everyone_IncludesPortalUsers_ButNotPrinters()
+    {
+        await SubscribeAsync("1", "roads");
+        foreach (var user in (string[])["ada", $"{ReservedUserIds.Prefix}1"])
+        {
+            await Deliveries.SetEndpointOwnerAsync(user, "phone", $"https://push.example.org/{user}", Cancellation);
+        }
+
+        Assert.Equal(2, await Broadcasts.CountAllDevicesAsync(Cancellation));
+        Assert.Equal("ada", Assert.Single(await Broadcasts.ListUsersAsync(after: null, 10, Cancellation)));
+    }
+
+    [Fact]
+    public async Task Stop_EndsTheFanOut_AndExpiresWaitingDeliveries()
+    {
+        await SubscribeAsync("1", "roads");
+        await SubscribeAsync("2", "roads");
+        var message = await AddMessageAsync("roads");
+        await QueueAsync(message, limit: 1);
+
+        var queue = Assert.Single(
+            await Messages.StopAsync(PushHistory.GetMessageReference("m"), Sample.Noon, Cancellation)
+        );
+
+        Assert.True(await Messages.IsStoppedAsync("m", Cancellation));
+        Assert.Empty(await QueueAsync(message, limit: 1));
+        var due = await Deliveries.ReadDueDeliveriesAsync(
+            queue,
+            DeliveryPriority.Broadcast,
+            Sample.Noon,
+            10,
+            Cancellation
+        );
+        Assert.Equal(Sample.Noon, Assert.Single(due).Delivery.ExpiresAt);
+    }
+
+    [Fact]
+    public async Task Retention_KeepsOnlyReachedDevices_AndDoesNotFalsifyTheOutcome()
+    {
+        var reached = await SubscribeAsync("1", "roads");
+        var gone = await SubscribeAsync("2", "roads");
+        await SubscribeAsync("3", "roads");
+        await QueueAsync(await AddMessageAsync("roads"), limit: 10);
+        await Messages.SaveProgressAsync("m", new(0, Last: null, IsDone: true), Cancellation);
+        await Deliveries.StoreResultsAsync(
+            [
+                Sample.CreateResult(Sample.CreateDelivery("m", reached), DeliveryState.Sent, 201, minutes: 9),
+                Sample.CreateResult(Sample.CreateDelivery("m", gone), DeliveryState.Gone, 410, minutes: 9),
+            ],
+            Cancellation,
+            hasPublicDevices: true
+        );
+
+        var failure = Assert.Single(
+            await Broadcasts.ListFailuresAsync(PushHistory.GetMessageReference("m"), Cancellation)
+        );
+        Assert.Equal((PushFate.Unsubscribed, 1L), (failure.Fate, failure.Devices));
+        Assert.Equal(1, await Devices.DeleteInactiveAsync(Sample.Noon.AddMinutes(5), 10, Cancellation));
+
+        Assert.Equal(1, await Devices.CountAsync(Cancellation));
+        Assert.True(await Devices.ExistsAsync(reached, Cancellation));
+        Assert.Equal(PushMessageStatus.Sent, (await ReportAsync()).Message.Status);
+        await Deliveries.DeleteOldAsync(Sample.Noon.AddDays(1), 10, Cancellation);
+        Assert.Equal(PushMessageStatus.Unknown, (await ReportAsync()).Message.Status);
+    }
+
+    private async Task<string> SubscribeAsync(string name, string topic)
+    {
+        var endpoint = $"https://push.example.org/{name}";
+        await Topics.TryAddAsync(new(topic, topic), Cancellation);
+        Assert.True(
+            await Devices.TrySaveAsync(new(endpoint, [4], [1], Expires: null), [topic], Sample.Noon, Cancellation)
+        );
+        return PublicDeviceStore.GetId(endpoint, [1]);
+    }
+
+    private ValueTask<StoredMessage> AddMessageAsync(string audience) =>
+        Messages.AddAsync(
+            Sample.CreateMessage("m") with
+            {
+                Audience = audience,
+                Content = "{}"u8.ToArray(),
+            },
+            [],
+            Cancellation
+        );
+
+    private ValueTask<ImmutableArray<PushQueueKey>> QueueAsync(StoredMessage message, int limit) =>
+        Broadcasts.QueueNextBatchAsync(message, Sample.Noon.AddDays(1), limit, Cancellation);
+
+    private async Task<MessageReport> ReportAsync() =>
+        (await Storage.GetService<PushHistory>().FindMessageAsync(PushHistory.GetMessageReference("m"), Cancellation))!;
+}

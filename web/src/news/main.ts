@@ -1,0 +1,140 @@
+import languages from 'virtual:catalogs/notifications';
+import { L } from '../i18n';
+import { setUpLanguage } from '../i18n/page';
+import { getLanguage } from '../i18n/translate';
+import { describePushState, describeSubscriptionError } from '../notifications/texts';
+import { byId, create, setPageTitle, setText } from '../ui/dom';
+import { ApiError, getUntilSuccessful } from '../ui/http';
+import { getAdvice } from './advice';
+import { load } from './storage';
+import { fetchTopicIds, saveTopicIds, unsubscribe } from './subscription';
+
+interface Topic {
+  readonly id: string;
+  readonly name: string;
+}
+
+const scope = '/news';
+const retryDelayMs = 5_000;
+
+/** Null while the page is loading. */
+let topics: readonly Topic[] | null = null;
+/** The topics that the API has stored for this browser, or null if it is not subscribed. */
+let subscribedIds: readonly string[] | null = null;
+/** It is a function, so that the message follows a language change. */
+let describeError: (() => string) | null = null;
+let isBusy = false;
+
+function describeState(): string {
+  if (topics === null || isBusy) return describePushState('loading');
+  if (topics.length === 0 && subscribedIds === null) return L('There are no topics to subscribe to yet.');
+  const advice = getAdvice();
+  if (advice !== null) return advice;
+  if (subscribedIds === null) return describePushState('off');
+  const names = topics.filter(({ id }) => subscribedIds?.includes(id)).map(({ name }) => name);
+  return names.length > 0
+    ? L('This device is subscribed to: {topics}.', { topics: names.join(', ') })
+    : L('This device receives only messages to everyone.');
+}
+
+function show(): void {
+  setPageTitle(L('News and alerts'));
+  setText(byId('state'), describeState());
+  setText(byId('problem'), describeError?.() ?? '');
+  setText(byId('save'), subscribedIds === null ? L('Turn on notifications') : L('Save'));
+  const isBlocked = getAdvice() !== null;
+  byId('choice').hidden = !topics?.length;
+  byId<HTMLFieldSetElement>('choice').disabled = isBlocked;
+  byId('save').hidden = !topics?.length || isBlocked;
+  byId('unsubscribe').hidden = subscribedIds === null;
+  void showMessage();
+}
+
+/** Shows the message that was last received or opened, because a notification has room for only a few lines. */
+async function showMessage(): Promise<void> {
+  const message = await load('message');
+  if (!message) return;
+  setText(byId('message-title'), message.summary);
+  setText(
+    byId('message-time'),
+    new Date(message.receivedAt).toLocaleString(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }),
+  );
+  setText(byId('message-body'), message.body);
+  byId('message').hidden = false;
+}
+
+function createCheckbox({ id, name }: Topic): HTMLElement {
+  const checked = subscribedIds?.includes(id) ?? topics?.length === 1;
+  const input = Object.assign(create('input', ''), { type: 'checkbox', value: id, checked });
+  return create('label', 'check', input, create('bdi', '', name));
+}
+
+/** The page has its own worker, and so a push subscription that is separate from any portal user's. */
+async function getPushManager(): Promise<PushManager> {
+  const registration = await navigator.serviceWorker.register('/news-worker.js', { scope });
+  // `serviceWorker.ready` could return the worker of the whole site instead.
+  const worker = registration.installing ?? registration.waiting;
+  while (worker && !registration.active && worker.state !== 'redundant') {
+    await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
+  }
+  return registration.pushManager;
+}
+
+async function runAndShow(action: () => Promise<void>): Promise<void> {
+  if (isBusy) return;
+  const focused = document.activeElement;
+  isBusy = true;
+  describeError = null;
+  show();
+  try {
+    await action();
+  } catch (error) {
+    if (getAdvice() === null) describeError = () => describeSubscriptionError(error);
+  }
+  isBusy = false;
+  show();
+  if (focused?.closest('[hidden]')) byId('state').focus();
+}
+
+async function save(): Promise<void> {
+  const chosen = [...byId('topics').querySelectorAll<HTMLInputElement>(':checked')].map(({ value }) => value);
+  if (chosen.length === 0) {
+    describeError = () => L('Choose at least one topic.');
+    return;
+  }
+  // Safari asks only during the click, so nothing may be awaited before this.
+  if ((await Notification.requestPermission()) !== 'granted') {
+    throw new ApiError('denied', 'Notification permission was denied.');
+  }
+  subscribedIds = await saveTopicIds(await getPushManager(), chosen);
+}
+
+async function turnOff(): Promise<void> {
+  await unsubscribe(await getPushManager());
+  subscribedIds = null;
+}
+
+async function loadSubscription(): Promise<void> {
+  if (getAdvice() === null && Notification.permission === 'granted') {
+    subscribedIds = await fetchTopicIds(await getPushManager());
+  }
+}
+
+async function run(): Promise<void> {
+  await setUpLanguage(languages, show);
+  show();
+  const { items } = await getUntilSuccessful<{ items: Topic[] }>('/push/topics', retryDelayMs);
+  await runAndShow(loadSubscription);
+  topics = items;
+  byId('topics').replaceChildren(...items.map(createCheckbox));
+  show();
+}
+
+byId('subscription').addEventListener('submit', (event) => {
+  event.preventDefault();
+  void runAndShow(save);
+});
+byId('unsubscribe').addEventListener('click', () => void runAndShow(turnOff));
+// The visitor may return from the browser's settings, or from a notification.
+document.addEventListener('visibilitychange', show);
+void run();

@@ -1,0 +1,61 @@
+import { decodeBase64Url, toSubscriptionBody, usesVapidKey } from '../shared/push';
+import { ApiError, request, requestOrThrow } from '../ui/http';
+import { store } from './storage';
+
+interface SubscribedTopics {
+  readonly topicIds: readonly string[];
+}
+
+const path = '/push/topic-subscription';
+
+/** Returns this browser's topics, or null if messages cannot reach it. */
+export async function fetchTopicIds(push: PushManager): Promise<readonly string[] | null> {
+  const subscription = await push.getSubscription();
+  if (!subscription || !usesVapidKey(subscription, await fetchPublicKey())) return null;
+  try {
+    return (await requestOrThrow<SubscribedTopics>(`${path}/lookup`, { body: toKey(subscription) })).topicIds;
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'subscription_unknown') return null;
+    throw error;
+  }
+}
+
+/** Subscribes this browser or changes its topics. Returns those of the topics that still exist. */
+export async function saveTopicIds(
+  push: PushManager,
+  topicIds: readonly string[],
+): Promise<readonly string[]> {
+  // A subscription that the API does not know may have ended at the push service, so it is not reused.
+  if ((await fetchTopicIds(push)) === null) await endSubscription(push);
+  const subscription = await push.subscribe({
+    userVisibleOnly: true,
+    applicationServerKey: decodeBase64Url(await fetchPublicKey()),
+  });
+  const saved = await requestOrThrow<SubscribedTopics>(path, {
+    method: 'PUT',
+    body: { subscription: toSubscriptionBody(subscription.toJSON()), topicIds },
+  });
+  await store('topics', saved.topicIds);
+  return saved.topicIds;
+}
+
+export async function unsubscribe(push: PushManager): Promise<void> {
+  await store('topics', []);
+  await endSubscription(push);
+}
+
+async function endSubscription(push: PushManager): Promise<void> {
+  const subscription = await push.getSubscription();
+  if (!subscription) return;
+  // If this request fails, the API deletes the device when the push service rejects its next message.
+  await request(`${path}/remove`, { body: toKey(subscription) });
+  await subscription.unsubscribe();
+}
+
+const fetchPublicKey = async (): Promise<string> =>
+  (await requestOrThrow<{ publicKey: string }>('/push/public-key')).publicKey;
+
+const toKey = (subscription: PushSubscription) => ({
+  endpoint: subscription.endpoint,
+  auth: subscription.toJSON().keys?.['auth'],
+});
