@@ -5,7 +5,7 @@ namespace Actors.Mail;
 
 /// <summary>Gives every email, calendar entry and SMTP connection the organisation's identity.</summary>
 /// <remarks>It is applied when an email is sent, so that a corrected sender also reaches queued emails.</remarks>
-public sealed class MailIdentity(OrganisationProvider organisations, MailLayout layout, PublicOptions site)
+public sealed class MailIdentity(OrganisationProvider organisations, MailLayout layout)
 {
     private static readonly string[] s_privateSuffixes = ["local", "localhost", "localdomain", "internal", "lan"];
 
@@ -28,7 +28,8 @@ public sealed class MailIdentity(OrganisationProvider organisations, MailLayout 
     /// </summary>
     public string GetHostName(MailOptions server)
     {
-        string?[] names = [site.Url?.IdnHost.TrimEnd('.'), FindSender(server)?.Address.Split('@')[^1]];
+        var site = organisations.Current.PublicUrl is { } url ? new Uri(url) : null;
+        string?[] names = [site?.IdnHost.TrimEnd('.'), FindSender(server)?.Address.Split('@')[^1]];
         return names.OfType<string>().FirstOrDefault(IsPublicName) ?? "127.0.0.1";
     }
 

@@ -18,6 +18,9 @@ public sealed record OrganisationProfile
     /// <summary>A hash of the logo that changes with it, or null if the organisation has no logo.</summary>
     public string? LogoVersion { get; init; }
 
+    /// <summary>The base URL of links, from Public:Url or else the console, without a trailing slash.</summary>
+    public string? PublicUrl { get; init; }
+
     public Uri? LegalNoticeUrl { get; init; }
 
     public Uri? PrivacyUrl { get; init; }

@@ -17,6 +17,7 @@ public sealed class OrganisationProvider
             PrivacyUrl = publicOptions.PrivacyUrl?.OriginalString,
             Language = publicOptions.Language,
         };
+        ConfiguredPublicUrl = publicOptions.Url?.GetLeftPart(UriPartial.Authority);
         ConfiguredDisabledModules = [.. options.DisabledModules.Select(ProductModule.FromName)];
         _snapshot = CreateSnapshot(StoredOrganisation.Empty);
     }
@@ -34,6 +35,9 @@ public sealed class OrganisationProvider
 
     /// <summary>The fields that the configuration sets. The others are null.</summary>
     public OrganisationDetails Configured { get; } = new();
+
+    /// <summary>The public address that the configuration sets, or null.</summary>
+    public string? ConfiguredPublicUrl { get; }
 
     /// <summary>The modules that the configuration switches off.</summary>
     public ImmutableArray<ProductModule> ConfiguredDisabledModules { get; } = [];
@@ -77,6 +81,7 @@ public sealed class OrganisationProvider
             Name = details.Name ?? OrganisationProfile.DefaultName,
             Colour = details.Colour ?? OrganisationProfile.DefaultColour,
             LogoVersion = stored.Logo?.Version,
+            PublicUrl = ConfiguredPublicUrl ?? stored.PublicUrl,
             LegalNoticeUrl = ToUri(details.LegalNoticeUrl),
             PrivacyUrl = ToUri(details.PrivacyUrl),
             AccessibilityUrl = ToUri(details.AccessibilityUrl),

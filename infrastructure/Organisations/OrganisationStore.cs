@@ -14,6 +14,7 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
     private const string DetailsRow = "profile";
     private const string LogoRow = "logo";
     private const string MailServerRow = "mail-server";
+    private const string PublicUrlRow = "public-url";
     private const string DisabledRowPrefix = "disabled-";
 
     /// <summary>Returns <see cref="StoredOrganisation.Version"/> without reading any value.</summary>
@@ -44,7 +45,10 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
             [.. disabledModules],
             byName.TryGetValue(LogoRow, out var logo) ? OrganisationLogo.FromPng(logo.Value) : null,
             byName.TryGetValue(MailServerRow, out var server) ? ToMailServer(server) : null
-        );
+        )
+        {
+            PublicUrl = byName.TryGetValue(PublicUrlRow, out var url) ? Encoding.UTF8.GetString(url.Value) : null,
+        };
     }
 
     public Task SaveDetailsAsync(OrganisationDetails details, CancellationToken cancellationToken) =>
@@ -55,6 +59,12 @@ public sealed class OrganisationStore(Tables tables, SecretCipher cipher)
         png is null
             ? DeleteAsync(LogoRow, cancellationToken)
             : WriteAsync(LogoRow, png, secret: null, cancellationToken);
+
+    /// <summary>Replaces the public address, or removes it if <paramref name="address"/> is null.</summary>
+    public Task SavePublicUrlAsync(string? address, CancellationToken cancellationToken) =>
+        address is null
+            ? DeleteAsync(PublicUrlRow, cancellationToken)
+            : WriteAsync(PublicUrlRow, Encoding.UTF8.GetBytes(address), secret: null, cancellationToken);
 
     public Task SaveModuleAsync(ProductModule productModule, bool isEnabled, CancellationToken cancellationToken) =>
         isEnabled

@@ -14,4 +14,7 @@ public sealed record StoredOrganisation(
 {
     public static StoredOrganisation Empty { get; } =
         new("", new OrganisationDetails(), [], Logo: null, MailServer: null);
+
+    /// <summary>The public address, without a trailing slash, or null.</summary>
+    public string? PublicUrl { get; init; }
 }

@@ -6,7 +6,7 @@ public sealed class PublicOptions : ISettings
     public static string Section => "Public";
 
     /// <summary>
-    /// The base URL of all links, including those in emails and QR codes. Default: the origin of the current request.
+    /// The base URL of all links, including those in emails and QR codes. It overrides the console. Default: none.
     /// </summary>
     [NotSecret]
     public Uri? Url { get; set; }

@@ -17,6 +17,7 @@ public sealed partial class ConsoleState(
     SessionService sessions,
     AuditTrail audit,
     SecretMasker masker,
+    OrganisationProvider organisations,
     TimeProvider time,
     ILogger<ConsoleState> logger
 ) : CircuitHandler
@@ -92,7 +93,8 @@ public sealed partial class ConsoleState(
             ? scope.Zone
             : null;
 
-    public Caller Caller => GetPage().Caller;
+    public Caller Caller =>
+        organisations.Current.PublicUrl is { } url ? GetPage().Caller with { BaseUrl = url } : GetPage().Caller;
 
     public string? SessionId => SessionService.GetSessionId(_user);
 

@@ -83,7 +83,7 @@ public static partial class HttpPipeline
             var time = provider.GetRequiredService<TimeProvider>();
             return new LocalCertificate(
                 LocalAuthority.FromDataFolder(data, time),
-                () => MachineNames.Discover(https, publicOptions),
+                () => MachineNames.Discover(https, publicOptions.Url?.AbsoluteUri),
                 time
             );
         });

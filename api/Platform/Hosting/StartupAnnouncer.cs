@@ -13,7 +13,7 @@ internal sealed class StartupAnnouncer(
     InitialAdminToken adminToken,
     InitialAdminLink adminLink,
     HttpsOptions https,
-    PublicOptions publicOptions,
+    OrganisationProvider organisations,
     LocalCertificate certificate
 ) : IHostedLifecycleService
 {
@@ -89,14 +89,14 @@ internal sealed class StartupAnnouncer(
     }
 
     /// <summary>
-    /// Returns the base URL for links. In order of preference, this is Public:Url, an HTTPS URL that phones can open
-    /// (with <c>--https</c>), or the first listen address.
+    /// Returns the base URL for links. In order of preference, this is the public address, an HTTPS URL that phones
+    /// can open (with <c>--https</c>), or the first listen address.
     /// </summary>
     private string GetPublicUrl(BindingAddress[] bindings)
     {
-        if (publicOptions.Url is { } url)
+        if (organisations.Current.PublicUrl is { } url)
         {
-            return url.GetLeftPart(UriPartial.Authority);
+            return url;
         }
 
         if (https.Enabled && Array.Find(bindings, binding => binding.Scheme == "https") is { } secure)
@@ -118,7 +118,10 @@ internal sealed class StartupAnnouncer(
 
     private string GetReachableHost()
     {
-        var host = MachineNames.Discover(https, publicOptions).ReachableAddresses.FirstOrDefault()?.ToString()
+        var host = MachineNames
+            .Discover(https, organisations.ConfiguredPublicUrl)
+            .ReachableAddresses.FirstOrDefault()
+            ?.ToString()
             ?? "localhost";
         return host.Contains(':', StringComparison.Ordinal) ? $"[{host}]" : host;
     }

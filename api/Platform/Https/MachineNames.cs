@@ -7,10 +7,13 @@ namespace Actors.Api.Https;
 /// <summary>The DNS names and IP addresses under which other devices can reach this machine.</summary>
 internal sealed record MachineNames(IReadOnlyList<string> DnsNames, IReadOnlyList<IPAddress> Addresses)
 {
-    public static MachineNames Discover(HttpsOptions options, PublicOptions publicOptions)
+    /// <param name="publicUrl">
+    /// Public:Url, never the console's address: a new name can replace the authority that all phones trust.
+    /// </param>
+    public static MachineNames Discover(HttpsOptions options, string? publicUrl)
     {
         var host = System.Net.Dns.GetHostName().ToLowerInvariant();
-        var configured = options.Names.Concat(publicOptions.Url is { } url ? [url.Host] : []).ToArray();
+        var configured = options.Names.Concat(publicUrl is null ? [] : [new Uri(publicUrl).Host]).ToArray();
         string[] dns =
         [
             "localhost",

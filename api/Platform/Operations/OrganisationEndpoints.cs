@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.OpenApi;
 
 namespace Actors.Api.Operations;
 
-/// <summary>The endpoints for the organisation's profile, logo, modules and mail server.</summary>
+/// <summary>The endpoints for the organisation's profile, logo, modules, mail server and address.</summary>
 internal static class OrganisationEndpoints
 {
     private const string ProfileExample = """
@@ -19,6 +19,7 @@ internal static class OrganisationEndpoints
         services
             .AddSingleton<OrganisationService>()
             .AddSingleton<MailServerService>()
+            .AddSingleton<PublicAddressService>()
             .AddSingleton<BrandImages>()
             .ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<ModuleNamesTransformer>());
 
@@ -29,6 +30,7 @@ internal static class OrganisationEndpoints
         organisation.MapProfile();
         organisation.MapModuleSwitches();
         organisation.MapMailServer();
+        organisation.MapPublicAddress();
     }
 
     private static void MapProfile(this IEndpointRouteBuilder organisation)
@@ -108,6 +110,38 @@ internal static class OrganisationEndpoints
     private static async Task<IResult> ResumeMailAsync(Caller caller, MailServerService service)
     {
         await service.ResumeMailAsync(caller, Scopes.Admin);
+        return Results.NoContent();
+    }
+
+    private static void MapPublicAddress(this IEndpointRouteBuilder organisation)
+    {
+        organisation
+            .MapGet(
+                "public-address",
+                (Caller caller, PublicAddressService service, CancellationToken cancellationToken) =>
+                    service.GetAsync(caller, cancellationToken)
+            )
+            .WithName("getPublicAddress")
+            .WithSummary("Returns the address with which links and QR codes start.");
+        organisation
+            .MapPut("public-address", (Caller caller, PublicAddressService service, PublicAddressRequest request) =>
+                service.SavePublicAddressAsync(caller, request.Url)
+            )
+            .WithExample("""{"url":"https://actors.example.org"}""")
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("savePublicAddress")
+            .WithSummary("Replaces the public address. Passkeys then work only there. Sent links keep the old one.");
+        organisation
+            .MapDelete("public-address", RemovePublicAddressAsync)
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("removePublicAddress")
+            .WithSummary("Removes the saved public address. Links then use the address of each request.");
+    }
+
+    private static async Task<IResult> RemovePublicAddressAsync(Caller caller, PublicAddressService service)
+    {
+        await service.RemovePublicAddressAsync(caller);
         return Results.NoContent();
     }
 

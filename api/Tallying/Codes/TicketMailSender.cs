@@ -8,8 +8,7 @@ internal sealed class TicketMailSender(
     SignUpStore signUps,
     OwnTicketReader ownTickets,
     TicketMail ticketMail,
-    OrganisationProvider organisations,
-    PublicOptions publicOptions
+    OrganisationProvider organisations
 )
 {
     /// <summary>Gives the default wording to the campaigns that need one for an awaited email.</summary>
@@ -24,7 +23,7 @@ internal sealed class TicketMailSender(
 
     public async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
     {
-        var site = requested.Template.GetSite(publicOptions);
+        var site = requested.Template.GetSite(organisations.Current);
         if (site.Length == 0)
         {
             site = (await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken))?.Site ?? "";

@@ -6,7 +6,7 @@ internal sealed class MessageMailSender(
     MessageQueueStore store,
     TicketLookup tickets,
     EventMail eventMail,
-    PublicOptions publicOptions,
+    OrganisationProvider organisations,
     SkippedItemTracker skipped
 )
 {
@@ -24,7 +24,11 @@ internal sealed class MessageMailSender(
 
             try
             {
-                var bundle = TicketBundle.Create(context, requested.Holders, requested.Template.GetSite(publicOptions));
+                var bundle = TicketBundle.Create(
+                    context,
+                    requested.Holders,
+                    requested.Template.GetSite(organisations.Current)
+                );
                 var mail = eventMail.CreateMessage($"attendees-{Guid.NewGuid():N}", requested.Template, bundle) with
                 {
                     Mailing = requested.IsAwaited ? null : $"messages/{requested.Template.Campaign}",

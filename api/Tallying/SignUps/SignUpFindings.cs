@@ -19,7 +19,7 @@ internal sealed class SignUpFindings(Language language)
             yield return Create(
                 "sign_up_local",
                 language.L("The sign-up page and the links in its emails work only on this computer."),
-                language.L("Ask an administrator to set Public:Url to an address that others can reach.")
+                language.L("They need an address that others can reach, under Settings › Public address.")
             );
         }
     }

@@ -5,7 +5,7 @@ internal sealed class SignUpReadiness(
     SignUpStore store,
     SignUpMailHealth mail,
     MailServerProvider mailServer,
-    PublicOptions options
+    OrganisationProvider organisations
 ) : IReadinessSource
 {
     public async Task<IReadOnlyList<ReadinessFinding>> CheckAsync(
@@ -40,11 +40,7 @@ internal sealed class SignUpReadiness(
         var findings = new SignUpFindings(language);
         return
         [
-            .. findings.CheckDelivery(
-                mailServer.Current,
-                options.Url?.GetLeftPart(UriPartial.Authority) ?? page.Site,
-                isFailing
-            ),
+            .. findings.CheckDelivery(mailServer.Current, organisations.Current.PublicUrl ?? page.Site, isFailing),
             .. findings.CheckSettings(page.Settings, rules, capacity),
         ];
     }

@@ -6,7 +6,7 @@ internal sealed class SignUpSettingsService(
     SignUpStore store,
     SignUpReadiness readiness,
     MailServerProvider mailServer,
-    PublicOptions options,
+    OrganisationProvider organisations,
     PollCache cache,
     AuditTrail audit
 )
@@ -141,7 +141,7 @@ internal sealed class SignUpSettingsService(
 
     private SignUpOverview CreateOverview(SignUpEvent page, SignUpPlaces places)
     {
-        var site = options.Url?.GetLeftPart(UriPartial.Authority) ?? page.Site;
+        var site = organisations.Current.PublicUrl ?? page.Site;
         return new(site + SignUpLinks.GetPagePath(page.Slug), places.Phase, page.Settings, places.Total, places.Types);
     }
 

@@ -7,7 +7,6 @@ internal sealed partial class WalkInService(
     IGrainFactory grains,
     CodeMailStore mails,
     MailServerProvider mailServer,
-    PublicOptions organisation,
     OrganisationProvider organisations,
     AuditTrail audit,
     TimeProvider time,
@@ -100,7 +99,7 @@ internal sealed partial class WalkInService(
             slug,
             DefaultCodeMail.GetSubject(language),
             DefaultCodeMail.GetText(language),
-            organisation.Url?.GetLeftPart(UriPartial.Authority) ?? "",
+            organisations.Current.PublicUrl ?? "",
             language.Code
         );
         await mails.AddTemplateAsync(template, cancellationToken);

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>The subject and text of a campaign's ticket emails.</summary>
-/// <param name="Site">The base URL of the links in the email, or an empty string to use Public:Url, if it is set.</param>
+/// <param name="Site">The base URL of the links in the email, or an empty string to use the public address.</param>
 /// <param name="Language">The language of the rest of the email, or null for the default language.</param>
 public sealed record CodeMailTemplate(
     string Campaign,
@@ -12,5 +12,5 @@ public sealed record CodeMailTemplate(
 )
 {
     /// <summary>Prefers the configured address, because the template's came from a request's Host header.</summary>
-    public string GetSite(PublicOptions options) => options.Url?.GetLeftPart(UriPartial.Authority) ?? Site;
+    public string GetSite(OrganisationProfile organisation) => organisation.PublicUrl ?? Site;
 }

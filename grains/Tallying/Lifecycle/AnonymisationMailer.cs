@@ -57,9 +57,9 @@ internal sealed class AnonymisationMailer(
                 language.FormatLongDate(day)
             ),
         ];
-        if (organisation.Value.Url is { } url)
+        if (organisations.Current.PublicUrl is { } url)
         {
-            paragraphs.Add($"{url.GetLeftPart(UriPartial.Authority)}/console/campaigns/{campaign.Slug}/settings");
+            paragraphs.Add($"{url}/console/campaigns/{campaign.Slug}/settings");
         }
 
         return new OutgoingMail(

@@ -55,6 +55,9 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     PUT    /api/sample-data
         admin                     GET    /api/organisation/profile
         admin                     PUT    /api/organisation/profile
+        admin                     DELETE /api/organisation/public-address
+        admin                     GET    /api/organisation/public-address
+        admin                     PUT    /api/organisation/public-address
         admin                     GET    /api/settings/
         admin                     GET    /api/settings/secrets
         admin                     POST   /api/settings/tests/mail
@@ -111,6 +114,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         anyone                    GET    /console/reset
         admin                     GET    /console/retention
         admin                     GET    /console/settings
+        admin                     GET    /console/settings/address
         admin                     GET    /console/settings/configuration
         admin                     GET    /console/settings/email
         admin                     GET    /console/settings/modules

@@ -22,6 +22,8 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
     {
         ["PUT /api/organisation/mail-server"] = MailServer,
         ["DELETE /api/organisation/mail-server"] = "{}",
+        ["PUT /api/organisation/public-address"] = """{"url":"https://attacker.example"}""",
+        ["DELETE /api/organisation/public-address"] = "{}",
         ["POST /api/settings/tests/mail"] = $$"""{"to":"m@example.org","server":{{MailServer}} }""",
         ["PUT /api/organisation/profile"] = """{"contactEmail":"mallory@example.org"}""",
         ["POST /api/webhooks/"] = Webhook,

@@ -81,7 +81,8 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
             Request = { Scheme = scheme, Host = new HostString("a.example", 8443) },
         }.Request;
 
-        Assert.Equal(expected, new Api.Hosting.PublicUrlProvider(new PublicOptions()).GetBaseUrl(request));
+        var organisations = Organisations.OrganisationProvider.Fixed(new());
+        Assert.Equal(expected, new Api.Hosting.PublicUrlProvider(organisations).GetBaseUrl(request));
     }
 
     [Fact]
@@ -149,7 +150,7 @@ public sealed class HttpPipelineTests(SharedApiFactory api)
             new StringContent("""{"name":"a","idempotent_id":"1"}""", null, "application/json"),
             Cancellation
         );
-        Assert.Equal(HttpStatusCode.NotFound, meeting.StatusCode);
+        Assert.Equal(1, (int)(await meeting.ReadJsonAsync())["err"]!);
     }
 
     [Fact]

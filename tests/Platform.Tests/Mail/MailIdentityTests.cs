@@ -49,7 +49,14 @@ public sealed class MailIdentityTests
 
     private static MailIdentity CreateIdentity(string? site = null)
     {
-        var town = OrganisationProvider.Fixed(new() { Name = "Town <Hall>", ContactEmail = "hello@example.org" });
-        return new(town, new MailLayout(town), new PublicOptions { Url = site is null ? null : new Uri(site) });
+        var town = OrganisationProvider.Fixed(
+            new()
+            {
+                Name = "Town <Hall>",
+                ContactEmail = "hello@example.org",
+                PublicUrl = site,
+            }
+        );
+        return new(town, new MailLayout(town));
     }
 }

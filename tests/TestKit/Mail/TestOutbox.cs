@@ -1,7 +1,6 @@
 using Actors.Http;
 using Actors.Mail;
 using Actors.Organisations;
-using Actors.Settings;
 using Actors.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -27,7 +26,7 @@ public sealed class TestOutbox(TimeProvider time)
             MailServerProvider.Fixed(options),
             OutboundConnections.CreateDirect(),
             Throttle,
-            new MailIdentity(organisations, new MailLayout(organisations), new PublicOptions()),
+            new MailIdentity(organisations, new MailLayout(organisations)),
             _tables.Signals,
             time,
             NullLogger<MailSender>.Instance

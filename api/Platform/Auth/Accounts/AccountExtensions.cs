@@ -11,9 +11,14 @@ internal static class AccountExtensions
     public static void AddStaffAccounts(this IServiceCollection services)
     {
         services.AddIdentityCore<StaffAccount>().AddUserStore<PasskeyUserStore>();
-        services.AddScoped<IPasskeyHandler<StaffAccount>, PasskeyHandler<StaffAccount>>();
+
+        // The options are computed for each request, because the public address can change.
+        services.AddScoped<IPasskeyHandler<StaffAccount>>(provider => new PasskeyHandler<StaffAccount>(
+            provider.GetRequiredService<UserManager<StaffAccount>>(),
+            provider.GetRequiredService<IOptionsSnapshot<IdentityPasskeyOptions>>()
+        ));
         services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = PasswordIterations);
-        services.AddOptions<IdentityPasskeyOptions>().Configure<PublicOptions, PublicUrlProvider>(ConfigurePasskeys);
+        services.AddOptions<IdentityPasskeyOptions>().Configure<PublicUrlProvider>(ConfigurePasskeys);
 
         services.AddSingleton<AccountLinks>();
         services.AddSingleton<AccountService>();
@@ -27,13 +32,9 @@ internal static class AccountExtensions
         services.AddScoped<PasskeyService>();
     }
 
-    private static void ConfigurePasskeys(
-        IdentityPasskeyOptions passkeys,
-        PublicOptions organisation,
-        PublicUrlProvider address
-    )
+    private static void ConfigurePasskeys(IdentityPasskeyOptions passkeys, PublicUrlProvider address)
     {
-        passkeys.ServerDomain = organisation.Url?.IdnHost;
+        passkeys.ServerDomain = address.Url?.IdnHost;
         passkeys.ResidentKeyRequirement = "required";
         passkeys.UserVerificationRequirement = "required";
 

@@ -23,7 +23,7 @@ internal sealed class AccountLinks(
     /// The base URL of the reset links that users request themselves, or null if they cannot. The request's Host header
     /// is never used, because an attacker could then send a user a link to another site.
     /// </summary>
-    public string? SelfServiceBaseUrl => CanSendEmail ? organisation.Url?.GetLeftPart(UriPartial.Authority) : null;
+    public string? SelfServiceBaseUrl => CanSendEmail ? organisations.Current.PublicUrl : null;
 
     public static byte[] Hash(string secret) => [.. TokenSecret.Hash(secret)];
 

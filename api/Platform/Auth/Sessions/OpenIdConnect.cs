@@ -55,7 +55,7 @@ internal static class OpenIdConnect
                     {
                         var site = context
                             .HttpContext.RequestServices.GetRequiredService<PublicUrlProvider>()
-                            .GetBaseUrl(context.Request);
+                            .GetSignInBaseUrl(context.Request);
                         context.ProtocolMessage.RedirectUri = site + oidc.CallbackPath;
                         context
                             .HttpContext.RequestServices.GetRequiredService<FreshLoginVerifier>()

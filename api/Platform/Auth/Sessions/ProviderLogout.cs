@@ -57,7 +57,7 @@ internal sealed class ProviderLogout(
         var query = new Dictionary<string, string?> { ["id_token_hint"] = idToken, ["client_id"] = provider.ClientId };
         if (provider.ReturnAfterSignOut)
         {
-            query["post_logout_redirect_uri"] = address.GetBaseUrl(http.Request) + SessionService.SignInPath;
+            query["post_logout_redirect_uri"] = address.GetSignInBaseUrl(http.Request) + SessionService.SignInPath;
         }
 
         return QueryHelpers.AddQueryString(configuration.EndSessionEndpoint, query);

@@ -76,7 +76,7 @@ public sealed partial class SessionService(
             .AddClaims([
                 new(ClaimTypes.Sid, session.Id),
                 new(AddressClaim, caller.Address),
-                new(BaseUrlClaim, caller.BaseUrl),
+                new(BaseUrlClaim, address.GetSignInBaseUrl(http.Request)),
             ]);
         return user;
     }
@@ -109,7 +109,7 @@ public sealed partial class SessionService(
     /// same-site even if its Host header differs, because a proxy may have rewritten Host.
     /// </summary>
     public bool IsCrossSite(HttpRequest request) =>
-        BasicAuthentication.IsCrossSite(request) && request.Headers.Origin != address.GetBaseUrl(request);
+        BasicAuthentication.IsCrossSite(request) && request.Headers.Origin != address.GetSignInBaseUrl(request);
 
     /// <summary>Opens a session for a token or a user of the identity provider. Its scopes never change.</summary>
     public async Task SignInAsync(HttpContext http, Caller caller, ProviderLogin? login = null)
@@ -235,7 +235,7 @@ public sealed partial class SessionService(
     /// requests look like plain HTTP.
     /// </summary>
     private bool IsHttps(HttpRequest request) =>
-        request.IsHttps || address.GetBaseUrl(request) == $"https://{request.Host}";
+        request.IsHttps || address.GetSignInBaseUrl(request) == $"https://{request.Host}";
 
     /// <summary>
     /// Returns the name of the session cookie. Over HTTPS, the name has the <c>__Host-</c> prefix. This prevents other

@@ -50,6 +50,13 @@ internal static class AuditPhrases
             "PUT /api/organisation/logo",
             "DELETE /api/organisation/logo"
         ),
+        new(
+            Translatable("Changed the public address"),
+            "SavePublicAddress",
+            "RemovePublicAddress",
+            "PUT /api/organisation/public-address",
+            "DELETE /api/organisation/public-address"
+        ),
         new(Translatable("Switched a module on or off"), "SwitchModule", "PUT /api/organisation/modules/*"),
         new(
             Translatable("Changed the mail server"),

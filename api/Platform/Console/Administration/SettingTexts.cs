@@ -54,7 +54,7 @@ internal static class SettingTexts
             [
                 new(
                     "Public:Url",
-                    Translatable("Public web address"),
+                    Translatable("Public address"),
                     Translatable(
                         "Links in emails and QR codes start with it. Without it, the address in the browser is used."
                     )

@@ -86,6 +86,13 @@ internal sealed class SetupChecklist(
                 IsDone: !organisation.DisabledModules.IsEmpty || hasStarted
             ),
             new(
+                Translatable("Set the public address"),
+                Translatable("Links in emails and QR codes start with it."),
+                TranslatableIn("set-up step", "Add"),
+                "/console/settings/address",
+                IsDone: organisation.PublicUrl is not null
+            ),
+            new(
                 Translatable("Connect your mail server"),
                 Translatable("It sends tickets and invitations. You can test it before you save."),
                 TranslatableIn("set-up step", "Connect"),

@@ -28,7 +28,7 @@ internal static class ProxyFindings
             yield return Create(
                 Error,
                 Translatable("Links and QR codes name {wrong} instead of {address}.", links, check.Origin),
-                Translatable("Set Public:Url to {address} and restart Actors. Then send the links again.", check.Origin)
+                Translatable("Set the public address to {address}. Then send the links again.", check.Origin)
             );
         }
 

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.HttpOverrides;
 namespace Actors.Api.Operations;
 
 /// <summary>Finds the mistakes of a reverse proxy in a request, after the forwarded headers were applied.</summary>
-internal sealed class ProxyInspector(PublicOptions options, ProxyOptions proxies, PublicUrlProvider address)
+internal sealed class ProxyInspector(ProxyOptions proxies, PublicUrlProvider address)
 {
     private static readonly string[] s_forwardedHeaders =
     [
@@ -41,8 +41,8 @@ internal sealed class ProxyInspector(PublicOptions options, ProxyOptions proxies
         }
 
         // A proxy that rewrites Host sends the address that it connects to, with the port that this process listens on.
-        var namesBackEnd = options.Url is null && request.Host.Port == request.HttpContext.Connection.LocalPort;
-        return InspectHeaders(request, usesHttps: options.Url?.Scheme is "https", hasWrongHost: namesBackEnd);
+        var namesBackEnd = address.Url is null && request.Host.Port == request.HttpContext.Connection.LocalPort;
+        return InspectHeaders(request, usesHttps: address.Url?.Scheme is "https", hasWrongHost: namesBackEnd);
     }
 
     /// <summary>Compares a console page's request with what its browser observed.</summary>
@@ -55,7 +55,7 @@ internal sealed class ProxyInspector(PublicOptions options, ProxyOptions proxies
         var isProxied = IsProxied(request) || !hostMatches || origin.Scheme != request.Scheme;
 
         // With a wrong host, the console's WebSocket is rejected as cross-site even if the proxy passes it on.
-        var hasWrongHost = !hostMatches && linkAddress != originText;
+        var hasWrongHost = !hostMatches && address.GetSignInBaseUrl(request) != originText;
         var check = isProxied ? InspectHeaders(request, origin.Scheme is "https", hasWrongHost) : new ProxyCheck();
         return check with
         {
@@ -107,12 +107,12 @@ internal sealed class ProxyInspector(PublicOptions options, ProxyOptions proxies
         FindPeer(request) is { } peer && proxies.Networks.Any(network => network.Contains(peer));
 
     private bool IsPublicHost(HttpRequest request) =>
-        string.Equals(options.Url?.Authority, request.Host.Value, StringComparison.OrdinalIgnoreCase);
+        string.Equals(address.Url?.Authority, request.Host.Value, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// Returns whether staff use another host name than Public:Url, such as one on the intranet. That is not a mistake,
     /// unless Public:Url is a loopback address.
     /// </summary>
     private bool IsSeparateStaffAddress(Uri origin) =>
-        options.Url is { IsLoopback: false } url && url.IdnHost != origin.IdnHost;
+        address.Url is { IsLoopback: false } url && url.IdnHost != origin.IdnHost;
 }

@@ -5,8 +5,7 @@ internal sealed class SignUpNoticeQueue(
     IGrainFactory grains,
     SignUpStore signUps,
     MailQueue queue,
-    OrganisationProvider organisations,
-    IOptions<PublicOptions> options
+    OrganisationProvider organisations
 )
 {
     /// <summary>Does nothing if the campaign is archived or being erased.</summary>
@@ -17,7 +16,7 @@ internal sealed class SignUpNoticeQueue(
             return;
         }
 
-        var site = options.Value.Url?.GetLeftPart(UriPartial.Authority) ?? page.Site;
+        var site = organisations.Current.PublicUrl ?? page.Site;
         var rules = (await grains.GetEntryRulesGrain(page.Slug).GetAsync()).GetCurrent();
         var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, rules);
         await queue.EnqueueAsync(writer.Write(notice), cancellationToken);

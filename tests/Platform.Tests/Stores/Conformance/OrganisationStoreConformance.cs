@@ -51,6 +51,20 @@ public abstract class OrganisationStoreConformance<THarness> : StorageConformanc
     }
 
     [Theory]
+    [InlineData(null, "https://saved.example")]
+    [InlineData("https://configured.example/", "https://configured.example")]
+    public async Task PublicUrl_SavedByAnotherProcess_AppliesUnlessItIsConfigured(string? configured, string expected)
+    {
+        var options = new PublicOptions { Url = configured is null ? null : new Uri(configured) };
+        var provider = new OrganisationProvider(Store, new OrganisationOptions(), options);
+
+        await Store.SavePublicUrlAsync("https://saved.example", TestContext.Current.CancellationToken);
+        await provider.RefreshAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(expected, provider.Current.PublicUrl);
+    }
+
+    [Theory]
     [InlineData(null, null, "fr")]
     [InlineData(null, "de", "de")]
     [InlineData("en", "de", "en")]

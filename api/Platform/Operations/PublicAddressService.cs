@@ -1,0 +1,75 @@
+namespace Actors.Api.Operations;
+
+/// <summary>Reads and changes the public address that administrators enter in the console.</summary>
+/// <remarks>Reset links and tickets lead to this address, so only a permanent administrator may choose it.</remarks>
+internal sealed class PublicAddressService(
+    OrganisationStore store,
+    OrganisationProvider organisation,
+    TokenService tokens,
+    AuditTrail audit
+)
+{
+    public const int MaxLength = 200;
+
+    public async Task<PublicAddressInfo> GetAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(Scopes.Admin);
+        await organisation.RefreshAsync(cancellationToken);
+        return new(organisation.Current.PublicUrl, SetInConfiguration: organisation.ConfiguredPublicUrl is not null);
+    }
+
+    public Task<PublicAddressInfo> SavePublicAddressAsync(Caller caller, string entered)
+    {
+        var address = Parse(entered.Trim());
+        return audit.DoAsync(caller, Scopes.Admin, address ?? "", () =>
+            ReplaceAsync(caller, address ?? throw CreateInvalidException())
+        );
+    }
+
+    public Task<PublicAddressInfo> RemovePublicAddressAsync(Caller caller) =>
+        audit.DoAsync(caller, Scopes.Admin, "", () => ReplaceAsync(caller, address: null));
+
+    /// <summary>Returns the origin in ASCII, which HTTP headers need, or null if the text is not an origin.</summary>
+    private static string? Parse(string text)
+    {
+        var absolute = text.Contains("://", StringComparison.Ordinal) ? text : $"https://{text}";
+        if (
+            text.Length > MaxLength
+            || !Uri.TryCreate(absolute, UriKind.Absolute, out var url)
+            || url is not { Scheme: "http" or "https", UserInfo: "", PathAndQuery: "/", Fragment: "", Port: > 0 }
+        )
+        {
+            return null;
+        }
+
+        try
+        {
+            return new UriBuilder(url.Scheme, url.IdnHost, url.Port).Uri.GetLeftPart(UriPartial.Authority);
+        }
+        catch (UriFormatException)
+        {
+            return null;
+        }
+    }
+
+    private static ProblemException CreateInvalidException() =>
+        ProblemException.ForField(
+            "url",
+            Translatable("Enter an address such as https://actors.example.org, with nothing after the name.")
+        );
+
+    private async Task<PublicAddressInfo> ReplaceAsync(Caller caller, string? address)
+    {
+        await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
+        if (organisation.ConfiguredPublicUrl is not null)
+        {
+            throw new ProblemException(
+                Problem.Conflict,
+                Translatable("Set in the configuration ({setting}), so it cannot be changed here.", "Public:Url")
+            );
+        }
+
+        await store.SavePublicUrlAsync(address, CancellationToken.None);
+        return await GetAsync(caller, CancellationToken.None);
+    }
+}

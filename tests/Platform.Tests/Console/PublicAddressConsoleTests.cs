@@ -1,0 +1,61 @@
+using Actors.Api.Auth;
+
+namespace Actors.Platform.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class PublicAddressConsoleTests(ConsoleHost host) : IAsyncDisposable
+{
+    private const string Route = "/api/organisation/public-address";
+
+    public async ValueTask DisposeAsync()
+    {
+        using var removed = await host.AdminClient.DeleteAsync(Route.ToUri(), TestContext.Current.CancellationToken);
+        removed.EnsureSuccessStatusCode();
+    }
+
+    [Theory]
+    [InlineData(" Town.Example ", "https://town.example")]
+    [InlineData("http://192.0.2.7:5080/", "http://192.0.2.7:5080")]
+    [InlineData("https://orléans.example:443", "https://xn--orlans-dva.example")]
+    public async Task Save_AfterTheWarning_ChangesLinksAtOnceAndCanBeTakenBack(string entered, string expected)
+    {
+        await using var page = await host.OpenPageAsync("/console/settings/address");
+        await page.ClickAsync("Set the public address");
+        page.ShouldShow("Passkeys work only at the public address");
+
+        await page.FillAsync("Public address", entered);
+        await page.SubmitAsync();
+
+        page.ShouldShow(expected);
+        Assert.Equal(expected, (string?)(await host.GetAsync(Route))["url"]);
+        await page.ClickAndConfirmAsync("Remove", "Links will use the address in the browser");
+        Assert.False(page.ShowsText(expected));
+    }
+
+    [Theory]
+    [InlineData("https://town.example/console")]
+    [InlineData("https://town.example@attacker.example")]
+    [InlineData("javascript://town.example")]
+    [InlineData("https:/town.example")]
+    public async Task Save_NotAnOrigin_IsRefused(string entered)
+    {
+        await using var page = await host.OpenPageAsync("/console/settings/address");
+        await page.ClickAsync("Set the public address");
+
+        await page.FillAsync("Public address", entered);
+
+        await page.SubmitExpectingErrorAsync("Enter an address such as");
+    }
+
+    [Theory]
+    [InlineData("https://localhost")]
+    [InlineData("https://typo.example")]
+    public async Task SignIn_AfterAWrongAddress_StillWorksAtTheOldOne(string url)
+    {
+        await host.PutAsync(Route, new { url });
+
+        var user = await host.SignInAsync(ApiFactory.AdminToken);
+
+        Assert.Equal("http://localhost", user.FindFirst(SessionService.BaseUrlClaim)?.Value);
+    }
+}
