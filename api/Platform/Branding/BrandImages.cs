@@ -39,20 +39,22 @@ public sealed class BrandImages(OrganisationProvider organisation)
             return LogoImage.Encode(fallback);
         }
 
-        using var image = Image.Load<Rgba32>(logo.Png);
+        // A logo that version 1.0.0 stored has no plate yet.
+        using var stored = Image.Load<Rgba32>(logo.Png);
+        using var image = LogoPlate.Apply(stored);
         if (kind is ImageKind.Logo)
         {
             LogoImage.ReduceToFit(image, width, height);
             return LogoImage.Encode(image);
         }
 
-        var background = Color.ParseHex(LogoImage.IsLight(image) ? palette.Deep : Colours.White);
+        var background = LogoPlate.GetSurround(image);
         var scale =
             kind is ImageKind.MaskableIcon
                 ? width * MaskableDiameter / double.Hypot(image.Width, image.Height)
                 : width * IconShare / Math.Max(image.Width, image.Height);
         LogoImage.Scale(image, scale);
-        using var icon = new Image<Rgba32>(width, height, background.ToPixel<Rgba32>());
+        using var icon = new Image<Rgba32>(width, height, background);
         var position = new Point((width - image.Width) / 2, (height - image.Height) / 2);
         icon.Mutate(context => context.DrawImage(image, position, opacity: 1f));
         return LogoImage.Encode(icon);

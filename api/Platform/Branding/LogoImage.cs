@@ -40,7 +40,8 @@ internal static class LogoImage
         var pixels = new Rgba32[image.Width * image.Height];
         image.CopyPixelDataTo(pixels.AsSpan());
         using var plain = Image.LoadPixelData<Rgba32>(pixels, image.Width, image.Height);
-        return Encode(plain);
+        using var plated = LogoPlate.Apply(plain);
+        return Encode(plated);
     }
 
     public static byte[] Encode(Image<Rgba32> image)
@@ -64,19 +65,6 @@ internal static class LogoImage
         var width = Math.Max(1, (int)Math.Round(image.Width * scale, MidpointRounding.AwayFromZero));
         var height = Math.Max(1, (int)Math.Round(image.Height * scale, MidpointRounding.AwayFromZero));
         image.Mutate(context => context.Resize(width, height));
-    }
-
-    /// <summary>Returns whether an image has almost no pixels that would be visible on white.</summary>
-    public static bool IsLight(Image<Rgba32> image)
-    {
-        const int Opaque = 128;
-        const int NearlyWhite = 220;
-        var pixels = new Rgba32[image.Width * image.Height];
-        image.CopyPixelDataTo(pixels.AsSpan());
-        var visible = pixels.Count(pixel =>
-            pixel.A >= Opaque && Math.Min(pixel.R, Math.Min(pixel.G, pixel.B)) < NearlyWhite
-        );
-        return visible < pixels.Length / 200;
     }
 
     private static Image<Rgba32> Decode(byte[] file)

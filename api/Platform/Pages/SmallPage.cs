@@ -17,7 +17,7 @@ public static class SmallPage
         header,footer{display:flex;flex-wrap:wrap;align-items:center;padding:0 max(1rem,50% - 30rem)}
         header a{display:flex;align-items:center;gap:.625rem;min-height:4.25rem;color:inherit;font-size:1.125rem;
         font-weight:600;line-height:1.2;text-decoration:none}
-        header img{max-width:min(10rem,22vw);object-fit:contain}
+        header img{max-width:min(10rem,22vw);border-radius:.25rem;object-fit:contain}
         main{width:min(34rem,100%);margin:0 auto;padding:clamp(.25rem,4vw - .75rem,2rem) 1rem 2.5rem}
         h1{margin:0 0 1.25rem;padding:3rem 3.5rem 1.25rem 1.25rem;border-radius:1.25rem;color:#fff;
         background:var(--cover);font-size:1.625rem;line-height:1.15;letter-spacing:-.025em}

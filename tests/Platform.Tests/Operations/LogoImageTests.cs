@@ -67,4 +67,29 @@ public sealed class LogoImageTests
         Assert.Equal(red, icon[96, 96]);
         Assert.Equal(new Rgba32(255, 255, 255), icon[0, 0]);
     }
+
+    [Theory]
+    [InlineData("#101010", "#101010", "#ffffff")]
+    [InlineData("#ffffff", "#ffffff", "#1b1f2a")]
+    [InlineData("#fff3a0", "#c00000", "#1b1f2a")]
+    [InlineData("#2447c5", "#ffffff", "#ffffff")]
+    public void TransparentLogo_UploadedOrAlreadyStored_GetsAContrastingPlate(string outline, string fill, string plate)
+    {
+        using var drawn = new Image<Rgba32>(100, 100);
+        for (var x = 20; x < 80; x++)
+        {
+            drawn[x, 50] = Rgba32.ParseHex(x is < 25 or > 75 ? outline : fill);
+        }
+
+        var file = LogoImage.Encode(drawn);
+        var uploaded = LogoImage.Normalize(file);
+        var images = new BrandImages(OrganisationProvider.Fixed(new(), OrganisationLogo.FromPng(file)));
+
+        Assert.Equal(uploaded, LogoImage.Normalize(uploaded));
+        Assert.All([uploaded, images.GetLogo(64, 64), images.GetIcon(192)], png =>
+        {
+            using var shown = Image.Load<Rgba32>(png);
+            Assert.Equal(Rgba32.ParseHex(plate), shown[0, 0]);
+        });
+    }
 }
