@@ -18,6 +18,8 @@ public sealed record Palette(
 )
 {
     private const double InnerRingLightness = 0.88;
+    private const double TealHue = -160;
+    private const double MagentaHue = -35;
 
     /// <summary>Derives the palette from a colour in the form <c>#rrggbb</c>.</summary>
     public static Palette FromBrand(string colour)
@@ -32,9 +34,12 @@ public sealed record Palette(
             Shade(0.46, 0.18),
             Shade(0.385, 0.16),
         ];
+
+        // A red, amber or green tint would look like the background of an error, a warning or a success.
+        var mayTint = brand.Hue is > TealHue and < MagentaHue;
         var light = new ColourScheme(
             Accent: Shade(Math.Min(brand.Lightness, 0.47), 0.19),
-            AccentSoft: Shade(0.96, 0.018),
+            AccentSoft: Shade(0.96, mayTint ? 0.018 : 0),
             OnAccent: Colours.White,
             Ink: Shade(0.22, 0.03),
             InkSoft: Shade(0.49, 0.025),
@@ -44,7 +49,7 @@ public sealed record Palette(
         );
         var dark = new ColourScheme(
             Accent: Shade(0.78, 0.11),
-            AccentSoft: Shade(0.29, 0.05),
+            AccentSoft: Shade(0.29, mayTint ? 0.05 : 0),
             OnAccent: night,
             Ink: Shade(0.96, 0.006),
             InkSoft: Shade(0.75, 0.02),

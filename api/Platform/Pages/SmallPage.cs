@@ -23,14 +23,14 @@ public static class SmallPage
         background:var(--cover);font-size:1.625rem;line-height:1.15;letter-spacing:-.025em}
         ul{padding:0;list-style:none}
         li{margin:.5rem 0;padding:.75rem 1rem;border:1px solid var(--line);border-radius:.75rem;white-space:pre-line}
-        li.self{border-color:var(--accent);background:var(--accent-soft)}
+        li.self{border-color:var(--ink);background:var(--accent-soft)}
         a{color:var(--accent);text-underline-offset:.2em}
         small{color:var(--ink-soft);font-size:.875rem}
         button,a.go{display:block;width:100%;margin-top:1rem;padding:.75rem 1rem;border:0;border-radius:.75rem;
         color:var(--on-accent);background:var(--accent);font:inherit;font-weight:600;text-align:center;
         text-decoration:none;cursor:pointer}
         form+form button{color:var(--ink);background:none;box-shadow:inset 0 0 0 1px var(--ink-soft)}
-        :focus-visible{outline:3px solid var(--accent);outline-offset:2px}
+        :focus-visible{outline:3px solid var(--ink);outline-offset:2px}
         footer{gap:.75rem clamp(1rem,3vw,1.5rem);margin-top:auto;padding-block:1.25rem;
         border-top:2px solid var(--accent);background:var(--ground);font-size:.875rem}
         footer a{color:inherit}

@@ -93,7 +93,7 @@ internal sealed class ReaderConfiguration(
         new(
             rules.Event.TimeZone,
             Zones: rules.Zones.ToDictionary(zone => zone.Id, DescribeZone),
-            Types: rules.Types.ToDictionary(type => type.Id, DescribeType)
+            Types: rules.Types.ToDictionary(type => type.Id, type => DescribeType(type, rules))
         );
 
     private static ConfiguredZone DescribeZone(Zone zone) =>
@@ -109,10 +109,10 @@ internal sealed class ReaderConfiguration(
             zone.RefuseWhenFull
         );
 
-    private static ConfiguredTicketType DescribeType(TicketType type) =>
+    private static ConfiguredTicketType DescribeType(TicketType type, EntryRules rules) =>
         new(
             type.Name,
-            type.Colour,
+            TicketTypeColours.Get(rules, type.Id),
             Windows: DescribeWindows(type.Windows),
             Policy: type.Policy is { } policy ? WireNames.Format(policy) : null,
             type.Max

@@ -32,6 +32,33 @@ public sealed partial class PaletteTests
     }
 
     [Theory]
+    [InlineData("#c8102e")]
+    [InlineData("#00843d")]
+    [InlineData("#ffb000")]
+    [InlineData("#ffe4ec")]
+    public void FromBrand_LikeAStatusColour_TintsNoBackground(string brand)
+    {
+        var palette = Palette.FromBrand(brand);
+        var grey = Palette.FromBrand("#808080");
+
+        Assert.Equal(grey.Light.AccentSoft, palette.Light.AccentSoft);
+        Assert.Equal(grey.Dark.AccentSoft, palette.Dark.AccentSoft);
+    }
+
+    [Theory]
+    [InlineData("--tone: var(--accent")]
+    [InlineData("var(--tone, var(--accent")]
+    [InlineData("color: var(--accent); background: var(--accent-soft)")]
+    [InlineData("outline: 3px solid var(--accent)")]
+    public void StyleSheets_DrawNoStateInTheBrandColour(string declaration) =>
+        Assert.DoesNotContain(
+            Directory.GetFiles(Repository.PathOf("web/src"), "*.css", SearchOption.AllDirectories),
+            path =>
+                string.Join(' ', File.ReadLines(path).Select(line => line.Trim()))
+                    .Contains(declaration, StringComparison.Ordinal)
+        );
+
+    [Theory]
     [InlineData("#ffff00", Colours.Black)]
     [InlineData("#2447c5", Colours.White)]
     public void GetTextColourOn_Background_ChoosesTheHigherContrast(string background, string expected) =>

@@ -30,6 +30,7 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
             rules["zones"]!["lounge"]!.ToJsonString()
         );
         Assert.Equal(JsonSerializer.Serialize(windows), rules["types"]!["day-1"]!["windows"]!.ToJsonString());
+        Assert.Equal("#2447c5", (string?)rules["types"]!["day-1"]!["colour"]);
     }
 
     [Fact]

@@ -4,15 +4,10 @@ import { button, byId, create } from '../ui/dom';
 import { splitNameFromData } from './attendee-name';
 import { BadgeReprinter, canReprintBadge } from './badge-reprinter';
 import type { ReaderSession } from './reader-session';
-import {
-  explainDuplicate,
-  explainRefusal,
-  formatShortTime,
-  getTypeName,
-  type RefusalContext,
-} from './refusal-texts';
+import { explainDuplicate, explainRefusal, formatShortTime, type RefusalContext } from './refusal-texts';
 import type { Sheets } from './sheets';
 import { createIcon, createRowText, updateRows, type RowStatus } from './ticket-rows';
+import { createTicketTypeLabel } from './ticket-type-label';
 
 const maxExpandedScans = 30;
 
@@ -84,14 +79,14 @@ export class RecentScansView {
     const time = formatShortTime(record.time, context);
     const { tone, icon, text } = describeScan(scan, time, { ...context, now: record.time });
     const name = getName(scan);
-    const type = tone === 'success' && certificate?.type ? getTypeName(context.rules, certificate.type) : '';
-    const details = [text, type].filter(Boolean).join(' · ');
+    const [type] = tone === 'success' ? createTicketTypeLabel(context.rules, certificate) : [];
+    const details = type ? [text, ' · ', type] : [text];
     const hasBadge = reader.printsBadges && canReprintBadge(scan);
     const row = create(
       'li',
       'row',
       create('span', 'row-mark', ...createIcon(icon)),
-      createRowText(name, create('p', 'row-detail', details)),
+      createRowText(name, create('p', 'row-detail', ...details)),
       ...(hasBadge ? [this.createReprintButton(record.certificate_uuid, name)] : []),
       canUndo ? this.createUndoButton(record.event_uuid, name, isLast) : create('span', 'row-time', time),
     );

@@ -1,11 +1,20 @@
-import { findTicketType, type Rules, type Ticket } from '../shared/admission/rules';
+import type { Rules, Ticket } from '../shared/admission/rules';
 import { create } from '../ui/dom';
 import { getTypeName } from './refusal-texts';
 
+/** Must match `TicketTypeColours`. */
+const defaultColours = ['#2447c5', '#0a7580', '#5b6b1a', '#8e2a9b', '#b8480b', '#2b303b'];
+
+/** Returns the colour that a type has on badges and in the console, even if the rules do not list it. */
+export function getTypeColour(rules: Rules, type: string): string {
+  const sum = type.split('').reduce((total, character) => total + character.charCodeAt(0), 0);
+  return rules.types.get(type)?.colour ?? defaultColours[sum % defaultColours.length] ?? '';
+}
+
 /** Creates a label with the colour and name of a ticket's type. Returns no element if it has no type. */
-export function createTicketTypeLabel(rules: Rules, ticket: Ticket | undefined): HTMLElement[] {
+export function createTicketTypeLabel(rules: Rules, ticket: Pick<Ticket, 'type'> | undefined): HTMLElement[] {
   if (!ticket?.type) return [];
   const swatch = create('span', 'type-colour');
-  swatch.style.backgroundColor = findTicketType(rules, ticket)?.colour ?? '';
+  swatch.style.backgroundColor = getTypeColour(rules, ticket.type);
   return [create('span', 'type-label', swatch, getTypeName(rules, ticket.type))];
 }

@@ -4,7 +4,7 @@ import type { StoredCertificate } from '../shared/database';
 import { hasVisibleCharacter } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
 import type { ReaderSession } from './reader-session';
-import { getTypeName } from './refusal-texts';
+import { createTicketTypeLabel } from './ticket-type-label';
 
 /** The browser accepts an address without a dot in its domain, which is nearly always a typing mistake. */
 const emailDomainPattern = /@.+\..+$/;
@@ -73,7 +73,7 @@ export class WalkInForm {
 
   private createTypeChoice(type: string, checked: boolean): HTMLElement {
     const radio = Object.assign(create('input', ''), { type: 'radio', name: 'type', value: type, checked });
-    return create('label', 'choice', radio, getTypeName(this.session.reader.rules, type));
+    return create('label', 'choice', radio, ...createTicketTypeLabel(this.session.reader.rules, { type }));
   }
 
   private async submit(): Promise<void> {
