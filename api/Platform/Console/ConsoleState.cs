@@ -232,7 +232,7 @@ public sealed partial class ConsoleState(
             var reference = TokenSecret.CreateId();
             LogFailure(exception, Caller.MethodAndPath, reference);
             return L(
-                "Something went wrong. If it happens again, give your administrator the reference {reference}.",
+                "Something went wrong. The server’s log has the cause, under the reference {reference}.",
                 reference
             );
         }

@@ -6,7 +6,7 @@ internal static class BadgeProblems
     public static readonly Problem PrintingOff = new(
         "printing_off",
         409,
-        Translatable("To print badges at check-in, an administrator must switch on the Printing module.")
+        Translatable("To print badges at check-in, the Printing module must be switched on.")
     );
     public static readonly Problem NotPaired = new(
         "badge_printer_none",

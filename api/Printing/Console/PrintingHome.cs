@@ -20,6 +20,12 @@ internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
 
     public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today)
     {
+        // The converter does not matter until there is a terminal to print on.
+        if (today.Find<PrintingToday>() is { HasRealTerminal: false })
+        {
+            return findings.Where(finding => finding.Subject is not PrintingSubjects.Converter);
+        }
+
         // A user who manages the terminals already has an item for each printer fault.
         var showsTerminals = today.Find<PrintingToday>() is { Terminals.Count: > 0 };
         return CombineConverterFindings(

@@ -16,7 +16,7 @@ internal sealed class CodeService(
     public static readonly Problem NoMailServer = new(
         "no_mail_server",
         409,
-        Translatable("No mail server is set up. An administrator can add one in the settings.")
+        Translatable("No mail server is set up. One can be added under Settings › Email.")
     );
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)

@@ -80,7 +80,7 @@ internal static class ShopErrors
             _ => new(
                 "shop_interrupted",
                 Translatable("The synchronisation was interrupted in Actors."),
-                Translatable("If this lasts, ask your administrator to read the log.")
+                Translatable("If this lasts, the server’s log has the cause.")
             ),
         };
 

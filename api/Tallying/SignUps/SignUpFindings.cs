@@ -10,7 +10,7 @@ internal sealed class SignUpFindings(Language language)
             yield return Create(
                 "sign_up_mail",
                 language.L("Sign-up emails are not going out, so people cannot confirm their places."),
-                language.L("Ask an administrator to test the mail server in the settings.")
+                language.L("The mail server can be tested under Settings › Email.")
             );
         }
 

@@ -70,7 +70,10 @@ public sealed class MeetingConsoleTests
 
     private static async Task AddServerAsync(ConsoleBrowser desk, BbbDouble bbb)
     {
-        await Expect(desk.MainContent).ToContainTextAsync("No BigBlueButton server is available for new meetings.");
+        await Expect(desk.MainContent)
+            .ToContainTextAsync(
+                "New meetings need a BigBlueButton server. One can be added or resumed in the Servers tab."
+            );
         await desk.ClickAsync("Servers");
         await desk.ClickAsync("Add server");
         await desk.Field("Name").FillAsync("bbb-1");

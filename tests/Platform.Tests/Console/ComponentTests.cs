@@ -58,7 +58,7 @@ public sealed class ComponentTests(ConsoleHost host)
 
     [Theory]
     [InlineData(typeof(OperationCanceledException), "The service is not responding.")]
-    [InlineData(typeof(InvalidOperationException), "give your administrator the reference")]
+    [InlineData(typeof(InvalidOperationException), "has the cause, under the reference")]
     public async Task FormDialog_WhenItsActionThrows_StaysOpenAndHidesTheException(Type exception, string message)
     {
         await using var page = await host.RenderAsync<FormDialog>(dialog =>

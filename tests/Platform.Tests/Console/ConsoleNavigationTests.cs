@@ -40,6 +40,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
             Assert.NotEmpty(Assert.Single(page.GetTexts("h1")));
         });
         Assert.False(english.ShowsText("This page is restricted"));
+        Assert.DoesNotMatch("(?i)(ask|tell|contact) (your|an) administrator", english.GetTexts("main")[0]);
         Assert.NotEqual(
             Assert.Single(english.GetTexts("main[lang=en]")),
             Assert.Single(french.GetTexts("main[lang=fr]"))

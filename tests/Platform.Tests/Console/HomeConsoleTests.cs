@@ -24,12 +24,15 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         Assert.Equal("Get started", home.GetTexts("h2")[0]);
         Assert.Equal(["Connect your mail server"], home.GetTexts(".setup li.good strong"));
         Assert.Equal(["Customise"], home.GetTexts(".setup .primary"));
+        Assert.Equal(["Nothing needs your attention"], home.GetTexts(".attention li strong"));
+        home.ShouldShow("Set up backups");
 
         await home.ClickAsync("Hide checklist");
         await using var later = await _host.OpenPageAsync("/console");
 
         Assert.False(home.ShowsText("Get started"));
         Assert.False(later.ShowsText("Get started"));
+        later.ShouldShow("No backup was recorded");
     }
 
     [Fact]

@@ -31,6 +31,6 @@ public sealed class BadgesConsoleTests(ConsoleHost host)
         await page.RefreshUntilAsync(() => page.ShowsText("A font is missing for 1 badge"));
 
         Assert.Equal([Name], page.GetTexts(".badge-warning a"));
-        page.ShouldShow("install fonts-noto-cjk");
+        page.ShouldShow("needs fonts-noto-cjk");
     }
 }

@@ -14,7 +14,11 @@ internal sealed class SetupChecklist(
     private const string HiddenSetting = "setup-checklist-hidden";
 
     /// <summary>Returns the steps, or none if all are done or an administrator has hidden the checklist.</summary>
-    public async Task<IReadOnlyList<SetupStep>> ListAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<SetupStep>> ListAsync(
+        Caller caller,
+        bool hasBackup,
+        CancellationToken cancellationToken
+    )
     {
         if (!caller.HasScope(Scopes.Admin) || await settings.ReadAsync(HiddenSetting, cancellationToken) is not null)
         {
@@ -40,6 +44,15 @@ internal sealed class SetupChecklist(
         }
 
         steps.AddRange(moduleSteps);
+        steps.Add(
+            new SetupStep(
+                Translatable("Set up backups"),
+                Translatable("Do this before you enter real data. The status page says what is missing."),
+                Translatable("View status"),
+                "/console/status",
+                hasBackup
+            )
+        );
         return steps.TrueForAll(step => step.IsDone) ? [] : steps;
     }
 

@@ -30,13 +30,23 @@ internal sealed class TodayService(
             }
         }
 
-        return new Today(summaries, report, await checklist.ListAsync(caller, cancellationToken));
+        var hasBackup = report?.Stored?.LastBackup is not null;
+        return new Today(summaries, report, await checklist.ListAsync(caller, hasBackup, cancellationToken));
     }
 
     /// <summary>Lists the status findings that the home page shows.</summary>
     public IEnumerable<Finding> ListFindings(Today today)
     {
         IEnumerable<Finding> findings = today.Status?.Findings ?? [];
+
+        // Until the first backup, the checklist has a step for it.
+        if (today is { SetupSteps.Count: > 0, Status.Stored.LastBackup: null })
+        {
+            findings = findings.Where(finding =>
+                finding is not { Subject: StatusSubjects.Backup, Level: FindingLevel.Warning }
+            );
+        }
+
         foreach (var contributor in contributors)
         {
             findings = contributor.CondenseFindings(findings, today);
