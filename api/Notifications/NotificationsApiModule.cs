@@ -18,6 +18,8 @@ public sealed class NotificationsApiModule : IApiModule
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => NotificationsAuditPhrases.All;
 
+    public IReadOnlyList<AuditTerm> AuditTerms => NotificationsAuditPhrases.Terms;
+
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();

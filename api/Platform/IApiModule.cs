@@ -25,6 +25,9 @@ public interface IApiModule
     /// <summary>The phrases in which the audit log shows the module's actions.</summary>
     IReadOnlyList<AuditPhrase> AuditPhrases => [];
 
+    /// <summary>The words that the module writes into the subjects of audit entries.</summary>
+    IReadOnlyList<AuditTerm> AuditTerms => [];
+
     /// <summary>Declares the configuration sections that only API processes accept.</summary>
     void AddSettings(SettingsCatalog settings) { }
 

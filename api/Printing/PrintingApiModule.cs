@@ -18,6 +18,8 @@ public sealed class PrintingApiModule : IApiModule
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => PrintingAuditPhrases.All;
 
+    public IReadOnlyList<AuditTerm> AuditTerms => PrintingAuditPhrases.Terms;
+
     public void AddSettings(SettingsCatalog settings) => settings.Add<MailboxOptions>();
 
     public void AddServices(IServiceCollection services)

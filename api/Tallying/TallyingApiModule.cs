@@ -18,6 +18,8 @@ public sealed class TallyingApiModule : IApiModule
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => TallyingAuditPhrases.All;
 
+    public IReadOnlyList<AuditTerm> AuditTerms => TallyingAuditPhrases.Terms;
+
     public void AddSettings(SettingsCatalog settings) => settings.Add<FontOptions>().Add<WalletOptions>();
 
     public void AddServices(IServiceCollection services)

@@ -48,4 +48,11 @@ internal static class NotificationsAuditPhrases
         new(Translatable("Tested notifications"), "TestPush", "CreateTestLink", "POST /api/settings/tests/push"),
         new(Translatable("Replaced a signing key"), "RotateUserTokenKey", "POST /api/settings/secrets/user-token-key"),
     ];
+
+    public static IReadOnlyList<AuditTerm> Terms { get; } =
+    [
+        new($"{AuditTerm.Number} users$", count => TranslatablePlural("{count} user", "{count} users", count)),
+        new("^user(?= )", _ => TranslatableIn("audit subject", "user")),
+        new("^group(?= )", _ => TranslatableIn("audit subject", "group")),
+    ];
 }

@@ -84,4 +84,16 @@ internal static class PrintingAuditPhrases
             "DELETE /api/campaigns/*/readers/*/badge-printer"
         ),
     ];
+
+    public static IReadOnlyList<AuditTerm> Terms { get; } =
+    [
+        new($"{AuditTerm.Number} members$", count => TranslatablePlural("{count} member", "{count} members", count)),
+        new($"{AuditTerm.Number} sheets$", count => TranslatablePlural("{count} sheet", "{count} sheets", count)),
+        new("sheets a month$", _ => TranslatableIn("audit subject", "sheets a month")),
+        new("sheets a day$", _ => TranslatableIn("audit subject", "sheets a day")),
+        new("^member(?= [0-9])", _ => TranslatableIn("audit subject", "member")),
+        new("^file(?= )", _ => TranslatableIn("audit subject", "file")),
+        new("(?<= )job(?= [0-9a-f-]+$)", _ => TranslatableIn("audit subject", "job")),
+        new("(?<=[0-9a-f]{8}…? )terminal(?= )", _ => TranslatableIn("audit subject", "print terminal")),
+    ];
 }

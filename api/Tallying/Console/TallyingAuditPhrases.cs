@@ -225,4 +225,14 @@ internal static class TallyingAuditPhrases
         new(Translatable("Replaced a signing key"), "RotateKey", "POST /api/campaigns/*/keys"),
         new(Translatable("Erased personal data"), "EraseAttendee", "POST /api/campaigns/*/certificates/*/erasure"),
     ];
+
+    public static IReadOnlyList<AuditTerm> Terms { get; } =
+    [
+        new($"{AuditTerm.Number} tickets$", count => TranslatablePlural("{count} ticket", "{count} tickets", count)),
+        new("(?<=^reader .+ )since the beginning$", _ => TranslatableIn("audit subject", "since the beginning")),
+        new("(?<=^reader .+ )since(?= [0-9])", _ => TranslatableIn("audit subject", "since")),
+        new("(?<=^|^[a-z0-9-]+ )reader(?= [0-9a-f]{8})", _ => TranslatableIn("audit subject", "scanner")),
+        new("(?<=^[a-z0-9-]+ )archived$", _ => TranslatableIn("audit subject", "archived")),
+        new("(?<=^[a-z0-9-]+ )unarchived$", _ => TranslatableIn("audit subject", "unarchived")),
+    ];
 }

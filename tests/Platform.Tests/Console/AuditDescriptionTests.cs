@@ -39,6 +39,14 @@ public sealed partial class AuditDescriptionTests
     public void FindPhrase_ForAnEntryOfARemovedRoute_StillFindsOne(string what) =>
         Assert.NotNull(s_describer.FindPhrase(what));
 
+    [Theory]
+    [InlineData("12 tickets", "12 billets")]
+    [InlineData("gala reader 360fb648…", "gala lecteur 360fb648…")]
+    [InlineData("passkey abcd1234 removed", "clé d’accès abcd1234 supprimée")]
+    [InlineData("Free tickets", "Free tickets")]
+    public void TranslateSubject_IntoFrench_UsesTheGlossaryAndKeepsNames(string stored, string shown) =>
+        Assert.Equal(shown, s_describer.TranslateSubject(stored, Languages.Choose(["fr"])));
+
     [Fact]
     public void Describe_ASummaryRow_SeparatesTheCountFromTheSubject()
     {

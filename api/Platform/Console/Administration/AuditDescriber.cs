@@ -23,6 +23,11 @@ internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules)
         return new(GetActor(entry.Who), pattern?.Text ?? GetFallback(segments), RemoveIds(subject), repeats);
     }
 
+    public string TranslateSubject(string subject, Language language) =>
+        AuditPhrases
+            .Terms.Concat(modules.SelectMany(module => module.AuditTerms))
+            .Aggregate(subject, (text, term) => term.Translate(text, language));
+
     /// <summary>Returns the phrase of an action, or null if it has none of its own.</summary>
     public LocalizableText? FindPhrase(string action) => FindPattern(Split(action))?.Text;
 

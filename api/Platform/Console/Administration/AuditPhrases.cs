@@ -106,4 +106,23 @@ internal static class AuditPhrases
         // Summary rows name a console action without its page.
         new(Translatable("Viewed a list"), "List"),
     ];
+
+    public static IReadOnlyList<AuditTerm> Terms { get; } =
+    [
+        new("^on(?=, )", _ => TranslatableIn("audit subject", "on")),
+        new("^off$", _ => TranslatableIn("audit subject", "off")),
+        new("^token(?= )", _ => TranslatableIn("audit subject", "API key")),
+        new("(?<=^passkey .+ )added$", _ => TranslatableIn("audit subject", "added")),
+        new("(?<=^passkey .+ )removed$", _ => TranslatableIn("audit subject", "removed")),
+        new("(?<=^passkey .+ )renamed$", _ => TranslatableIn("audit subject", "renamed")),
+        new("^passkey(?= )", _ => TranslatableIn("audit subject", "passkey")),
+        new("(?<=, )expires(?= [0-9])", _ => TranslatableIn("audit subject", "expires")),
+        new("(?<= )until(?= [0-9]{4}-)", _ => TranslatableIn("audit subject", "until")),
+        new("(?<=: )default$", _ => TranslatableIn("audit subject", "default")),
+        new("(?<=^[0-9]+ )saved(?=, )", _ => TranslatableIn("audit subject", "saved")),
+        new("(?<=, [0-9]+ )refused$", _ => TranslatableIn("audit subject", "refused")),
+        new($"{AuditTerm.Number} days$", count => TranslatablePlural("{count} day", "{count} days", count)),
+        new($"{AuditTerm.Number} rows$", count => TranslatablePlural("{count} row", "{count} rows", count)),
+        new($"{AuditTerm.Number} mails$", count => TranslatablePlural("{count} email", "{count} emails", count)),
+    ];
 }
