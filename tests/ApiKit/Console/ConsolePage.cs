@@ -56,6 +56,16 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     /// <summary>Returns the visible text of each element that matches a CSS selector.</summary>
     public string[] GetTexts(string selector) => [.. _rootComponent.FindAll(selector).Select(GetText)];
 
+    public (string Label, string Href)[] GetLinks(string selector) =>
+        [.. _rootComponent.FindAll(selector).Select(link => (GetText(link), link.GetAttribute("href") ?? ""))];
+
+    /// <summary>Returns the title of the browser's tab, which the last <see cref="PageTitle"/> sets.</summary>
+    public string GetTitle()
+    {
+        var title = _context.Render(_rootComponent.FindComponents<PageTitle>()[^1].Instance.ChildContent!);
+        return WebUtility.HtmlDecode(title.Markup);
+    }
+
     /// <summary>Returns the value (<c>dd</c>) that a definition list shows for the given label (<c>dt</c>).</summary>
     public string GetDefinitionValue(string name) =>
         GetText(

@@ -121,11 +121,11 @@ public sealed class SignInTests
         await Expect(desk.MainContent).ToContainTextAsync("This API key is unknown");
         await desk.Field("API key").FillAsync($" {ApiFactory.AdminToken} ");
         await desk.Page.Keyboard.PressAsync("Enter");
-        await Expect(desk.PageHeading).ToHaveTextAsync("Today");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Home");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-start");
 
         await desk.ClickAsync("Français", desk.Page.Locator("footer"));
-        await Expect(desk.PageHeading).ToHaveTextAsync("Aujourd’hui");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Accueil");
         await Expect(desk.Page).ToHaveURLAsync("/console");
         await desk.ClickAsync("Menu", desk.Page.Locator("header"));
         await desk.ClickMenuAsync("Se déconnecter");
@@ -141,7 +141,7 @@ public sealed class SignInTests
 
         await desk.ClickAsync("Français", desk.Page.Locator("footer"));
 
-        await Expect(desk.PageHeading).ToHaveTextAsync("Aujourd’hui");
+        await Expect(desk.PageHeading).ToHaveTextAsync("Accueil");
     }
 
     [Fact]

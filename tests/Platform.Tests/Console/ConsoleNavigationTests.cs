@@ -47,6 +47,26 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
         );
     }
 
+    [Theory]
+    [InlineData("en")]
+    [InlineData("fr")]
+    public async Task EveryMenuEntryAndTab_IsTheTitleOfItsPage(string language)
+    {
+        await using var home = await host.OpenPageAsync("/console", language);
+
+        foreach (var entry in home.GetLinks("#menu li > a"))
+        {
+            await using var first = await host.OpenPageAsync(entry.Href, language);
+            Assert.Equal([entry.Label], first.GetTexts("h1"));
+            foreach (var tab in first.GetLinks(".tabs a"))
+            {
+                await using var page = await host.OpenPageAsync(tab.Href, language);
+                Assert.Equal([entry.Label], page.GetTexts("h1"));
+                Assert.StartsWith($"{tab.Label} · {entry.Label}", page.GetTitle(), StringComparison.Ordinal);
+            }
+        }
+    }
+
     [Fact]
     public async Task UserWithoutConsoleScopes_CanOpenOnlyTheStartPageAndTheirAccount()
     {
@@ -88,7 +108,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     }
 
     [Theory]
-    [InlineData("/console/print/members", "ru", "Пользователи")]
+    [InlineData("/console/print/members", "ru", "Печать")]
     [InlineData("/console/audit", "en", "Audit log")]
     public async Task Page_InRussian_FallsBackToEnglishExceptOnPrintingPages(string path, string language, string title)
     {
