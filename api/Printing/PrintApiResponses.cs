@@ -32,15 +32,19 @@ internal static class PrintApiResponses
     /// <summary>The options for printing a file.</summary>
     /// <param name="Pages">Page numbers and ranges, such as <c>1-5,8</c>. An empty string selects all pages.</param>
     /// <param name="Colour">True for colour and false for black and white. Absent if no choice was made.</param>
+    /// <param name="ShortEdge">Whether a two-sided sheet flips on its short edge. Absent for the long edge.</param>
     internal sealed record PrintApiOptions(
         string Pages,
         int Copies,
         [property: JsonPropertyName("two_sided")] bool TwoSided,
-        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Colour = null
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Colour = null,
+        [property: JsonPropertyName("short_edge")]
+        [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+            bool ShortEdge = false
     )
     {
         public static PrintApiOptions From(PrintOptions options) =>
-            new(options.Pages, options.Copies, options.TwoSided, options.Colour);
+            new(options.Pages, options.Copies, options.TwoSided, options.Colour, options.ShortEdge);
     }
 
     /// <summary>The ID and name of an API token.</summary>

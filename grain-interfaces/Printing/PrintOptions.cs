@@ -9,12 +9,14 @@ namespace Actors.Printing;
 /// </param>
 /// <param name="Copies">The number of copies, at least 1.</param>
 /// <param name="Colour">True for colour and false for black and white. Absent if no choice was made.</param>
+/// <param name="ShortEdge">Whether a two-sided sheet flips on its short edge. Absent for the long edge.</param>
 [GenerateSerializer, Immutable, Alias("actors.printing.options")]
 public sealed record PrintOptions(
     string Pages,
     int Copies,
     bool TwoSided,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Colour = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Colour = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool ShortEdge = false
 )
 {
     /// <summary>Gets the default options: all pages, one copy, single-sided.</summary>
@@ -43,17 +45,24 @@ public sealed record PrintOptions(
     /// Returns a copy with the changed options. Options that are null in the change keep their values.
     /// </summary>
     public PrintOptions With(PrintOptionsChange change) =>
-        new(change.Pages ?? Pages, change.Copies ?? Copies, change.TwoSided ?? TwoSided, change.Colour ?? Colour);
+        new(
+            change.Pages ?? Pages,
+            change.Copies ?? Copies,
+            change.TwoSided ?? TwoSided,
+            change.Colour ?? Colour,
+            change.ShortEdge ?? ShortEdge
+        );
 
     /// <summary>Returns the options that a printer applies: those that it lacks are turned off.</summary>
     /// <param name="printer">
     /// Null if the terminal has not reported its abilities. It is then trusted to print two-sided, and gets no colour
-    /// option.
+    /// or edge option, because print-api's protocol has neither.
     /// </param>
     public PrintOptions LimitTo(PrinterAbilities? printer) =>
         this with
         {
             TwoSided = TwoSided && (printer?.TwoSided ?? true),
             Colour = printer?.Colour is { } hasColour ? hasColour && (Colour ?? true) : null,
+            ShortEdge = ShortEdge && TwoSided && printer is { TwoSided: true },
         };
 }

@@ -2,7 +2,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>
 /// A request body with print options, all optional: <c>{"options":{"pages":"","copies":1,"two_sided":false}}</c>.
-/// The options can also have <c>"colour":true</c> or <c>false</c>.
+/// The options can also have the booleans <c>colour</c> and <c>short_edge</c>.
 /// </summary>
 internal class PrintOptionsRequest : IValidatableObject
 {
@@ -13,7 +13,8 @@ internal class PrintOptionsRequest : IValidatableObject
             Options?.Pages is { } pages ? PageRanges.Parse(pages)!.Text : null,
             (int?)Options?.Copies,
             Options?.TwoSided is { } flag ? ParseBoolean(flag) : null,
-            Options?.Colour is { } colour ? ParseBoolean(colour) : null
+            Options?.Colour is { } colour ? ParseBoolean(colour) : null,
+            Options?.ShortEdge is { } edge ? ParseBoolean(edge) : null
         );
 
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
@@ -38,6 +39,11 @@ internal class PrintOptionsRequest : IValidatableObject
         {
             yield return new("Input should be a valid boolean", ["options", "colour"]);
         }
+
+        if (Options?.ShortEdge is { ValueKind: not JsonValueKind.Null } edge && ParseBoolean(edge) is null)
+        {
+            yield return new("Input should be a valid boolean", ["options", "short_edge"]);
+        }
     }
 
     private static bool? ParseBoolean(JsonElement value) =>
@@ -56,6 +62,7 @@ internal class PrintOptionsRequest : IValidatableObject
         string? Pages = null,
         decimal? Copies = null,
         JsonElement? TwoSided = null,
-        JsonElement? Colour = null
+        JsonElement? Colour = null,
+        JsonElement? ShortEdge = null
     );
 }

@@ -167,7 +167,7 @@ internal static class IppAttributeBuilder
             new(IppTag.Boolean, "color-supported", true),
             new(Integer, "pages-per-minute", 20),
             new(Integer, "pages-per-minute-color", 20),
-            .. DefaultAndSupported(Keyword, "sides", "one-sided", "two-sided-long-edge"),
+            .. DefaultAndSupported(Keyword, "sides", "one-sided", "two-sided-long-edge", "two-sided-short-edge"),
             .. DefaultAndSupported(
                 Keyword,
                 "print-color-mode",

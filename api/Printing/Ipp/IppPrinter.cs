@@ -54,7 +54,6 @@ internal sealed partial class IppPrinter(
     private enum Status : ushort
     {
         Ok = 0,
-        OkSubstituted = 0x001,
         BadRequest = 0x400,
         NotPossible = 0x404,
         NotFound = 0x406,
@@ -240,22 +239,21 @@ internal sealed partial class IppPrinter(
             return Status.ValuesNotSupported;
         }
 
-        if (sides is "two-sided-short-edge")
-        {
-            // Terminals can print two-sided only on the long edge. Tell the client that the long edge is used instead.
-            context.ResponseGroups.Add((IppTag.UnsupportedGroup, [new(IppTag.Keyword, "sides", sides)]));
-        }
-
-        var accepted = context.ResponseGroups.Count == 0 ? Status.Ok : Status.OkSubstituted;
         if (operation is Operation.ValidateJob)
         {
-            return accepted;
+            return Status.Ok;
         }
 
         // Converting to grayscale is not enough: Ghostscript may be missing, and a printer mixes gray from colours.
         var isMonochrome = request.GetText("print-color-mode") is "monochrome" or "process-monochrome" or "bi-level";
         var ticket = new DocumentSettings(
-            new PrintOptions(pages.Text, copies, sides is not (null or "one-sided"), isMonochrome ? false : null),
+            new PrintOptions(
+                pages.Text,
+                copies,
+                sides is not (null or "one-sided"),
+                isMonochrome ? false : null,
+                ShortEdge: sides is "two-sided-short-edge"
+            ),
             isMonochrome,
             request.GetText("print-scaling") is "fill"
         );
@@ -276,7 +274,7 @@ internal sealed partial class IppPrinter(
         }
 
         AddJobAttributes(context, job, s_jobStatusAttributes);
-        return accepted;
+        return Status.Ok;
     }
 
     private async Task<Status> HandleJobAsync(IppContext context, Operation operation, PrinterJob job)

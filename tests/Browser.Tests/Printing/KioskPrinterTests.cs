@@ -51,6 +51,15 @@ public sealed class KioskPrinterTests
         Assert.Contains("IPP_SIDES=one-sided", resumed.Attributes, StringComparer.Ordinal);
         await WaitForProblemAsync(staff, kiosk, problem: null);
 
+        await ChooseFileAsync(page, "calendar.pdf", pages: 4);
+        await page.OpenOptionsAsync();
+        await phone.Page.Locator(".file:first-child [name=two-sided]").CheckAsync();
+        await phone.Page.Locator(".file:first-child [name=short-edge]").CheckAsync();
+        await PrintAsync(page, screen);
+        await page.ExpectTextInNewestFileAsync(".job", "Hall · Your printout is ready");
+        var calendar = await printer.WaitForOutputAsync(3, Cancellation);
+        Assert.Contains("IPP_SIDES=two-sided-short-edge", calendar.Attributes, StringComparer.Ordinal);
+
         // Only the sheets that came out of an aborted job are charged.
         printer.AbortNextJob(sides: 2);
         await ChooseFileAsync(page, "abort.pdf", pages: 6);
@@ -78,6 +87,7 @@ public sealed class KioskPrinterTests
     [InlineData("pages=[]", "refused")]
     [InlineData("pageSize=[90, '54mm raw']", "refused")]
     [InlineData("twoSided='yes'", "refused")]
+    [InlineData("shortEdge='yes'", "refused")]
     [InlineData("pdf='JSFQUw=='", "refused")]
     [InlineData("pdf='/etc/passwd'", "refused")]
     public async Task Launcher_RequestFromThePage_IsValidated(string change, string expected)

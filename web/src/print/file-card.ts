@@ -31,6 +31,7 @@ export class FileCard {
   private readonly pagesField: HTMLInputElement;
   private readonly copiesField: HTMLInputElement;
   private readonly twoSidedCheckbox: HTMLInputElement;
+  private readonly shortEdgeCheckbox: HTMLInputElement;
   private readonly colourCheckbox: HTMLInputElement;
   private readonly preview: Preview;
   private isCopied = false;
@@ -48,6 +49,7 @@ export class FileCard {
     this.pagesField = this.findElement('[name=pages]');
     this.copiesField = this.findElement('[name=copies]');
     this.twoSidedCheckbox = this.findElement('[name=two-sided]');
+    this.shortEdgeCheckbox = this.findElement('[name=short-edge]');
     this.colourCheckbox = this.findElement('[name=colour]');
     this.preview = new Preview(this.element, file);
     const actions = {
@@ -78,6 +80,7 @@ export class FileCard {
         pages: canonicalisePageRanges(this.pagesField.value),
         copies: this.copiesField.valueAsNumber,
         twoSided: this.twoSidedCheckbox.checked,
+        shortEdge: this.shortEdgeCheckbox.checked,
         colour: this.readColour(),
       }),
     );
@@ -184,6 +187,8 @@ export class FileCard {
     const { options, offeredOptions } = this.file;
     this.twoSidedCheckbox.checked = options.twoSided;
     this.twoSidedCheckbox.closest('label')!.hidden = offeredOptions.twoSided === 'none';
+    this.shortEdgeCheckbox.checked = options.shortEdge ?? false;
+    this.shortEdgeCheckbox.closest('label')!.hidden = !this.file.effectiveOptions.twoSided;
     this.colourCheckbox.checked = options.colour ?? true;
     this.colourCheckbox.closest('label')!.hidden = offeredOptions.colour === 'none';
     const limits = describeOptionLimits(options, offeredOptions);

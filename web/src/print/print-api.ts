@@ -133,10 +133,11 @@ export class PrintApi {
 const send = <T>(url: string, options: RequestOptions<T> = {}): Promise<ApiResult<T>> =>
   request(url, { ...options, headers: getGuestHeaders() });
 
-const toApiOptions = ({ pages, copies, twoSided, colour }: PrintOptions): object => ({
+const toApiOptions = ({ pages, copies, twoSided, shortEdge, colour }: PrintOptions): object => ({
   pages,
   copies,
   two_sided: twoSided,
+  short_edge: shortEdge,
   colour,
 });
 

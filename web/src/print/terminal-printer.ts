@@ -42,6 +42,8 @@ export function listPrinterWarnings(
   const { twoSided = true, colour = null } = printer.abilities ?? {};
   if (!twoSided && chosen.some((options) => options.twoSided))
     warnings.push(L('This terminal prints single-sided only, which uses more sheets.'));
+  if (!printer.abilities && chosen.some((options) => options.twoSided && options.shortEdge))
+    warnings.push(L('This terminal flips on the long edge only.'));
   // Colour is ticked by default wherever it is offered.
   if (colour === false && chosen.some((options) => options.colour ?? offered.colour !== 'none'))
     warnings.push(L('This terminal prints in black and white only.'));

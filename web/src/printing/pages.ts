@@ -8,6 +8,8 @@ export interface PrintOptions {
   readonly pages: string;
   readonly copies: number;
   readonly twoSided: boolean;
+  /** Whether a two-sided sheet flips on its short edge. If it is absent, the long edge applies. */
+  readonly shortEdge?: boolean;
   /** True for colour, false for black and white. If it is null or absent, the printer's default applies. */
   readonly colour?: boolean | null;
 }

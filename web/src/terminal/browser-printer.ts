@@ -25,6 +25,7 @@ export class BrowserPrinter implements PrintTarget {
       const papers = sides.map((side) => {
         const paper = create('div', 'paper');
         paper.classList.toggle('paper-turned', isLandscape(side) !== isPaperLandscape);
+        paper.classList.toggle('paper-upside-down', side.isUpsideDown === true);
         paper.style.setProperty('--width', `${side.width}pt`);
         paper.style.setProperty('--height', `${side.height}pt`);
         if (side.picture) {

@@ -61,6 +61,7 @@ async function createRequest(
       pages: isWholeFile ? null : pages,
       copies: options.copies,
       twoSided: options.twoSided,
+      shortEdge: options.shortEdge ?? false,
       colour: options.colour ?? null,
       pageSize: isBadge ? [width, height].map((points) => Math.round(points * millimetresPerPoint)) : null,
     };

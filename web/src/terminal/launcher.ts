@@ -26,6 +26,7 @@ export interface LauncherRequest {
   readonly pages: readonly number[] | null;
   readonly copies: number;
   readonly twoSided: boolean;
+  readonly shortEdge?: boolean;
   readonly colour: boolean | null;
   /** The width and height of a badge in whole millimetres. Null fits the pages to the loaded paper. */
   readonly pageSize: readonly number[] | null;

@@ -58,7 +58,12 @@ export interface SheetSide {
   /** The paper size, in points (1/72 inch). */
   readonly width: number;
   readonly height: number;
+  readonly isUpsideDown?: boolean;
 }
+
+/** Turns every back upside down, so that the sheets of a long-edge printer flip on their short edge. */
+export const turnBacks = (sides: readonly SheetSide[]): SheetSide[] =>
+  sides.map((side, index) => ({ ...side, isUpsideDown: index % 2 === 1 }));
 
 /** A real or simulated printer. */
 export interface PrintTarget {
@@ -94,7 +99,7 @@ export async function printJob(
               : await renderSide(pdf, number, target.dotsPerInch),
           );
         }
-        await target.print(sides);
+        await target.print(target.isDuplex && file.options.shortEdge ? turnBacks(sides) : sides);
         sheet += batch.length;
         onSheet(sheet);
       }

@@ -8,6 +8,7 @@ import {
 } from '../../src/print/terminal-printer';
 import type { OfferedOptions, PrintJob } from '../../src/printing/jobs';
 import type { PrintOptions } from '../../src/printing/pages';
+import { turnBacks } from '../../src/terminal/print-job';
 
 const mixed: OfferedOptions = { twoSided: 'some', colour: 'some' };
 const plain: PrintOptions = { pages: '', copies: 1, twoSided: false };
@@ -26,10 +27,18 @@ describe('the options of a claimed terminal', () => {
   ])('%j', (claimed, offered) => expect(getPrinterOptions(claimed)).toEqual(offered));
 });
 
+describe('a short-edge job in the browser', () => {
+  it('has only its backs upside down', () => {
+    const side = { picture: null, width: 595, height: 842 };
+    expect(turnBacks([side, side, side]).map((turned) => turned.isUpsideDown)).toEqual([false, true, false]);
+  });
+});
+
 describe('warnings before printing', () => {
   it.each<[TerminalPrinter, Partial<PrintOptions>, string]>([
     [printer(false, true), { twoSided: true }, 'single-sided only'],
     [printer(true, false), {}, 'black and white only'],
+    [silent, { twoSided: true, shortEdge: true }, 'long edge only'],
     [silent, { colour: false }, 'may print in colour'],
     [{ ...silent, problem: 'paper-jam' }, {}, 'paper jam'],
   ])('%j with %j', (claimed, options, words) => {
