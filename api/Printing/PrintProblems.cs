@@ -73,6 +73,27 @@ internal static class PrintProblems
         415,
         Translatable("The file is password-protected. Save a copy without a password and try again.")
     );
+    public static readonly Problem DynamicForm = Create(
+        "file_dynamic_form",
+        415,
+        Translatable(
+            "This XFA form opens only in Adobe Acrobat Reader. Open it there, print it to a new PDF and "
+                + "send that file."
+        )
+    );
+    public static readonly Problem Portfolio = Create(
+        "file_portfolio",
+        415,
+        Translatable(
+            "This PDF is a portfolio of other files. Open it in Adobe Acrobat Reader, save those files and "
+                + "send them."
+        )
+    );
+    public static readonly Problem RightsManaged = Create(
+        "file_rights_managed",
+        415,
+        Translatable("This PDF is locked by rights management. Ask its author for an unprotected copy.")
+    );
     public static readonly Problem UnknownPrinter = Create(
         "printer_unknown",
         404,

@@ -1,17 +1,21 @@
 namespace Actors.Api.Printing;
 
-/// <summary>The result of checking an uploaded PDF.</summary>
-/// <param name="Pages">The page count, or null if the file is not a printable PDF.</param>
-/// <param name="IsTruncated">Whether the file was rejected because its end is missing.</param>
-/// <param name="NeedsPassword">Whether the file was rejected because it does not open without a password.</param>
-internal readonly record struct PdfCheckResult(int? Pages, bool IsTruncated = false, bool NeedsPassword = false)
+/// <summary>The response of <see cref="PdfWorker"/> for one file.</summary>
+/// <param name="Pages">The page count, or null if the file cannot be printed.</param>
+/// <param name="Refusal">Why the file cannot be printed, or null if it is merely unreadable.</param>
+internal readonly record struct PdfCheckResult(int? Pages, Problem? Refusal = null)
 {
-    /// <summary>Returns the error to report for a file that was rejected.</summary>
-    public Problem ToProblem() =>
-        this switch
-        {
-            { NeedsPassword: true } => PrintProblems.PasswordProtected,
-            { IsTruncated: true } => PrintProblems.FileTruncated,
-            _ => PrintProblems.FileCorrupted,
-        };
+    public static PdfCheckResult Unreadable => default;
+
+    public static PdfCheckResult Refused(Problem problem) => new(Pages: null, problem);
+
+    public static PdfCheckResult FromLine(string line) =>
+        int.TryParse(line, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
+            ? new(pages)
+            : new(Pages: null, PrintProblems.Find(line));
+
+    public string ToLine() => Pages?.ToString(CultureInfo.InvariantCulture) ?? Refusal?.Code ?? "refused";
+
+    /// <summary>Returns the error to report for a PDF that was rejected.</summary>
+    public Problem ToProblem() => Refusal ?? PrintProblems.FileCorrupted;
 }

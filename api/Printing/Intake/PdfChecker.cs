@@ -121,13 +121,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
 
         var response = await responseTask
             ?? throw new EndOfStreamException($"The PDF worker process exited. Standard error: {await _errorOutput}");
-        return int.TryParse(response, NumberStyles.None, CultureInfo.InvariantCulture, out var pages)
-            ? new PdfCheckResult(pages)
-            : new PdfCheckResult(
-                Pages: null,
-                IsTruncated: response == PdfWorker.TruncatedResponse,
-                NeedsPassword: response == PdfWorker.PasswordResponse
-            );
+        return PdfCheckResult.FromLine(response);
     }
 
     public void Dispose()

@@ -60,7 +60,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
         catch (IOException exception)
         {
             LogCheckFailed(exception.Message);
-            return new PdfCheckResult(Pages: null);
+            return PdfCheckResult.Unreadable;
         }
         finally
         {

@@ -223,18 +223,5 @@ internal sealed class PdfContentInspector(Structure document)
     private IToken? GetEntry(IToken? dictionary, string key) =>
         Resolve(dictionary) is DictionaryToken entries ? entries.Data.GetValueOrDefault(key) : null;
 
-    /// <summary>Returns the object that a token refers to, or null if it is missing or cannot be parsed.</summary>
-    private IToken? Resolve(IToken? token)
-    {
-        try
-        {
-            return token is IndirectReferenceToken { Data: var reference }
-                ? document.TokenScanner.Get(reference)?.Data
-                : token;
-        }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
-        {
-            return null;
-        }
-    }
+    private IToken? Resolve(IToken? token) => document.TryResolve(token);
 }

@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 
 /// <summary>
 /// The child process that parses PDFs for <see cref="PdfChecker"/>, so that a malicious PDF cannot harm the API
-/// process. It reads one file path per line, and responds with one line: the page count, "truncated", "password" or
+/// process. It reads one file path per line, and responds with one line: the page count, an error code or
 /// "refused".
 /// </summary>
 public static partial class PdfWorker
@@ -14,47 +14,46 @@ public static partial class PdfWorker
     /// <summary>The command-line argument that runs the program as a PDF worker.</summary>
     public const string CommandName = "check-pdf";
 
-    public const string TruncatedResponse = "truncated";
-    public const string PasswordResponse = "password";
-    private const string RefusedResponse = "refused";
-
     public static int Run()
     {
         while (Console.In.ReadLine() is { } path)
         {
-            Console.Out.WriteLine(Check(path));
+            Console.Out.WriteLine(Check(path).ToLine());
             Console.Out.Flush();
         }
 
         return 0;
     }
 
-    private static string Check(string path)
+    private static PdfCheckResult Check(string path)
     {
         try
         {
             using var file = File.OpenRead(path);
             if (IsTruncated(file))
             {
-                return TruncatedResponse;
+                return PdfCheckResult.Refused(PrintProblems.FileTruncated);
             }
 
             using var document = Open(file);
             var pages = new PdfPageTree(document.Structure);
             var count = pages.Count();
-            return count > 0 && pages.HasReadableContent()
-                ? count.ToString(CultureInfo.InvariantCulture)
-                : RefusedResponse;
+            if (new PdfPlaceholderDetector(document).Find(count) is { } placeholder)
+            {
+                return PdfCheckResult.Refused(placeholder);
+            }
+
+            return count > 0 && pages.HasReadableContent() ? new PdfCheckResult(count) : PdfCheckResult.Unreadable;
         }
         catch (PdfDocumentEncryptedException)
         {
-            return PasswordResponse;
+            return PdfCheckResult.Refused(PrintProblems.PasswordProtected);
         }
 #pragma warning disable CA1031 // Any exception from the PDF parser means that the file is unreadable.
         catch (Exception)
 #pragma warning restore CA1031
         {
-            return RefusedResponse;
+            return PdfCheckResult.Unreadable;
         }
     }
 

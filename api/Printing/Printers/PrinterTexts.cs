@@ -50,6 +50,9 @@ internal static class PrinterTexts
             _ when problem == PrintProblems.TooManyFilesInJob.Code => language.L(
                 "This print job has too many files. Send this file and the following ones again."
             ),
+            _ when problem == PrintProblems.DynamicForm.Code => language.Translate(PrintProblems.DynamicForm.Title),
+            _ when problem == PrintProblems.Portfolio.Code => language.Translate(PrintProblems.Portfolio.Title),
+            _ when problem == PrintProblems.RightsManaged.Code => language.Translate(PrintProblems.RightsManaged.Title),
             null => language.L("The file was not received. Send it again."),
             _ => language.L("The file cannot be opened. It is damaged or too complex."),
         };

@@ -145,6 +145,17 @@ public sealed class PdfBuilder
         return pdf.ToBytes();
     }
 
+    /// <summary>Creates a one-page file with extra catalog entries. Object 6 is an XFA stream.</summary>
+    public static byte[] WithCatalog(string entries, string text)
+    {
+        var pdf = new PdfBuilder();
+        pdf.AddPages(1);
+        pdf._objects[0] = ToLatin1Bytes($"<< /Type /Catalog /Pages 2 0 R {entries} >>");
+        pdf._objects[^1] = CreateStreamObject("", ToLatin1Bytes($"BT /F1 12 Tf 72 720 Td ({text}) Tj ET"));
+        pdf.AddObject(CreateStreamObject("", ToLatin1Bytes("<xdp:xdp xmlns:xdp='http://ns.adobe.com/xdp/'/>")));
+        return pdf.ToBytes();
+    }
+
     /// <summary>Creates one page whose compressed content has an incorrect checksum.</summary>
     public static byte[] WithWrongChecksum() =>
         WithFirstContent(1, [.. Deflate(ToLatin1Bytes(DrawSquareOperators))[..^4], 0, 0, 0, 0]);

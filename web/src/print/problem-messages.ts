@@ -60,6 +60,16 @@ const messages = {
     L('This file could not be opened. It may be damaged or too complex. Save it as a PDF and try again.'),
   'password-protected': () =>
     L('The file is password-protected. Save a copy without a password and try again.'),
+  'dynamic-form': () =>
+    L(
+      'This XFA form opens only in Adobe Acrobat Reader. Open it there, print it to a new PDF and send that file.',
+    ),
+  portfolio: () =>
+    L(
+      'This PDF is a portfolio of other files. Open it in Adobe Acrobat Reader, save those files and send them.',
+    ),
+  'rights-managed': () =>
+    L('This PDF is locked by rights management. Ask its author for an unprotected copy.'),
   truncated: () =>
     L(
       'This PDF is incomplete, probably because its download was interrupted. Download it again, then upload the new copy.',

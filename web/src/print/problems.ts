@@ -60,6 +60,9 @@ const problemKeys: Readonly<Record<string, ProblemKey>> = {
   file_format: 'wrong-format',
   file_not_converted: 'not-converted',
   file_password_protected: 'password-protected',
+  file_dynamic_form: 'dynamic-form',
+  file_portfolio: 'portfolio',
+  file_rights_managed: 'rights-managed',
   file_too_large: 'too-large',
   file_too_long: 'too-many-sheets',
   files_too_many: 'too-much-kept',
@@ -102,6 +105,9 @@ function getProblemKey(operation: PrintOperation, { status, code, message }: Err
   if (message.includes('limit for guests')) return 'guest-quota';
   if (operation === 'upload' && message.includes('count of page')) return 'too-many-sheets';
   if (operation === 'upload' && message.includes('password-protected')) return 'password-protected';
+  if (operation === 'upload' && message.includes('XFA form')) return 'dynamic-form';
+  if (operation === 'upload' && message.includes('portfolio')) return 'portfolio';
+  if (operation === 'upload' && message.includes('rights management')) return 'rights-managed';
   if (operation === 'upload' && message.includes('end is missing')) return 'truncated';
   if (operation === 'upload' && message.includes('orrupted')) return 'corrupted';
   return problemKeys[code] ?? problemKeys[`${operation} ${status}`] ?? problemKeys[status] ?? 'failed';
