@@ -94,6 +94,16 @@ internal static class PrintProblems
         415,
         Translatable("This PDF is locked by rights management. Ask its author for an unprotected copy.")
     );
+    public static readonly Problem PhotoTooLarge = Create(
+        "photo_too_large",
+        415,
+        Translatable("This picture has too many pixels. Send a smaller copy or a screenshot.")
+    );
+    public static readonly Problem PhotoFormat = Create(
+        "photo_format",
+        415,
+        Translatable("This kind of picture cannot be printed here. Export it as a JPEG, or send a screenshot.")
+    );
     public static readonly Problem UnknownPrinter = Create(
         "printer_unknown",
         404,

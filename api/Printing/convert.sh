@@ -31,7 +31,7 @@ elif not heif.heif_have_decoder_for_format(HEVC):
 
 list() {
     if has vips && has img2pdf; then
-        echo jpeg png webp heic tiff gif
+        echo webp heic tiff gif
         python3 -I -c "$check_libheif" 2>/dev/null && has heif-convert || echo lacks:hdr
     fi
     if has_office sw; then echo docx doc odt rtf txt; fi
@@ -234,7 +234,7 @@ END
 convert() {
     case $1 in
         pdf) mv in out.pdf ;;
-        jpeg | png | webp | gif) photo "$2" ;;
+        webp | gif) photo "$2" ;;
         heic) heic "$2" ;;
         tiff) tiff "$2" ;;
         docx) office 'MS Word 2007 XML' ;;

@@ -117,6 +117,12 @@ for file in "$here"/{photo,letter,table,slides,notes}.* "$here/photo.jpg:fill"; 
     name=$(basename "$file")
     if [ "$layout" = fill ]; then name+=.fill; else layout=fit; fi
     format=${file##*.}
-    { echo "${format/jpg/jpeg} $(stat -c %s "$file") $layout color"; cat "$file"; } | bash "$here/../../api/Printing/convert.sh" --box | tail -n +2 |
+    if [[ $format == @(jpg|png) ]]; then # Actors converts these itself, so img2pdf is an independent reference.
+        [ "$layout" = fill ] && fit=(--fit fill) || fit=(--fit into --border 5mm)
+        vips autorot "$file" upright.png[strip]
+        img2pdf --pagesize A4 "${fit[@]}" upright.png
+    else
+        { echo "$format $(stat -c %s "$file") $layout color"; cat "$file"; } | bash "$here/../../api/Printing/convert.sh" --box | tail -n +2
+    fi |
         pdftoppm -r 16 -singlefile -png - "$here/expected/$name"
 done

@@ -8,7 +8,7 @@ internal static class ConverterGaps
     public static ConverterGap NoSandbox { get; } =
         new(
             "bubblewrap, or permission to run it",
-            Translatable("Only PDF files can be printed."),
+            Translatable("Only PDF, JPEG and PNG files can be printed."),
             Translatable("Set up the converter as the installation guide describes, or install bubblewrap."),
             IsFault: false
         );
@@ -32,7 +32,7 @@ internal static class ConverterGaps
     {
         (string Word, string Name, string Packages, LocalizableText Effect)[] programs =
         [
-            ("jpeg", "libvips or img2pdf", "libvips-tools img2pdf", CannotPrint("JPEG, PNG, HEIC, WebP, TIFF, GIF")),
+            ("tiff", "libvips or img2pdf", "libvips-tools img2pdf", CannotPrint("HEIC, WebP, TIFF, GIF")),
             ("docx", "LibreOffice Writer", Office("writer"), CannotPrint("DOCX, DOC, ODT, RTF, TXT, CSV")),
             ("xlsx", "LibreOffice Calc", Office("calc"), CannotPrint("XLSX, XLS, ODS")),
             ("pptx", "LibreOffice Impress", Office("impress"), CannotPrint("PPTX, PPT, ODP")),

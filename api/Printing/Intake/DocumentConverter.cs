@@ -5,7 +5,7 @@ using System.Net.Sockets;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Converts photos and office documents to PDF with convert.sh.</summary>
+/// <summary>Converts office documents, and pictures other than JPEG and PNG, to PDF with convert.sh.</summary>
 /// <remarks>
 /// The script runs in a new bubblewrap sandbox for each file, or in the service at <c>Print:Converter</c> if that is
 /// set. Each sender's files are converted one at a time. The resulting PDF is untrusted and must be validated like an
@@ -48,7 +48,7 @@ internal sealed partial class DocumentConverter(
             .PhotoFormats.Concat(DocumentFormats.OfficeFormats)
             .Intersect(formats, StringComparer.Ordinal);
         return new(
-            [DocumentFormats.Pdf, .. convertible],
+            [DocumentFormats.Pdf, .. DocumentFormats.BuiltInPhotoFormats, .. convertible],
             formats.Contains("pwg"),
             formats.Contains(DocumentFormats.GrayscaleCapability),
             [.. gaps.Select(gap => gap.Name)]

@@ -19,7 +19,11 @@ internal static class DocumentFormats
     private const int MaxManifestBytes = 256 << 10;
     private const string OpenDocumentMediaTypePrefix = "application/vnd.oasis.opendocument.";
 
-    public static ImmutableArray<string> PhotoFormats { get; } = ["jpeg", "png", "heic", "webp", "tiff", "gif"];
+    /// <summary>The pictures that <see cref="PhotoConverter"/> converts on every installation.</summary>
+    public static ImmutableArray<string> BuiltInPhotoFormats { get; } = ["jpeg", "png"];
+
+    /// <summary>The pictures that need convert.sh.</summary>
+    public static ImmutableArray<string> PhotoFormats { get; } = ["heic", "webp", "tiff", "gif"];
 
     public static ImmutableArray<string> OfficeFormats { get; } =
     ["docx", "doc", "odt", "xlsx", "xls", "ods", "pptx", "ppt", "odp", "rtf", Text, Csv];

@@ -186,6 +186,41 @@ internal sealed class FileIntake(
         }
 
         var detected = DocumentFormats.Detect(spool.Path, name);
+        return detected.Name is { } format && DocumentFormats.BuiltInPhotoFormats.Contains(format)
+            ? await ConvertPhotoAsync(spool, new(settings.Fill, settings.Gray), sender, cancellationToken)
+            : await ConvertDocumentAsync(spool, detected, settings, sender, cancellationToken);
+    }
+
+    private async Task<PrintResult?> ConvertPhotoAsync(
+        SpoolFile spool,
+        PhotoLayout layout,
+        QueueCaller sender,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await checkers.ConvertPhotoAsync(spool.Path, layout, sender, cancellationToken);
+        if (result.Pages is null)
+        {
+            return new(result.Refusal ?? PrintProblems.ConversionFailed);
+        }
+
+        if (new FileInfo(spool.Path).Length > options.Value.MaxSize)
+        {
+            return PrintProblems.CreateFileTooLargeResult(options.Value);
+        }
+
+        await spool.ReserveCurrentSizeAsync(cancellationToken);
+        return null;
+    }
+
+    private async Task<PrintResult?> ConvertDocumentAsync(
+        SpoolFile spool,
+        DetectedFormat detected,
+        DocumentSettings settings,
+        QueueCaller sender,
+        CancellationToken cancellationToken
+    )
+    {
         var format = detected.Name;
         if (
             detected.NeedsPassword
@@ -214,6 +249,11 @@ internal sealed class FileIntake(
             )
         )
         {
+            if (format is not null && DocumentFormats.PhotoFormats.Contains(format))
+            {
+                return new(PrintProblems.PhotoFormat);
+            }
+
             var printable = await converter.GetPrintableFormatsAsync();
             var supported = string.Join(", ", printable.Formats);
             return new(

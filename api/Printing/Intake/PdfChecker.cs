@@ -85,14 +85,14 @@ internal sealed class PdfChecker(Process process) : IDisposable
         );
     }
 
-    /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
+    /// <summary>Has the worker check or convert a file.</summary>
     /// <remarks>After any exception, the worker cannot be reused and must be disposed.</remarks>
     /// <param name="cpuTimeLimit">The maximum CPU time for the check.</param>
     /// <exception cref="IOException">The check exceeded the CPU time limit, or the process exited.</exception>
     /// <exception cref="TimeoutException">The process did not respond within the wall-clock limit.</exception>
     /// <exception cref="OperationCanceledException">The caller cancelled while the process was busy.</exception>
-    public async Task<PdfCheckResult> CountPagesAsync(
-        string path,
+    public async Task<PdfCheckResult> RunAsync(
+        PdfWorkerRequest request,
         TimeSpan cpuTimeLimit,
         TimeProvider time,
         CancellationToken cancellationToken
@@ -100,7 +100,7 @@ internal sealed class PdfChecker(Process process) : IDisposable
     {
         var initialCpuTime = CpuTime;
         var started = time.GetTimestamp();
-        var responseTask = SendRequestAsync(path);
+        var responseTask = SendRequestAsync(request.ToLine());
         while (
             await Task.WhenAny(responseTask, Task.Delay(s_pollInterval, time, CancellationToken.None)) != responseTask
         )
@@ -138,9 +138,9 @@ internal sealed class PdfChecker(Process process) : IDisposable
         process.Dispose();
     }
 
-    private async Task<string?> SendRequestAsync(string path)
+    private async Task<string?> SendRequestAsync(string line)
     {
-        await process.StandardInput.WriteLineAsync(path);
+        await process.StandardInput.WriteLineAsync(line);
         await process.StandardInput.FlushAsync();
         return await process.StandardOutput.ReadLineAsync();
     }

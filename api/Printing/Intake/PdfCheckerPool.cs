@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A pool of worker processes that open uploaded PDFs. If a file crashes or hangs a worker, the file is rejected and
+/// A pool of worker processes that open uploaded files. If a file crashes or hangs a worker, the file is rejected and
 /// the worker is replaced. Each sender's files are checked one at a time, so one sender cannot occupy the whole pool.
 /// </summary>
 internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheckerPool> logger) : IDisposable
@@ -17,6 +17,7 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
     /// reject valid files.
     /// </summary>
     private static readonly TimeSpan s_cpuTimePerFile = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_cpuTimePerPhoto = TimeSpan.FromSeconds(15);
 
     private readonly FairQueue _queue = new(MaxWorkers, MaxQueued, sender =>
         sender == TrustedClients ? MaxWorkers - 1 : 1
@@ -32,8 +33,21 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
 
     /// <summary>Checks that a file is a printable PDF, and counts its pages.</summary>
     /// <exception cref="TimeoutException">The machine is overloaded, or the queue is full.</exception>
-    public async Task<PdfCheckResult> CountPagesAsync(
+    public Task<PdfCheckResult> CountPagesAsync(string path, QueueCaller sender, CancellationToken cancellationToken) =>
+        RunAsync(new(path), s_cpuTimePerFile, sender, cancellationToken);
+
+    /// <summary>Overwrites a JPEG or PNG with a one-page PDF.</summary>
+    /// <exception cref="TimeoutException">The machine is overloaded, or the queue is full.</exception>
+    public Task<PdfCheckResult> ConvertPhotoAsync(
         string path,
+        PhotoLayout layout,
+        QueueCaller sender,
+        CancellationToken cancellationToken
+    ) => RunAsync(new(path, layout), s_cpuTimePerPhoto, sender, cancellationToken);
+
+    private async Task<PdfCheckResult> RunAsync(
+        PdfWorkerRequest request,
+        TimeSpan cpuTime,
         QueueCaller sender,
         CancellationToken cancellationToken
     )
@@ -47,9 +61,9 @@ internal sealed partial class PdfCheckerPool(TimeProvider time, ILogger<PdfCheck
             checker ??= PdfChecker.Start();
             _allCheckers[checker] = true;
             // A new process needs extra CPU time to start up.
-            var pages = await checker.CountPagesAsync(
-                path,
-                isNew ? 2 * s_cpuTimePerFile : s_cpuTimePerFile,
+            var pages = await checker.RunAsync(
+                request,
+                isNew ? cpuTime + s_cpuTimePerFile : cpuTime,
                 time,
                 cancellationToken
             );

@@ -5,9 +5,9 @@ using UglyToad.PdfPig.Exceptions;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// The child process that parses PDFs for <see cref="PdfChecker"/>, so that a malicious PDF cannot harm the API
-/// process. It reads one file path per line, and responds with one line: the page count, an error code or
-/// "refused".
+/// The child process that parses PDFs and converts photos for <see cref="PdfChecker"/>, so that a malicious file cannot
+/// harm the API process. It reads one <see cref="PdfWorkerRequest"/> per line, and responds with one line: the page
+/// count, an error code or "refused".
 /// </summary>
 public static partial class PdfWorker
 {
@@ -16,10 +16,17 @@ public static partial class PdfWorker
 
     public static int Run()
     {
-        while (Console.In.ReadLine() is { } path)
+        while (Console.In.ReadLine() is { } line)
         {
-            Console.Out.WriteLine(Check(path).ToLine());
+            var (path, photo) = PdfWorkerRequest.FromLine(line);
+            var result = photo is null ? Check(path) : PhotoConverter.Convert(path, photo);
+            Console.Out.WriteLine(result.ToLine());
             Console.Out.Flush();
+            if (photo is not null)
+            {
+                // Return the pixels' memory, which an idle worker would keep.
+                GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            }
         }
 
         return 0;

@@ -41,6 +41,11 @@ internal sealed class SpoolFile(
     /// <remarks>Writes throw <see cref="ProblemException"/> when a quota is exceeded.</remarks>
     public Stream Open() => new QuotaEnforcingStream(this);
 
+    /// <summary>Reserves space for what a worker process has written to the file.</summary>
+    /// <exception cref="ProblemException">A quota is exceeded.</exception>
+    public Task ReserveCurrentSizeAsync(CancellationToken cancellationToken) =>
+        ReserveSpaceAsync(new FileInfo(path).Length, cancellationToken);
+
     /// <summary>Counts the file's final size against the storage quotas until <paramref name="expiry"/>.</summary>
     public async Task RecordFinalSizeAsync(DateTimeOffset expiry)
     {

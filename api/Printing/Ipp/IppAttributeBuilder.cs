@@ -71,7 +71,8 @@ internal static class IppAttributeBuilder
         [
             "application/octet-stream",
             "application/pdf",
-            .. printable.Formats.Contains("jpeg") ? ["image/jpeg", "image/png"] : Array.Empty<string>(),
+            "image/jpeg",
+            "image/png",
             .. printable.Formats.Select(DocumentMediaTypes.Find).OfType<string>(),
             .. printable.Raster ? ["image/pwg-raster", "image/urf"] : Array.Empty<string>(),
         ];

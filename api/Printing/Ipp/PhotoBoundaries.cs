@@ -41,6 +41,12 @@ internal static class PhotoBoundaries
         return StartsPhoto(window, end) ? end : SkipUnknownTrailer(window, end);
     }
 
+    /// <summary>Returns whether a file that starts with a JPEG or PNG also contains its end.</summary>
+    public static bool IsComplete(FileWindow window) =>
+        window.Has(0, PngSignature)
+            ? window.Has(SkipPng(window, 0) - 8, "IEND"u8)
+            : window.Has(ReadJpeg(window, 0).End - 2, [0xFF, EndOfImage]);
+
     private static long SkipPng(FileWindow window, long start)
     {
         // A chunk consists of its length, type, data and checksum.

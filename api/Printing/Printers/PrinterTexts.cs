@@ -53,6 +53,8 @@ internal static class PrinterTexts
             _ when problem == PrintProblems.DynamicForm.Code => language.Translate(PrintProblems.DynamicForm.Title),
             _ when problem == PrintProblems.Portfolio.Code => language.Translate(PrintProblems.Portfolio.Title),
             _ when problem == PrintProblems.RightsManaged.Code => language.Translate(PrintProblems.RightsManaged.Title),
+            _ when problem == PrintProblems.PhotoTooLarge.Code => language.Translate(PrintProblems.PhotoTooLarge.Title),
+            _ when problem == PrintProblems.PhotoFormat.Code => language.Translate(PrintProblems.PhotoFormat.Title),
             null => language.L("The file was not received. Send it again."),
             _ => language.L("The file cannot be opened. It is damaged or too complex."),
         };

@@ -123,7 +123,7 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         private readonly string _caCertificatePath = Path.GetTempFileName();
 
         /// <summary>Without it, the status would name the fonts and libraries that this machine lacks.</summary>
-        private readonly ManualConverter _converter = new("jpeg docx xlsx pptx pwg gray");
+        private readonly ManualConverter _converter = new("tiff docx xlsx pptx pwg gray");
 
         internal ApiServer Api { get; private set; } = null!;
 

@@ -8,7 +8,7 @@ namespace Actors.Printing.Tests.Api;
 /// <summary>Tests that the status names what a converter behind a socket lacks.</summary>
 public sealed class ConverterStatusTests
 {
-    private const string AllPrograms = "jpeg docx xlsx pptx pwg gray";
+    private const string AllPrograms = "tiff docx xlsx pptx pwg gray";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -21,7 +21,7 @@ public sealed class ConverterStatusTests
         var address = converter.CommandLineArgument.Split('=')[1];
         await using var server = new ApiFactory { Settings = { ["Print:Converter"] = address } };
         using var client = server.CreateClientWithToken();
-        await server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("jpeg", Cancellation);
+        await server.Services.GetRequiredService<DocumentConverter>().SupportsAsync("tiff", Cancellation);
 
         var status = await client.GetStringAsync("/api/status", Cancellation);
 
@@ -63,7 +63,7 @@ public sealed class ConverterStatusTests
     [Fact]
     public void Find_ConverterForPhotosOnly_HasGapsButNoFault()
     {
-        var gaps = ConverterGaps.Find(["jpeg"]);
+        var gaps = ConverterGaps.Find(["tiff"]);
 
         Assert.NotEmpty(gaps);
         Assert.DoesNotContain(gaps, gap => gap.IsFault);

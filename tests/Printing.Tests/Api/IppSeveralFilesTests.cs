@@ -105,7 +105,7 @@ public sealed class IppSeveralFilesTests(PrintApi api)
         var created = await ipp.SendAsync(printer, IppPrinter.Operation.CreateJob, []);
         var job = new IppAttributeValues(IppTag.Integer, "job-id", created.GetNumber("job-id")!.Value);
         var last = new IppAttributeValues(IppTag.Boolean, "last-document", isLast);
-        var sending = ipp.SendAsync(printer, IppPrinter.Operation.SendDocument, [0xFF, 0xD8, 0xFF, 0], job, last);
+        var sending = ipp.SendAsync(printer, IppPrinter.Operation.SendDocument, [.. "GIF89a"u8], job, last);
         using var conversion = await server.Converter.AcceptConversionAsync();
 
         var early = await ipp.SendAsync(printer, IppPrinter.Operation.CloseJob, [], job);

@@ -22,7 +22,7 @@ public sealed class PdfCheckerTests : IDisposable
     {
         await File.WriteAllBytesAsync(_path, PdfBuilder.WithPageCount(3), TestContext.Current.CancellationToken);
 
-        var counting = _checker.CountPagesAsync(_path, s_timeLimit, _clock, TestContext.Current.CancellationToken);
+        var counting = _checker.RunAsync(new(_path), s_timeLimit, _clock, TestContext.Current.CancellationToken);
         _clock.Advance(2 * s_timeLimit);
 
         Assert.Equal(new PdfCheckResult(3), await counting);

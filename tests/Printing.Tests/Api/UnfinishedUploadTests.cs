@@ -97,7 +97,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     public async Task Conversion_WhenTheClientDisconnects_IsCancelledAndItsFileRemoved()
     {
         using var leaving = new CancellationTokenSource();
-        var upload = api.PutDocumentAsync(await api.RegisterFileAsync(), SampleFiles.Read("photo.jpg"), leaving.Token);
+        var upload = api.PutDocumentAsync(await api.RegisterFileAsync(), SampleFiles.Read("photo.gif"), leaving.Token);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
         await leaving.CancelAsync();
@@ -113,7 +113,7 @@ public sealed class UnfinishedUploadTests(UnfinishedUploadTests.MemberQuotaApi a
     {
         const int ReadBufferBytes = 64 << 10;
         var pin = await api.RegisterFileAsync(number: await api.NewMemberAsync());
-        var upload = api.PutDocumentAsync(pin, [0xFF, 0xD8, 0xFF, 0], Cancellation);
+        var upload = api.PutDocumentAsync(pin, [.. "GIF89a"u8], Cancellation);
         using var conversion = await api.Converter.AcceptConversionAsync();
 
         // Exceed the quota by less than one read buffer, so that the API reads all this data before it rejects it. With

@@ -16,7 +16,7 @@ internal sealed class ManualConverter : IAsyncDisposable
     private readonly Task _listenTask;
 
     /// <param name="list">The response to a request for the list of formats.</param>
-    public ManualConverter(string list = "jpeg gray")
+    public ManualConverter(string list = "gif gray")
     {
         _listResponse = Encoding.ASCII.GetBytes($"{list.Length}\n{list}");
         _listener.Start();

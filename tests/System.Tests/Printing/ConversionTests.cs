@@ -221,7 +221,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
                     ("%!PS\n(%pipe%id) (w) file"u8.ToArray(), 415, "file_format"),
                     (SampleFiles.Read("letter.docx")[..2_000], 415, "file_format"),
                     ([0xFF, 0xD8, 0xFF, .. "push graphic-context"u8], 415, "file_not_converted"),
-                    (huge, 415, "file_not_converted"),
+                    (huge, 415, "photo_too_large"),
                     (CreateOdtDocument("<text:p>never closed"), 415, "file_not_converted"),
                     (PdfBuilder.Encrypted(), 415, "file_password_protected"),
                     (SampleFiles.Read("locked.docx"), 415, "file_password_protected"),
@@ -300,7 +300,7 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
             );
             using var accepted = await client.PutAsync(
                 document,
-                new ByteArrayContent(SampleFiles.Read("photo.jpg")),
+                new ByteArrayContent(SampleFiles.Read("photo.webp")),
                 Cancellation
             );
 

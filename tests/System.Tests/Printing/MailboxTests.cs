@@ -22,7 +22,6 @@ public sealed class MailboxTests : IAsyncDisposable
     [Fact]
     public async Task Message_FromAConfirmedAddress_GetsAReplyWithPins_AndUnverifiedSendersGetNone()
     {
-        Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync();
         var page = await _server.CreatePrinterAsync();
         await _server.BindEmailAddressAsync(page, "ann@example.org");
@@ -77,7 +76,6 @@ public sealed class MailboxTests : IAsyncDisposable
     [Fact]
     public async Task Messages_FromASubdomainOrWithHiddenDocuments_GetTheirPins()
     {
-        Prerequisites.Require(Prerequisite.Converter);
         await _server.StartAsync("--Mailbox:AuthServId=mx.google.com", "--Mailbox:Trust=AlwaysAdded");
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@gmail.com");
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@etu.univ.example");
@@ -143,7 +141,7 @@ public sealed class MailboxTests : IAsyncDisposable
         using var added = await _server.Client.PostAsJsonAsync("/api/print/members", bob, cancellationToken);
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync("Bob", "8"), "bob@example.org");
-        var photo = ("photo.jpg", SampleFiles.Read("photo.jpg"));
+        var photo = ("photo.gif", SampleFiles.Read("photo.gif"));
 
         await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "slow", photo, photo, photo);
         using (var first = await converter.AcceptConversionAsync())
@@ -223,11 +221,7 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.BindEmailAddressAsync(await _server.CreatePrinterAsync(), "ann@example.org");
         for (var i = 0; i < 51; i++)
         {
-            await _server.DeliverEmailAsync(
-                DmarcPassHeaders + FromAnnHeader,
-                "fails",
-                ("photo.jpg", [0xFF, 0xD8, 0xFF, 0])
-            );
+            await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "fails", ("photo.gif", [.. "GIF89a"u8]));
         }
 
         await _server.DeliverEmailAsync(DmarcPassHeaders + FromAnnHeader, "works", PdfAttachment);

@@ -57,7 +57,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
         using var checker = PdfChecker.Start();
         await _scratch.RunAsync("mkfifo endless");
 
-        var counting = checker.CountPagesAsync(GetScratchPath("endless"), s_timeLimit, clock, Cancellation);
+        var counting = checker.RunAsync(new(GetScratchPath("endless")), s_timeLimit, clock, Cancellation);
         clock.Advance(TimeSpan.FromMinutes(2));
 
         await Assert.ThrowsAsync<TimeoutException>(() => counting);
@@ -73,7 +73,7 @@ public sealed class PdfCheckerProcessTests : IDisposable
         await _scratch.WriteAsync("good.pdf", PdfBuilder.WithPageCount(1));
         Assert.Equal(
             new PdfCheckResult(1),
-            await checker.CountPagesAsync(GetScratchPath("good.pdf"), s_timeLimit, new FakeTimeProvider(), Cancellation)
+            await checker.RunAsync(new(GetScratchPath("good.pdf")), s_timeLimit, new FakeTimeProvider(), Cancellation)
         );
 
         // Read the environment of every PDF checker process. Ignore read errors, because the checkers of other tests

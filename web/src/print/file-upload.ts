@@ -7,7 +7,7 @@ import {
 import { expandPageRange, countSheets, type PrintOptions } from '../printing/pages';
 import type { ApiResult } from '../ui/http';
 import { removeSavedFile, addSavedFile, type SavedFile } from './device-storage';
-import { detectFormat } from './formats';
+import { allFormats, detectFormat, isPhoto, sniffPhotoFormat } from './formats';
 import { isFileAlreadyUploaded, type FileOwner, type PrintApi, type PrintFile } from './print-api';
 import type { Problem, ProblemKey } from './problem-messages';
 import { createProblem, getLimitMessageValues, toProblem, type PrintOperation } from './problems';
@@ -73,6 +73,7 @@ export class FileUpload {
   storedName: string | null = null;
   onChange: () => void = () => undefined;
   private pageCount = 0;
+  private sniffedFormat: string | null = null;
   private savedOptions: PrintOptions = this.options;
   private lastSave = Promise.resolve(true);
   private pollTimer: ReturnType<typeof setTimeout> | undefined;
@@ -105,7 +106,7 @@ export class FileUpload {
 
   /** The format of the local file, or null if there is no local file or its format is unsupported. */
   get format(): string | null {
-    return this.file && detectFormat(this.file, this.context.configuration.formats);
+    return this.file && (this.sniffedFormat ?? detectFormat(this.file, this.context.configuration.formats));
   }
 
   get offeredOptions(): OfferedOptions {
@@ -154,11 +155,13 @@ export class FileUpload {
   /** Gets a PIN for the file, then uploads it. Call it again to retry after a failure. */
   async upload(): Promise<void> {
     if (!this.file || this.phase === 'removed' || this.phase === 'ready') return;
-    const validationError = this.validate(this.file);
-    if (validationError) return this.setPhase('refused', validationError);
     this.uploadAbortController = new AbortController();
     const { signal } = this.uploadAbortController;
     this.setPhase('sending');
+    this.sniffedFormat = await sniffPhotoFormat(this.file);
+    if (signal.aborted) return;
+    const validationError = this.validate(this.file);
+    if (validationError) return this.setPhase('refused', validationError);
     if (this.pin === null) await this.createRemoteFile(signal);
     if (this.pin === null || signal.aborted) return;
     if (this.options !== this.savedOptions && !(await this.saveOptions()))
@@ -344,6 +347,7 @@ export class FileUpload {
 
   private validate(file: File): Problem | null {
     const { configuration } = this.context;
+    if (this.format === null && isPhoto(detectFormat(file, allFormats))) return createProblem('photo-format');
     if (this.format === null) return createProblem('wrong-format', getLimitMessageValues(configuration));
     if (file.size > configuration.maxSize)
       return createProblem('too-large', getLimitMessageValues(configuration));

@@ -39,4 +39,19 @@ export function detectFormat(
   return formats.find((format) => getAcceptedTypes([format]).some((type) => hints.includes(type))) ?? null;
 }
 
+const formatsByFirstBytes: Readonly<Record<string, string>> = {
+  '255,216,255': 'jpeg',
+  '137,80,78': 'png',
+};
+
+/** Recognises a JPEG or PNG by its content, whatever its name. Returns null for any other file. */
+export async function sniffPhotoFormat(file: Blob): Promise<string | null> {
+  try {
+    return formatsByFirstBytes[new Uint8Array(await file.slice(0, 3).arrayBuffer()).join()] ?? null;
+  } catch {
+    // The file is unreadable, which its upload will report.
+    return null;
+  }
+}
+
 export const joinFormatNames = (formats: readonly string[]): string => formats.join(', ').toUpperCase();

@@ -70,9 +70,12 @@ const messages = {
     ),
   'rights-managed': () =>
     L('This PDF is locked by rights management. Ask its author for an unprotected copy.'),
+  'photo-too-large': () => L('This picture has too many pixels. Send a smaller copy or a screenshot.'),
+  'photo-format': () =>
+    L('This kind of picture cannot be printed here. Export it as a JPEG, or send a screenshot.'),
   truncated: () =>
     L(
-      'This PDF is incomplete, probably because its download was interrupted. Download it again, then upload the new copy.',
+      'This file is incomplete, probably because its download was interrupted. Download it again, then upload the new copy.',
     ),
   corrupted: () => L('This PDF is damaged. Save or download it again, then upload the new copy.'),
   'pin-gone': () => L('This file is no longer available. Upload it again.'),

@@ -122,6 +122,12 @@ const pdf = (size = 10, name = 'a.pdf') =>
 const chosen = (file = pdf()) => new FileUpload(service, file.name, file);
 
 describe('counting sheets', () => {
+  it.each(['scan.pdf', 'scan'])('is converted if %s is really a JPEG', async (name) => {
+    const file = chosen(new File([new Uint8Array([255, 216, 255, 224])], name));
+    await file.upload();
+    expect([file.format, file.needsApproval]).toEqual(['jpeg', true]);
+  });
+
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {
     const file = chosen();
     await file.upload();
@@ -153,6 +159,7 @@ describe('uploading a file', () => {
     for (const [file, key] of [
       [pdf(1001), 'too-large'],
       [pdf(0), 'corrupted'],
+      [new File(['x'], 'a.heic'), 'photo-format'],
       [new File(['x'], 'a.docx'), 'wrong-format'],
     ] as const) {
       const sent = chosen(file);
