@@ -2,7 +2,7 @@
 # Converts one file to an A4 PDF for DocumentConverter.cs. Input is untrusted, so the conversion runs in a sandbox:
 #   convert.sh --box             converts one file in a new bubblewrap sandbox
 #   convert.sh --listen ADDRESS  serves a socket path or port, one file at a time, in a container or isolated service
-# Request: the line "FORMAT BYTES fit|fill color|gray", then the file. Response: the line "BYTES", then the PDF.
+# Request: the line "FORMAT BYTES fit|fill color|gray LANGUAGE", then the file. Response: the line "BYTES", then the PDF.
 # A response of 0 bytes means failure. Closing the socket, even for writing only, cancels the conversion.
 # The format "list" returns the formats that the installed programs support, and what they lack (ConverterGaps.cs).
 set -u
@@ -95,13 +95,13 @@ on_a4() { pdftocairo -pdf -paper A4 -expand "$1" out.pdf; }
 
 office() { # Forces the import filter of the detected format, so that LibreOffice cannot choose another one.
     mkdir -p profile/user
-    cat >profile/user/registrymodifications.xcu <<'END'
+    cat >profile/user/registrymodifications.xcu <<END
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting">
 <prop oor:name="DisableMacrosExecution"><value>true</value></prop>
 <prop oor:name="BlockUntrustedRefererLinks"><value>true</value></prop>
 </item>
-<item oor:path="/org.openoffice.Setup/L10N"><prop oor:name="ooSetupSystemLocale"><value>en-GB</value></prop></item>
+<item oor:path="/org.openoffice.Setup/L10N"><prop oor:name="ooSetupSystemLocale"><value>$locale</value></prop></item>
 </oor:items>
 END
     # LibreOffice 7.4 prefers a colour font for emoji, but leaves its characters out of the PDF.
@@ -232,6 +232,9 @@ END
 }
 
 convert() {
+    # Numbers and dates without a locale of their own follow the organisation's language. Our English is British.
+    local locale=en-GB
+    if [[ $4 != en && $4 =~ ^[a-z]{2,3}(-[A-Za-z0-9]+)*$ ]]; then locale=$4; fi
     case $1 in
         pdf) mv in out.pdf ;;
         webp | gif) photo "$2" ;;
@@ -259,8 +262,8 @@ convert() {
 }
 
 handle_request() {
-    local format bytes layout colors conversion
-    read -r -t 30 format bytes layout colors || return 0
+    local format bytes layout colors language conversion
+    read -r -t 30 format bytes layout colors language || return 0
     mkdir $work && cd $work || return
     if [ "$format" = list ]; then
         list >out.pdf
@@ -269,7 +272,7 @@ handle_request() {
         env -i PATH=/usr/bin:/bin HOME=$work TMPDIR=$work LC_ALL=C.UTF-8 VIPS_BLOCK_UNTRUSTED=1 VIPS_CONCURRENCY=2 \
             MALLOC_ARENA_MAX=2 MAX_CONCURRENCY=2 timeout -s KILL $seconds \
             prlimit --as=$memory --fsize=$file_bytes --core=0 --nproc=$((processes - 8)) \
-            bash "$self" --convert "$format" "$layout" "$colors" </dev/null >/dev/null 2>&1 &
+            bash "$self" --convert "$format" "$layout" "$colors" "$language" </dev/null >/dev/null 2>&1 &
         conversion=$!
         if [ -S /dev/stdin ]; then # When the API process disconnects, SIGALRM makes timeout expire immediately.
             { read -r _; kill -ALRM $conversion; } <&0 >/dev/null 2>&1 &

@@ -13,6 +13,7 @@ namespace Actors.Api.Printing;
 /// </remarks>
 internal sealed partial class DocumentConverter(
     IOptions<PrintingOptions> options,
+    OrganisationProvider organisation,
     TimeProvider time,
     ILogger<DocumentConverter> logger
 )
@@ -111,7 +112,7 @@ internal sealed partial class DocumentConverter(
             await using var file = spool.Open();
             var layout = settings.Fill ? "fill" : "fit";
             var colors = settings.Gray ? "gray" : "color";
-            var request = $"{format} {file.Length} {layout} {colors}";
+            var request = $"{format} {file.Length} {layout} {colors} {organisation.Current.DefaultLanguage.Code}";
             // If the caller cancels, the conversion stops too, because its sandbox is killed or its connection is
             // closed.
             return await SendRequestAsync(request, file, options.Value.MaxSize, linked.Token);

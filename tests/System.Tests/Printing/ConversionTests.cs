@@ -90,6 +90,25 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
     }
 
     [Fact]
+    public async Task Spreadsheet_InAFrenchOrganisation_UsesItsFormatsUnlessACellHasALocale()
+    {
+        Prerequisites.Require(Prerequisite.LibreOffice);
+        await using var french = new FrenchApi();
+        await french.InitializeAsync();
+
+        foreach (var name in (string[])["numbers.xlsx", "numbers.xls", "numbers.ods"])
+        {
+            var pin = await french.RegisterFileAsync(filename: name);
+            using var response = await french.PutDocumentAsync(pin, SampleFiles.Read(name), Cancellation);
+            var (_, pdf) = await french.DownloadFileAsync(pin);
+
+            var text = string.Concat(await new Printout(pdf).ReadPageTextsAsync());
+            Assert.Matches(@"1\s234,50", text);
+            Assert.Contains("März", text, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task Slide_WithAFormulaInsideText_ShowsPowerPointsPictureOfIt()
     {
         Prerequisites.Require(Prerequisite.LibreOffice);
@@ -382,5 +401,10 @@ public sealed class ConversionTests(ConvertingApi api) : IClassFixture<Convertin
         using var response = await UploadDocumentAsync(pin, content, query);
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync(Cancellation));
         return (await api.DownloadFileAsync(pin)).Content;
+    }
+
+    private sealed class FrenchApi() : PrintApi(["--Public:Language=fr"])
+    {
+        protected override bool UsesRealConverter => true;
     }
 }
