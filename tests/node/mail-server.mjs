@@ -82,6 +82,8 @@ function start(settings, say) {
         recipients: mail.to,
         copies: mail.cc ?? [],
         replyTo: mail.replyTo ?? [],
+        inReplyTo: mail.inReplyTo ?? null,
+        references: mail.references ?? null,
         text: mail.text,
         html: mail.html ?? null,
         attachments: mail.attachments.map((file) => ({

@@ -47,7 +47,7 @@ internal sealed partial class PrintMailProcessor(
 
         if (await printers.FindByEmailAddressAsync(sender, cancellationToken) is not { } printer)
         {
-            await unknownSenders.SendAsync(sender, cancellationToken);
+            await unknownSenders.SendAsync(sender, OriginalMessageId.Find(headers), cancellationToken);
             return PrintMailOutcome.Ignored;
         }
 
@@ -111,7 +111,7 @@ internal sealed partial class PrintMailProcessor(
             lines.AddRange(MailOmissionTexts.Describe(contents, language));
         }
 
-        await ReplyAsync(printer, sender, idempotencyKey, string.Join("\n\n", lines), cancellationToken);
+        await ReplyAsync(printer, sender, headers, idempotencyKey, string.Join("\n\n", lines), cancellationToken);
         return PrintMailOutcome.Replied;
     }
 
@@ -130,7 +130,7 @@ internal sealed partial class PrintMailProcessor(
                 "Your email could not be processed. Check on the print page which files arrived, and send the others "
                     + "again."
             );
-            await ReplyAsync(printer, sender, $"failed {inbox.UidValidity} {id.Id}", text, cancellationToken);
+            await ReplyAsync(printer, sender, headers, $"failed {inbox.UidValidity} {id.Id}", text, cancellationToken);
         }
     }
 
@@ -160,6 +160,7 @@ internal sealed partial class PrintMailProcessor(
     private async Task ReplyAsync(
         OwnedPrinter printer,
         string sender,
+        HeaderList original,
         string idempotencyKey,
         string text,
         CancellationToken cancellationToken
@@ -174,6 +175,7 @@ internal sealed partial class PrintMailProcessor(
         )
         {
             Language = language.Code,
+            InReplyTo = OriginalMessageId.Find(original),
         };
         await mails.EnqueueAsync(reply with { ReplyTo = MailAddresses.Parse(mailbox.Address!) }, cancellationToken);
     }

@@ -17,7 +17,7 @@ internal sealed class UnknownSenderReplies(
     private readonly HashSet<Guid> _repliesOfTheDay = [];
     private DateOnly _day;
 
-    public async Task SendAsync(string sender, CancellationToken cancellationToken)
+    public async Task SendAsync(string sender, string? messageId, CancellationToken cancellationToken)
     {
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
         if (today != _day)
@@ -45,6 +45,8 @@ internal sealed class UnknownSenderReplies(
         )
         {
             Language = language.Code,
+            InReplyTo = messageId,
+            ExpiresAt = time.GetUtcNow().AddDays(3),
         };
         await mails.EnqueueAsync(reply, cancellationToken);
         _repliesOfTheDay.Add(id);

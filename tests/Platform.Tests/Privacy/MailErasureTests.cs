@@ -22,7 +22,9 @@ public sealed class MailErasureTests(MailErasureTests.MailApi api) : IClassFixtu
         var test = new { to = address.ToUpperInvariant(), message = new { subject = "Ticket", text = "Hello" } };
         await PostAsync(campaign, $"/api/campaigns/{campaign.Slug}/mailing/test", test);
         await PostAsync(campaign, "/api/settings/tests/mail", new { to = address });
-        await ActivatorUtilities.CreateInstance<UnknownSenderReplies>(api.Services).SendAsync(address, Cancellation);
+        await ActivatorUtilities
+            .CreateInstance<UnknownSenderReplies>(api.Services)
+            .SendAsync(address, messageId: null, Cancellation);
         var mails = api.Services.GetRequiredService<MailStore>();
         var report = $"permit-dashboard-{kind}";
         foreach (var row in (string[])[$"{report}>{address}", $"{report}>other-{kind}@example.org"])

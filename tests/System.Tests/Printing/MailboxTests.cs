@@ -11,7 +11,8 @@ public sealed class MailboxTests : IAsyncDisposable
         "Authentication-Results: mx.test; spf=pass smtp.mailfrom=example.org; "
         + "dmarc=pass (p=NONE) header.from=example.org\r\n"
         + ReceivedHeader;
-    private const string FromAnnHeader = "From: Ann <Ann@Example.org>\r\n";
+    private const string MessageId = "<job@example.org>";
+    private const string FromAnnHeader = $"From: Ann <Ann@Example.org>\r\nMessage-ID: {MessageId}\r\n";
 
     private readonly PrintMailboxServer _server = new();
 
@@ -43,6 +44,7 @@ public sealed class MailboxTests : IAsyncDisposable
         var reply = await _server.WaitForNextMailAsync();
 
         Assert.Equal("""["ann@example.org"]""", reply["to"]!.ToJsonString());
+        Assert.Equal((MessageId, MessageId), ((string?)reply["inReplyTo"], (string?)reply["references"]));
         var printer = await _server.GetAsync(page);
         var pins = printer["jobs"]!.AsArray().Select(job => (string?)job!["pin"]).Reverse().ToList();
         Assert.Equal(("ann@example.org", 3), ((string?)printer["mail"]!["from"], pins.Count));
@@ -69,6 +71,7 @@ public sealed class MailboxTests : IAsyncDisposable
         await _server.DeliverEmailAsync(DmarcPassHeaders + "From: bob@example.org\r\n", "third", PdfAttachment);
 
         Assert.Equal("""["ann@example.org"]""", reply["to"]!.ToJsonString());
+        Assert.Equal((MessageId, MessageId), ((string?)reply["inReplyTo"], (string?)reply["references"]));
         Assert.Contains("Confirm the address on the print page", (string?)reply["text"], StringComparison.Ordinal);
         Assert.Equal("""["bob@example.org"]""", (await _server.WaitForNextMailAsync())["to"]!.ToJsonString());
     }
