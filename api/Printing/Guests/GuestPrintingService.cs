@@ -3,6 +3,7 @@ namespace Actors.Api.Printing;
 /// <summary>Lets staff set up guest printing and see how much it is used.</summary>
 internal sealed class GuestPrintingService(
     GuestStore store,
+    MemberDirectory members,
     IGrainFactory grains,
     PublicOptions organisation,
     AuditTrail audit
@@ -21,6 +22,14 @@ internal sealed class GuestPrintingService(
             Devices: usage.DistinctBy(row => row.Device).Count(),
             PrintedAtBusiestAddress: byAddress.DefaultIfEmpty().Max()
         );
+    }
+
+    /// <summary>Returns whether the upload page refuses everyone, as it does on a new installation.</summary>
+    public async Task<bool> IsPrintingClosedAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(PrintScopes.UserUpdate);
+        var settings = await store.ReadSettingsAsync(cancellationToken);
+        return !settings.IsEnabled && await members.IsEmptyAsync(cancellationToken);
     }
 
     public Task SaveGuestPrintingAsync(Caller caller, GuestSettings settings, CancellationToken cancellationToken)

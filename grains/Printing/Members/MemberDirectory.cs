@@ -172,6 +172,13 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         }
     }
 
+    /// <summary>Returns whether there are no members, apart from the one that sample data adds.</summary>
+    public async Task<bool> IsEmptyAsync(CancellationToken cancellationToken)
+    {
+        var first = await tables.ListAsync<PrintOwner>($"{SelectSql} LIMIT 2", new { }, cancellationToken);
+        return first.All(member => SampleIds.IsSample(member.UnionNumber));
+    }
+
     /// <summary>Returns the members with these IDs. Unknown IDs are ignored.</summary>
     public ValueTask<ImmutableArray<PrintOwner>> ListAsync(
         IEnumerable<long> ids,

@@ -26,6 +26,16 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task TerminalsPage_OfANewInstallation_LeadsToGuestPrinting()
+    {
+        await using var desk = await ConsoleBrowser.OpenAsync(_apiAddress, "/console/print/terminals");
+
+        var note = desk.Page.GetByText("Visitors cannot print yet.");
+
+        await Expect(note.Locator("a")).ToHaveAttributeAsync("href", "/console/print/guests");
+    }
+
+    [Fact]
     public async Task FilesPage_LetsStaffFindAFile_ShowItsPin_AndCancelAndRefundItsJobs()
     {
         var member = await PostAndReadPropertyAsync(

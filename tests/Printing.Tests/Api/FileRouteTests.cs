@@ -9,6 +9,15 @@ public sealed partial class FileRouteTests(PrintApi api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task HomePage_WhileOnlyMembersCanPrint_PromisesNothingAboutAccounts()
+    {
+        var page = await api.AnonymousClient.GetStringAsync("/", TestContext.Current.CancellationToken);
+
+        Assert.Contains("href=\"/print\"", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("No account", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task File_RegisteredAndUploaded_IsDownloadedUnchanged()
     {
         var pin = await api.RegisterFileAsync(

@@ -90,8 +90,8 @@ const messages = {
   'copies-form': ({ sheets = 0 }) => L('Enter a number of copies from 1 to {sheets}.', { sheets }),
   'too-many-sheets': ({ sheets = 0 }) =>
     N(
-      'This file needs more than {count} sheet. Choose fewer pages or copies, or print double-sided.',
-      'This file needs more than {count} sheets. Choose fewer pages or copies, or print double-sided.',
+      'This file needs more than {count} sheet. Choose fewer pages or copies.',
+      'This file needs more than {count} sheets. Choose fewer pages or copies.',
       sheets,
     ),
 

@@ -6,6 +6,18 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     private MemberDirectory Members => Storage.GetService<MemberDirectory>();
 
     [Fact]
+    public async Task IsEmpty_AfterTheFirstRealMember_ReturnsFalse()
+    {
+        Assert.True(await Members.IsEmptyAsync(Cancellation));
+        await Members.AddAsync(new("SAMPLE", SampleIds.Create(Guid.NewGuid()), null), Cancellation);
+        Assert.True(await Members.IsEmptyAsync(Cancellation));
+
+        await Members.AddAsync(new("VELD", "1", null), Cancellation);
+
+        Assert.False(await Members.IsEmptyAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task Search_FindsAddedAndImportedMembers()
     {
         await Members.AddAsync(new("LEFÈVRE", "10 150", null), Cancellation);
