@@ -40,6 +40,7 @@ public sealed class NotificationsGrainModule : IGrainModule
         services.TryAddSingleton(TimeProvider.System);
         services
             .AddSingleton<VapidKeyProvider>()
+            .AddSingleton<VapidContact>()
             .AddSingleton<PushEndpointRules>()
             .AddOutboundConnections()
             .AddSingleton<IPushSender, PushSender>()

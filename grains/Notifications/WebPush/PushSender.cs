@@ -35,6 +35,7 @@ public sealed class PushSender : IPushSender, IDisposable
     /// </param>
     public PushSender(
         VapidKeyProvider keys,
+        VapidContact contact,
         PushEndpointRules rules,
         OutboundConnections outbound,
         IOptions<PushOptions> settings,
@@ -44,7 +45,7 @@ public sealed class PushSender : IPushSender, IDisposable
         _endpointRules = rules;
         _settings = settings.Value;
         _time = time;
-        _signer = new VapidSigner(keys, VapidSubject.Normalise(_settings.Subject) ?? VapidSubject.Placeholder, time);
+        _signer = new VapidSigner(keys, contact, time);
         var sockets = outbound.CreateGuardedHandler(
             _ => _settings.AllowPrivateEndpoints,
             handler =>

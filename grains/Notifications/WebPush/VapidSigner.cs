@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 
 /// <summary>Signs the VAPID tokens (RFC 8292), and makes concurrent requests to a push service share one.</summary>
 /// <remarks>Apple asks senders not to renew their token more than once an hour.</remarks>
-internal sealed class VapidSigner(VapidKeyProvider keys, string subject, TimeProvider time) : IDisposable
+internal sealed class VapidSigner(VapidKeyProvider keys, VapidContact contact, TimeProvider time) : IDisposable
 {
     private readonly VapidTokenCache _tokens = new(time);
     private readonly Lock _lock = new();
@@ -15,13 +15,16 @@ internal sealed class VapidSigner(VapidKeyProvider keys, string subject, TimePro
     public async ValueTask<VapidAuthentication> PrepareAsync(string origin, CancellationToken cancellationToken)
     {
         var pair = await keys.GetAsync(cancellationToken);
+        var subject = contact.GetSubject();
         lock (_lock)
         {
-            _authentication ??= new VapidAuthentication(pair.PublicKey, pair.PrivateKey)
+            _authentication ??= new VapidAuthentication(pair.PublicKey, pair.PrivateKey) { TokenCache = _tokens };
+            if (_authentication.Subject != subject)
             {
-                Subject = subject,
-                TokenCache = _tokens,
-            };
+                _authentication.Subject = subject;
+                _tokens.Clear();
+            }
+
             _authentication.GetVapidSchemeAuthenticationHeaderValueParameter(origin);
             return _authentication;
         }

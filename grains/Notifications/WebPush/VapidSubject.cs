@@ -4,7 +4,7 @@ namespace Actors.Notifications;
 internal static class VapidSubject
 {
     /// <summary>
-    /// The contact address used when <c>Push:Subject</c> is not set. All push services except Apple's accept it.
+    /// The contact address used when no other is known. All push services except Apple's accept it.
     /// </summary>
     public const string Placeholder = "mailto:nobody@actors.invalid";
 

@@ -25,8 +25,8 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Push:Subject is not set, so Apple's push service will reject all messages. "
-            + "Set it to a contact address, such as mailto:it@your.domain."
+        Message = "Push:Subject is not set, so Apple's push service will reject all messages unless the "
+            + "organisation has a contact email address or a public address."
     )]
     private static partial void LogNoSubject(ILogger logger);
 

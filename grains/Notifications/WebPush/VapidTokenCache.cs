@@ -28,6 +28,8 @@ internal sealed class VapidTokenCache(TimeProvider time) : IVapidTokenCache
         _tokens[audience] = (token, expiration);
     }
 
+    public void Clear() => _tokens.Clear();
+
     /// <summary>Evicts a token that the push service rejected, so that the next request signs a new one.</summary>
     public void Evict(string audience) => _tokens.TryRemove(audience, out _);
 }

@@ -1,4 +1,5 @@
 using Actors.Http;
+using Actors.Organisations;
 
 namespace Actors.Notifications.Tests.Rules;
 
@@ -14,7 +15,8 @@ internal sealed class PushSenderHarness : IAsyncDisposable
         PushServiceDouble service,
         FakeTimeProvider time,
         PushOptions settings,
-        bool trustsCertificate
+        bool trustsCertificate,
+        string? proxy
     )
     {
         Service = service;
@@ -26,8 +28,9 @@ internal sealed class PushSenderHarness : IAsyncDisposable
             File.WriteAllText(_authorityFile, service.Certificate.ExportCertificatePem());
         }
 
-        var outbound = new OutboundConnections(new() { Authority = _authorityFile }, Network);
-        Sender = new PushSender(Keys, new PushEndpointRules(options), outbound, options, time);
+        var outbound = new OutboundConnections(new() { Authority = _authorityFile, Proxy = proxy }, Network);
+        var contact = new VapidContact(options, OrganisationProvider.Fixed(new()));
+        Sender = new PushSender(Keys, contact, new PushEndpointRules(options), outbound, options, time);
     }
 
     public PushServiceDouble Service { get; }
@@ -43,7 +46,8 @@ internal sealed class PushSenderHarness : IAsyncDisposable
     public static async Task<PushSenderHarness> StartAsync(
         PushTransport transport = PushTransport.CleartextHttp1,
         bool allowPrivate = true,
-        bool trustsCertificate = true
+        bool trustsCertificate = true,
+        string? proxy = null
     )
     {
         var time = new FakeTimeProvider(new DateTimeOffset(2026, 1, 5, 8, 0, 0, TimeSpan.Zero));
@@ -53,7 +57,13 @@ internal sealed class PushSenderHarness : IAsyncDisposable
             Http2Cleartext = transport is PushTransport.CleartextHttp2,
             Subject = "mailto:push@example.com",
         };
-        return new PushSenderHarness(await PushServiceDouble.StartAsync(transport), time, settings, trustsCertificate);
+        return new PushSenderHarness(
+            await PushServiceDouble.StartAsync(transport),
+            time,
+            settings,
+            trustsCertificate,
+            proxy
+        );
     }
 
     /// <summary>Subscribes a new device and creates a message for it.</summary>

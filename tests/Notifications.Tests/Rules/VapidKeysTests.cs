@@ -1,3 +1,4 @@
+using Actors.Organisations;
 using Microsoft.Extensions.Configuration;
 
 namespace Actors.Notifications.Tests.Rules;
@@ -130,6 +131,7 @@ public sealed class VapidKeysTests
         );
         Assert.Empty(problems);
         services.AddLogging().AddSingleton(TestStorage.CreateStore<SecretStore>());
+        services.AddSingleton(OrganisationProvider.Fixed(new()));
         new NotificationsGrainModule().AddServices(services);
 
         await using var provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true });
