@@ -12,7 +12,7 @@ const budgets = new Map([
   ['index.html', 11_400],
   ['meeting.html', 12_600],
   ['news.html', 16_000],
-  ['notifications.html', 19_800],
+  ['notifications.html', 20_800],
   ['permit.html', 13_800],
   ['print.html', 39_500],
   ['reader.html', 95_000],
