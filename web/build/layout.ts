@@ -8,6 +8,7 @@ const head = `
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
     <meta name="theme-color" content="{{themeColour}}" />
+    <meta name="format-detection" content="telephone=no" />
     <meta name="referrer" content="no-referrer" />
     <link rel="icon" href="/brand/icon-192.png?v={{brandVersion}}" vite-ignore />
     <link rel="apple-touch-icon" href="/brand/apple-touch-icon.png?v={{brandVersion}}" vite-ignore />

@@ -45,6 +45,7 @@ internal static class SecurityHeaders
                         // Forbid caching by default, because most responses contain personal data or keys. Static files
                         // and public routes set their own Cache-Control header.
                         headers.TryAdd("Cache-Control", "no-store");
+                        ForbidRewritingOfPages(headers);
                         headers.TryAdd("X-Content-Type-Options", "nosniff");
                         // The UUIDs in page URLs are secrets and must not leak through the Referer header.
                         headers.TryAdd("Referrer-Policy", "no-referrer");
@@ -60,4 +61,13 @@ internal static class SecurityHeaders
                 return next(context);
             }
         );
+
+    /// <summary>Asks proxies not to minify a page, which removes Blazor's comments and breaks style hashes.</summary>
+    private static void ForbidRewritingOfPages(IHeaderDictionary headers)
+    {
+        if (headers.ContentType.ToString().StartsWith("text/html", StringComparison.Ordinal))
+        {
+            headers.CacheControl = $"{headers.CacheControl}, no-transform";
+        }
+    }
 }

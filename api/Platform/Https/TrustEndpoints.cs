@@ -62,7 +62,7 @@ internal static class TrustEndpoints
             <p><a class="go" href="/ca.crt" download>{WebUtility.HtmlEncode(download)}</a></p>
             <ul>{steps}</ul>
             <p>{WebUtility.HtmlEncode(warning)}</p>
-            <p><code>{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
+            <p><code translate="no">{fingerprint.Replace(":", ":<wbr>", StringComparison.Ordinal)}</code></p>
             <p>{WebUtility.HtmlEncode(footer)}</p>
             """
         );

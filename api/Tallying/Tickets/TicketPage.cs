@@ -19,6 +19,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             <html lang="{language.Code}">
             <head>
             <meta charset="utf-8">
+            <meta name="format-detection" content="telephone=no">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="robots" content="noindex">
             <meta name="theme-color" content="{organisation.Palette.Deep}">
@@ -120,7 +121,7 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
             <figure>
             <img id="qr-code" src="{QrImage.ToDataUrl(ticket.QrText)}" alt="{Encode(language.L("Ticket QR code"))}"
             width="280" height="280">
-            <figcaption>{Encode(ticket.Code)}</figcaption>
+            <figcaption translate="no">{Encode(ticket.Code)}</figcaption>
             </figure>
             {stub}
             """;
@@ -149,7 +150,9 @@ internal sealed class TicketPage(OrganisationProvider organisations, WalletPass 
     }
 
     private static string RenderFact(string label, string mark, string value) =>
-        value.Length == 0 ? "" : $"<div><dt>{Encode(label)}</dt><dd>{mark}<bdi>{Encode(value)}</bdi></dd></div>";
+        value.Length == 0
+            ? ""
+            : $"<div><dt>{Encode(label)}</dt><dd>{mark}<bdi translate=\"no\">{Encode(value)}</bdi></dd></div>";
 
     private static string RenderStatus(IssuedTicket ticket, Language language)
     {

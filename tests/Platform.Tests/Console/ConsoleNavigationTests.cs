@@ -138,7 +138,7 @@ public sealed class ConsoleNavigationTests(ConsoleHost host)
     {
         var html = await host.GetSignInPageAsync(accepted);
 
-        Assert.Contains($"<html lang=\"{language}\">", html, StringComparison.Ordinal);
+        Assert.Contains($"<html lang=\"{language}\" translate=\"no\">", html, StringComparison.Ordinal);
         Assert.Contains(title, WebUtility.HtmlDecode(html), StringComparison.Ordinal);
     }
 

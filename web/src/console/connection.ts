@@ -30,10 +30,12 @@ async function reconnect(): Promise<void> {
   }
 }
 
-export function startBlazor(): Promise<void> {
+export async function startBlazor(): Promise<void> {
   // Blazor does not report it when its first connection fails. If the page has no `<main>` after 30 seconds,
   // assume that it failed. Do not retry if the page shows that a proxy is the cause.
   setTimeout(() => document.querySelector('main, #proxy-notice:not([hidden])') ?? void reconnect(), 30_000);
+  // A proxy that defers scripts may run Blazor's after this one.
+  while (!('Blazor' in window)) await new Promise((resolve) => setTimeout(resolve, 50));
   return Blazor.start({
     ssr: { disableDomPreservation: true },
     circuit: {

@@ -54,6 +54,13 @@ export function forgetDraft(form: string): void {
   storeDrafts({ ...loadDrafts(), [form]: undefined });
 }
 
+/** Deletes the drafts of forms that were submitted and not refused. */
+export function forgetSubmittedDrafts(): void {
+  storeDrafts(
+    Object.fromEntries(Object.entries(loadDrafts()).filter(([, draft]) => !draft?.[submittedMarker])),
+  );
+}
+
 /** Deletes the drafts of all users in this tab. */
 export function forgetDrafts(): void {
   sessionData.removeItem(getStorageKey());

@@ -1,6 +1,7 @@
 // The console's Razor components (api/Platform/Console) call the functions exported here, for example as
 // `staffConsole.saveFile`.
 import { reloadInLanguage, removeSavedLanguageFromUrl } from '../i18n/preference';
+import { byId } from '../ui/dom';
 import { startAccountForms } from './account-forms';
 import { startBlazor } from './connection';
 import './console.css';
@@ -15,6 +16,7 @@ import {
 import { startSvgRasterising } from './logo-file';
 import { defineMailPreview } from './mail-preview';
 import { checkProxy } from './proxy-check';
+import { hasBlazorMarkers, startRecovery } from './recovery';
 import { closePanelOnEscape, updatePanelFocus } from './side-panel';
 
 export { forgetDraft, markDraftRefused };
@@ -126,11 +128,7 @@ document.addEventListener('click', ({ target }) => {
   if (button.matches('[data-language]')) reloadInLanguage(button.lang);
 });
 
-removeSavedLanguageFromUrl();
-startAccountForms();
-defineMailPreview();
-
-if ('Blazor' in window) {
+function startInteractivePage(): void {
   document.addEventListener('input', saveDraft);
   document.addEventListener('focusin', rememberFocus);
   document.addEventListener('keydown', closePanelOnEscape);
@@ -146,10 +144,28 @@ if ('Blazor' in window) {
     restoreDrafts();
   }).observe(document.body, { childList: true, subtree: true });
   startSvgRasterising();
+  startRecovery();
   void checkProxy();
   void startBlazor();
-} else {
-  // The pages without Blazor are for people who are signed out. Every open tab ends up on one when its session
-  // ends. Clear-Site-Data is not used, because it would also delete the unsent scans of a scanner.
-  forgetDrafts();
 }
+
+function start(): void {
+  removeSavedLanguageFromUrl();
+  startAccountForms();
+  defineMailPreview();
+
+  if (!document.getElementById('blazor-error-ui')) {
+    // The pages without Blazor are for people who are signed out. Every open tab ends up on one when its session
+    // ends. Clear-Site-Data is not used, because it would also delete the unsent scans of a scanner.
+    forgetDrafts();
+  } else if (hasBlazorMarkers()) {
+    startInteractivePage();
+  } else {
+    byId('connection').remove();
+    byId('rewritten').hidden = false;
+  }
+}
+
+// A proxy may have made this script asynchronous.
+if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', start);
+else start();

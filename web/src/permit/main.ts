@@ -57,8 +57,9 @@ function showResult(outcome: CheckResult, answer: ResultTexts, at: Date): void {
   setText(byId('verdict'), answer.verdict);
   setText(byId('meaning'), answer.explanation);
   byId('facts').replaceChildren(
-    ...answer.details.map(({ name, value, language }) => {
+    ...answer.details.map(({ name, value, language, isVerbatim }) => {
       const definition = create('dd', '', value);
+      definition.translate = !isVerbatim;
       if (language) definition.lang = language;
       return create('div', '', create('dt', '', name), definition);
     }),

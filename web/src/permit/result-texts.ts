@@ -16,6 +16,8 @@ export interface PermitDetail {
   readonly value: string;
   /** The language of `value`. It is set only for values copied untranslated from the permit application. */
   readonly language?: string;
+  /** Whether a browser's translator must leave `value` alone, because it is compared with a document. */
+  readonly isVerbatim?: boolean;
 }
 
 /** The language in which permit applications are filled in. */
@@ -91,9 +93,9 @@ const describeFailedCheck = (verdict: string, steps: readonly string[]): ResultT
 
 function listPermitDetails(permit: Permit): readonly PermitDetail[] {
   return [
-    { name: L('Permit holder'), value: `${permit.prenom} ${permit.nom}` },
+    { name: L('Permit holder'), value: `${permit.prenom} ${permit.nom}`, isVerbatim: true },
     { name: L('Date of birth'), value: formatCalendarDate(permit.date_de_naissance) },
-    { name: L('Permit number'), value: String(permit.ds_id) },
+    { name: L('Permit number'), value: String(permit.ds_id), isVerbatim: true },
     { name: L('SIRET number'), value: formatSiret(permit.siret ?? '') },
     ...permit.champs.map(({ value, type_de_champ: field }) => ({
       name: translateFieldLabel(field.libelle),

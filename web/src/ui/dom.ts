@@ -16,9 +16,15 @@ export function create<K extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
+const lastTexts = new WeakMap<Element, string>();
+
 /** Sets the text only if it differs, so that screen readers do not announce it again. */
 export function setText(element: HTMLElement, text: string): void {
-  if (element.textContent !== text) element.textContent = text;
+  if (element.textContent === text) return;
+  // Keep a browser's translation of the same text, which it wraps in a font element.
+  if (lastTexts.get(element) === text && element.querySelector('font')) return;
+  lastTexts.set(element, text);
+  element.textContent = text;
 }
 
 /** Sets the page's title. The organisation's name follows it. */

@@ -31,7 +31,8 @@ internal sealed class CancellationPages(EventVisit visit, string formPath, strin
             ? Language.L("Thank you for letting us know")
             : Language.L("A ticket could not be cancelled");
         var rows = results.Select(
-            SafeHtml (result) => $"<div><dt>{result.Ticket.Code}</dt><dd>{Explain(result.Outcome)}</dd></div>"
+            SafeHtml (result) =>
+                $"<div><dt translate=\"no\">{result.Ticket.Code}</dt><dd>{Explain(result.Outcome)}</dd></div>"
         );
         return new(visit with { Path = backPath }, heading, $"""<dl class="facts">{rows}</dl>{RenderBackButton()}""")
         {

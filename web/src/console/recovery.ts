@@ -1,0 +1,44 @@
+// Blazor stops for good when an extension has replaced a node that it wants to change. That usually happens
+// while it shows the result of an action, so the action is done although the page still offers it.
+import { byId } from '../ui/dom';
+import { sessionData } from '../ui/site-data';
+import { forgetSubmittedDrafts } from './drafts';
+
+const stoppedAtKey = 'console-stopped-at';
+const noticeKey = 'console-recovered';
+/** A page that stops again this soon waits for the user, so that it cannot reload in a loop. */
+const minReloadIntervalMs = 60_000;
+
+/** Reloads the page when Blazor stops, and then warns against repeating the last action. */
+export function startRecovery(): void {
+  const notice = byId('recovered');
+  notice.hidden = sessionData.getItem(noticeKey) === null;
+  sessionData.removeItem(noticeKey);
+  notice.querySelector('button')?.addEventListener('click', () => notice.remove());
+  new MutationObserver(recover).observe(byId('blazor-error-ui'), { attributeFilter: ['style'] });
+}
+
+/** Returns whether the comments from which Blazor starts have arrived. HTML minifiers remove them. */
+export function hasBlazorMarkers(): boolean {
+  const comments = document.createTreeWalker(document.body, NodeFilter.SHOW_COMMENT);
+  while (comments.nextNode()) {
+    if (comments.currentNode.nodeValue?.includes('Blazor:')) return true;
+  }
+  return false;
+}
+
+function recover(): void {
+  // A failed or lost connection is left to connection.ts.
+  const page = document.querySelector<HTMLElement>('html:not(.offline) .console');
+  if (!page || byId('blazor-error-ui').style.display !== 'block') return;
+  forgetSubmittedDrafts();
+  page.inert = true;
+  // A modal dialog would block the Reload button.
+  for (const dialog of document.querySelectorAll('dialog')) dialog.remove();
+  byId('blazor-error-ui').querySelector('button')?.focus();
+
+  const isRepeated = Date.now() - Number(sessionData.getItem(stoppedAtKey)) < minReloadIntervalMs;
+  const isRemembered = sessionData.setItem(stoppedAtKey, String(Date.now()));
+  sessionData.setItem(noticeKey, 'true');
+  if (isRemembered && !isRepeated) location.reload();
+}
