@@ -8,10 +8,15 @@ public sealed class BroadcastStore(Tables tables)
         FROM push_subscriber WHERE user_id NOT LIKE '{ReservedUserIds.Prefix}%' AND endpoint NOT LIKE '%.invalid/%'
         """;
 
+    /// <summary>Leaves out the subscriptions that a message to everyone reaches through their portal user.</summary>
+    private const string FromOtherDevicesSql = $"""
+        FROM push_public_device p WHERE NOT EXISTS (SELECT 1 {FromPortalDevicesSql} AND endpoint = p.endpoint)
+        """;
+
     /// <summary>Counts the devices that a message to everyone addresses, including muted ones.</summary>
     public ValueTask<int> CountAllDevicesAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<int>(
-            $"SELECT (SELECT count(*) FROM push_public_device) + (SELECT count(*) {FromPortalDevicesSql})",
+            $"SELECT (SELECT count(*) {FromOtherDevicesSql}) + (SELECT count(*) {FromPortalDevicesSql})",
             parameters: null,
             cancellationToken
         );
@@ -59,7 +64,7 @@ public sealed class BroadcastStore(Tables tables)
         const string Cursor = "(SELECT coalesce(max(device), '') FROM push_delivery WHERE notification = @Id)";
         var next =
             message.Audience is SendMessage.Everyone
-                ? $"SELECT id FROM push_public_device WHERE id > {Cursor}"
+                ? $"SELECT p.id {FromOtherDevicesSql} AND p.id > {Cursor}"
                 : $"SELECT device FROM push_topic_device WHERE topic_id = @Audience AND device > {Cursor}";
         return tables.WriteAndSignalAsync<PushQueueKey>(
             [DeliveryStore.SignalName],

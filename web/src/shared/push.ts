@@ -195,6 +195,17 @@ export function parsePushPayload(text: string) {
   };
 }
 
+/**
+ * Decides which notification a push replaces. Copies of one message replace each other silently, even if
+ * they reach this origin both through a portal and through public topics. A message with a topic alerts again.
+ */
+export function getReplacementOptions(payload: PushPayload | null): { tag: string; renotify: boolean } {
+  if (payload === null) return { tag: 'actors', renotify: false };
+  if (payload.tag !== payload.id) return { tag: payload.tag, renotify: true };
+  // A recipient's notification ID is the message ID, a dot and a hash.
+  return { tag: payload.id.replace(/\..*/, ''), renotify: false };
+}
+
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 

@@ -1,6 +1,6 @@
 import { load, store, type ReceivedMessage } from '../news/storage';
 import { saveTopicIds } from '../news/subscription';
-import { parsePushPayload, toHttpUrl } from '../shared/push';
+import { getReplacementOptions, parsePushPayload, toHttpUrl } from '../shared/push';
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -24,8 +24,7 @@ async function showMessage(text: string): Promise<void> {
   };
   const options = {
     body: message.body,
-    tag: payload?.tag ?? 'actors',
-    renotify: payload !== null && payload.tag !== payload.id,
+    ...getReplacementOptions(payload),
     icon: '/brand/icon-192.png',
     lang: payload?.locale ?? '',
     data: message,

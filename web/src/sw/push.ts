@@ -5,6 +5,7 @@ import {
   decodeBase64Url,
   closeNotifications,
   flushOutbox,
+  getReplacementOptions,
   toHttpUrl,
   loadDeviceRegistration,
   pushSyncTag,
@@ -77,9 +78,7 @@ async function showNotification(payload: PushPayload | null): Promise<void> {
   const base = (await loadDeviceRegistration())?.base ?? '';
   const options = {
     body: payload?.body ?? '',
-    tag: payload?.tag ?? 'actors',
-    // A notification that replaces one with the same topic is news. Only a repeated push, tagged with its ID, is not.
-    renotify: payload !== null && payload.tag !== payload.id,
+    ...getReplacementOptions(payload),
     icon: toAbsoluteUrl(payload?.icon ?? null) ?? `${base}/brand/icon-192.png`,
     image: toAbsoluteUrl(payload?.image ?? null) ?? undefined,
     lang: payload?.locale ?? '',

@@ -71,6 +71,19 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         Assert.Equal("ada", Assert.Single(await Broadcasts.ListUsersAsync(after: null, 10, Cancellation)));
     }
 
+    [Theory]
+    [InlineData("roads", 2)]
+    [InlineData(SendMessage.Everyone, 1)]
+    public async Task Broadcast_ToASubscriptionThatAPortalAlsoHas_AddressesItOnce(string audience, int expected)
+    {
+        await SubscribeAsync("1", "roads");
+        await SubscribeAsync("2", "roads");
+        await Deliveries.SetEndpointOwnerAsync("ada", "phone", "https://push.example.org/1", Cancellation);
+
+        Assert.Equal(expected, (await QueueAsync(await AddMessageAsync(audience), limit: 10)).Length);
+        Assert.Equal(2, await Broadcasts.CountAllDevicesAsync(Cancellation));
+    }
+
     [Fact]
     public async Task Stop_EndsTheFanOut_AndExpiresWaitingDeliveries()
     {
