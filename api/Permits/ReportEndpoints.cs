@@ -22,7 +22,8 @@ internal static class ReportEndpoints
             .WithName("listReports")
             .WithSummary(
                 "Lists monthly reports, ordered by month and department. `from` and `to` are the first and last month, "
-                    + "such as 2026-01. By default, covers the last twelve months. Filter by `group` (department)."
+                    + "such as 2026-01. By default, covers the last twelve months. Filter by `group` (department). "
+                    + "Permits that staff entered or imported are not counted."
             );
         app.MapGet("/api/permits/reports/{group}/{month}/report.xlsx", DownloadAsync)
             .RequireScope(PermitScopes.Read)

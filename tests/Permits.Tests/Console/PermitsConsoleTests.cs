@@ -62,6 +62,14 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         Assert.Empty(page.GetTexts("main button"));
     }
 
+    [Fact]
+    public async Task Reports_SayWhichPermitsTheyLeaveOut()
+    {
+        await using var page = await host.OpenPageAsync("/console/permits/reports");
+
+        page.ShouldShow("entered by hand or imported from a spreadsheet are not included");
+    }
+
     private async Task<string> CreateDossierWithAlertAsync(int number)
     {
         var dossier = new SampleDossier().WithNumber(number).WithDates(starts: null, new DateOnly(2026, 7, 14));
