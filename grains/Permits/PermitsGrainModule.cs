@@ -59,6 +59,8 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<AlertStore>()
             .AddSingleton<PermitStore>()
             .AddSingleton<PermitRegister>()
+            .AddSingleton<PermitNumbers>()
+            .AddSingleton(PermitNumbers.KeySetting)
             .AddSingleton<ReportStore>()
             .AddSingleton<ScheduleRunStore>()
             .AddSingleton<DossierCopies>()

@@ -6,6 +6,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitImportService(
     IGrainFactory grains,
     PermitRegister register,
+    PermitNumbers permitNumbers,
     WorkCalendar calendar,
     AuditTrail audit,
     TimeProvider time
@@ -123,11 +124,17 @@ internal sealed class PermitImportService(
             return row;
         }
 
-        var grain = grains.GetDossierGrain(ManualPermits.GetKey(permit.Number ?? ManualPermits.CreateNumber()));
         var command = new EnterPermit(permit.Entry, MayReplace: row.Outcome is ImportOutcome.Updated, importId);
         try
         {
-            var refusal = PermitProblems.FindRefusal(await grain.EnterAsync(command));
+            var number = permit.Number ?? await permitNumbers.AssignAsync(permit.Entry, CancellationToken.None);
+            var status = await grains.GetDossierGrain(ManualPermits.GetKey(number)).EnterAsync(command);
+            if (status is SaveDossierStatus.Unchanged)
+            {
+                return row with { Outcome = ImportOutcome.Unchanged };
+            }
+
+            var refusal = PermitProblems.FindRefusal(status);
             return refusal is null ? row : row.RejectIfProblem(new ImportProblem(refusal.Code, refusal.Title));
         }
         catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))

@@ -4,6 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitRegisterService(
     IGrainFactory grains,
     PermitRegister register,
+    PermitNumbers permitNumbers,
     PermitService dossiers,
     WorkCalendar calendar,
     AuditTrail audit,
@@ -125,7 +126,7 @@ internal sealed class PermitRegisterService(
             && permit.Record.Key == ManualPermits.GetKey(permit.Number)
             && ManualPermits.ToEntry(permit.Record) == entry
         );
-        return same?.Number ?? ManualPermits.CreateNumber();
+        return same?.Number ?? await permitNumbers.AssignAsync(entry, cancellationToken);
     }
 
     private async Task<bool> SaveAsync(string id, EnterPermit command)

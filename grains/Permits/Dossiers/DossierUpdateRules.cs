@@ -21,7 +21,9 @@ internal static class DossierUpdateRules
     {
         if (ManualPermits.ToEntry(stored.Record) == command.Entry)
         {
-            return SaveDossierStatus.Unchanged;
+            // A retried call must still count for the import that made the change.
+            var isRetry = stored.Imports is [.., var last] && last.ImportId == command.ImportId;
+            return isRetry ? SaveDossierStatus.Saved : SaveDossierStatus.Unchanged;
         }
 
         return command.MayReplace ? SaveDossierStatus.Saved : SaveDossierStatus.NumberTaken;

@@ -53,6 +53,11 @@ internal sealed record StoredDossier(
             return this with { Imports = [] };
         }
 
+        if (Imports is [.., var last] && last.ImportId == id)
+        {
+            return this;
+        }
+
         var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced));
         return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
     }

@@ -28,10 +28,6 @@ public static class ManualPermits
 
     public static bool IsSampleKey(string key) => key == GetSampleKey(GetNumber(key));
 
-    /// <summary>Returns a random number of twelve digits, far above the sequential numbers of a source.</summary>
-    public static long CreateNumber() =>
-        (RandomNumberGenerator.GetInt32(100_000, 1_000_000) * 1_000_000L) + RandomNumberGenerator.GetInt32(1_000_000);
-
     public static PermitEntry ToEntry(Dossier dossier) =>
         new(
             dossier.FirstName ?? "",

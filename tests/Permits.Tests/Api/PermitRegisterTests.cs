@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Permits.Tests.Api;
 
 [Collection(PermitCollection.Name)]
@@ -75,6 +77,58 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.True(await IsValidAsync(720_011));
         Assert.Equal(3, (int)(await SendAsync($"/api/permits/imports/{first["id"]}/undo"))["count"]!);
         Assert.Equal(0, (int)(await api.GetJsonAsync("/api/permits?search=quist"))["total"]!);
+    }
+
+    [Fact]
+    public async Task Import_OfUnnumberedRowsAtTheSameTime_CreatesAndCountsEachOnce()
+    {
+        var rows = Enumerable.Range(1960, 10).Select(year => $",Zabala,{year}-02-03,2020-01-31,2098-01-31");
+        var file = Header + string.Join('\n', rows);
+
+        var results = await Task.WhenAll(ImportAsync(file), ImportAsync(file), ImportAsync(file));
+
+        Assert.Equal(10, results.Sum(result => (int?)result["counts"]!["new"]));
+        Assert.Equal(10, (int)(await api.GetJsonAsync("/api/permits?search=zabala"))["total"]!);
+    }
+
+    [Fact]
+    public async Task Enter_RetriedByAnImport_CountsForItAndIsUndoneAtOnce()
+    {
+        var grain = Grains.GetDossierGrain(ManualPermits.GetKey(720_021));
+        var entry = new PermitEntry("", "Yilmaz", new(1965, 2, 3), api.Today, api.Today);
+        var id = Guid.NewGuid();
+        await grain.EnterAsync(new(entry, ImportId: id));
+
+        Assert.Equal(SaveDossierStatus.Saved, await grain.EnterAsync(new(entry, ImportId: id)));
+        Assert.True(await grain.UndoImportAsync(id));
+        Assert.Null(await grain.GetAsync());
+    }
+
+    [Fact]
+    public async Task Enter_WithoutANumber_ReplacesAWithdrawnPermitOnce()
+    {
+        var body = Describe("Wojcik");
+        var old = await SendAsync("/api/permits", body);
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"/api/permits/{old["id"]}/withdraw");
+
+        var permits = await Task.WhenAll(SendAsync("/api/permits", body), SendAsync("/api/permits", body));
+
+        Assert.True(await IsValidAsync(Assert.Single(permits.Select(permit => (long)permit["number"]!).Distinct())));
+        Assert.False(await IsValidAsync((long)old["number"]!));
+    }
+
+    [Fact]
+    public async Task Import_OfAnErasedPermitWithoutANumber_IsRefused()
+    {
+        var permit = await SendAsync("/api/permits", Describe("Vasquez"));
+        var key = (string)permit["id"]!;
+        var erasures = api.Services.GetRequiredService<ErasureStore>();
+        await erasures.RequestAsync(DossierErasureKinds.Dossier, key, TestContext.Current.CancellationToken);
+        await Grains.GetDossierGrain(key).EraseAsync();
+
+        var result = await ImportAsync(Header + ",Vasquez,1965-02-03,2020-01-01,2098-01-01");
+
+        Assert.Equal("permit_number_retired", (string?)result["refused"]![0]!["code"]);
     }
 
     private static string Describe(string lastName, long? number = null) =>

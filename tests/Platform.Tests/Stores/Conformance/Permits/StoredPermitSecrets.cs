@@ -1,0 +1,6 @@
+namespace Actors.Platform.Tests.Stores;
+
+internal sealed class StoredPermitSecrets : ModuleSecrets
+{
+    public override SecretSetting[] Keys => [PermitNumbers.KeySetting];
+}
