@@ -3,6 +3,7 @@ using Actors.Api.Samples;
 namespace Actors.Api.Permits;
 
 /// <summary>A permit that staff can list and open, and that the public check never reports as genuine.</summary>
+/// <remarks>The public page recognises it by its number and date of birth (<c>result-texts.ts</c>).</remarks>
 internal sealed class PermitsSample(IGrainFactory grains) : IModuleSample
 {
     /// <summary>Sample numbers have 13 digits, one more than those that are created for real permits.</summary>

@@ -28,7 +28,7 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
     case 'valid':
       return describeValidPermit(outcome.permit);
     case 'invalid':
-      return describeInvalidPermit(query);
+      return isSample(query) ? describeSample() : describeInvalidPermit(query);
     case 'limited': {
       const format = new Intl.DateTimeFormat(getLocale(), { hour: '2-digit', minute: '2-digit' });
       const time = format.format(addAndRoundUpToMinute(at, outcome.waitSeconds));
@@ -67,6 +67,19 @@ function describeValidPermit(permit: Permit): ResultTexts {
     nextSteps: steps,
   };
 }
+
+/** Recognises what `PermitsSample` creates, because the protocol of the check can only answer "invalid". */
+const isSample = ({ number, born }: PermitQuery): boolean =>
+  /^999[0-4]\d{9}$/.test(number) && born === '1990-05-17';
+
+const describeSample = (): ResultTexts => ({
+  verdict: L('Sample, not valid'),
+  explanation: L(
+    'The check works, but a sample permit never passes it. A real, current permit is shown as valid.',
+  ),
+  details: [],
+  nextSteps: [],
+});
 
 const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
   verdict: P('permit', 'Not valid'),

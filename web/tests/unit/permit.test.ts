@@ -169,3 +169,13 @@ describe('the displayed result', () => {
 
   it('leaves a number of another length as it is', () => expect(formatSiret('123')).toBe('123'));
 });
+
+it.each([
+  ['9990000000000', '1990-05-17', 'Sample, not valid'],
+  ['9994294967295', '1990-05-17', 'Sample, not valid'],
+  ['9990000000000', '1990-05-18', 'Not valid'],
+  ['999000000000', '1990-05-17', 'Not valid'],
+])('calls the refused permit %s of %s "%s"', (number, born, verdict) => {
+  useLanguage('en');
+  expect(describeCheckResult({ kind: 'invalid' }, { number, born }, today).verdict).toBe(verdict);
+});
