@@ -1,3 +1,4 @@
+using Actors.Browser.Tests.Printing;
 using Actors.Browser.Tests.Tallying;
 using static Microsoft.Playwright.Assertions;
 
@@ -25,6 +26,7 @@ public sealed class BrandedEventTests
         await SetBrandAsync(desk);
         await SetMailServerAsync(desk, mailServer.Port);
         await using var terminal = await ConsoleBrowser.OpenAsync(api.BaseAddress, token: null);
+        var badges = await PrintCapture.StartAsync(terminal.Page);
         await AddTerminalAsync(desk, terminal.Page);
         await CreateEventWithAttendeeAsync(desk);
 
@@ -42,15 +44,10 @@ public sealed class BrandedEventTests
         await scanner.OpenAsync(await AddPairedScannerAsync(desk));
         await scanner.WaitUntilSynchronisedAsync();
 
-        var badges = terminal.Page.Locator("#tray-sheets > li");
         await scanner.ScanAsync(qrText, "admitted");
         await Expect(badges).ToHaveCountAsync(1);
         await Expect(terminal.Page.Locator("#now")).ToBeHiddenAsync();
-        var ratio = await badges
-            .Locator("img")
-            .EvaluateAsync<double>(
-                "async image => { await image.decode(); return image.naturalWidth / image.naturalHeight; }"
-            );
+        var ratio = await badges.EvaluateAsync<double>("badge => badge.width / badge.height");
         Assert.InRange(ratio, (90.0 / 65) - 0.03, (90.0 / 65) + 0.03);
 
         // After a crash, the dispatcher reads the recent scans again. It must not print their badges again.
@@ -97,10 +94,9 @@ public sealed class BrandedEventTests
         await Expect(desk.StatusNotice).ToContainTextAsync("Your changes are saved.");
     }
 
-    /// <summary>Adds a print terminal that shows its printed pages on the screen.</summary>
     private static async Task AddTerminalAsync(ConsoleBrowser desk, IPage terminal)
     {
-        await terminal.GotoAsync("/terminal#simulate");
+        await terminal.GotoAsync("/terminal");
         var code = terminal.Locator("#pairing-code");
         await Expect(code).ToContainTextAsync("-");
         await desk.Page.GotoAsync("/console/print/terminals");

@@ -24,6 +24,9 @@ public sealed partial class KioskPageTests
         await kiosk.BlockSiteDataAsync();
         await kiosk.OpenAsync("en-GB", cameras: 0);
         await kiosk.Page.SetViewportSizeAsync(1280, 800);
+        var sheets = await PrintCapture.StartAsync(kiosk.Page);
+
+        // In 1.0.0, this flag made a terminal show its jobs instead of printing them.
         await kiosk.Page.GotoAsync(new Uri(api.BaseAddress, "/terminal#simulate").ToString());
         await Expect(kiosk.Page.Locator("#pairing-code")).ToHaveTextAsync(PairingCodePattern());
         await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-pairing");
@@ -97,7 +100,8 @@ public sealed partial class KioskPageTests
         }
 
         await kiosk.Page.AssertAccessibleAndResponsiveAsync("kiosk-printing");
-        await Expect(kiosk.Page.Locator("#tray-sheets > li")).ToHaveCountAsync(3);
+        await Expect(sheets).ToHaveCountAsync(3);
+        await Expect(kiosk.Page.Locator("#tray")).ToBeHiddenAsync();
         await page.ExpectTextAsync(".job", "Hall · Your printout is ready");
         await Expect(phone.Page.Locator("#selection")).ToBeHiddenAsync();
 
@@ -119,15 +123,14 @@ public sealed partial class KioskPageTests
     }
 
     [Fact]
-    public async Task Kiosk_SimulatedOnATablet_ShowsTheWholeQrCodeAndItsTexts()
+    public async Task SampleKiosk_OnATablet_ShowsTheWholeQrCodeAndItsTexts()
     {
-        await using var api = await PrintTestSetup.StartApiAsync();
+        await using var api = await TestApi.StartAsync();
         using var admin = api.CreateClient();
-        using var made = await admin.PostAsJsonAsync("/api/print/terminals", new { name = "Tablet" }, Cancellation);
-        var terminal = await made.Content.ReadFromJsonAsync<JsonNode>(Cancellation);
+        var links = await SampleLinks.AddAsync(admin);
         await using var browser = await SharedBrowser.NewContextAsync(new() { Locale = "fr-FR" });
         var page = await browser.NewPageAsync();
-        await page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={terminal!["token"]}&simulate").ToString());
+        await page.GotoAsync(links["terminal"]);
         await Expect(page.Locator("#qr")).ToHaveAttributeAsync("data-token", QrLinkPattern());
 
         foreach (var (width, height) in ((int, int)[])[(768, 1024), (1024, 768)])

@@ -48,10 +48,11 @@ public sealed class OlderSafariTests
 
         var pin = await page.Pins.TextContentAsync();
         await phone.Page.SetViewportSizeAsync(1080, 1920);
-        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}&simulate").ToString());
+        var sheets = await PrintCapture.StartAsync(phone.Page);
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}").ToString());
         await Expect(phone.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
         await phone.Page.Keyboard.TypeAsync($"{pin}\n");
-        await Expect(phone.Page.Locator("#tray-sheets img")).ToHaveCountAsync(2);
+        await Expect(sheets).ToHaveCountAsync(2);
     }
 
     private static async Task RemoveNewFunctionsAsync(IBrowserContext browser)

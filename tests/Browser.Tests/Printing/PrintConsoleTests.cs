@@ -163,7 +163,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
     {
         await using var desk = await ConsoleBrowser.OpenAsync(_apiAddress, "/terminals");
         await using var kiosk = await ConsoleBrowser.OpenAsync(_apiAddress, token: null);
-        await kiosk.Page.GotoAsync("/terminal#simulate");
+        await kiosk.Page.GotoAsync("/terminal");
         var code = kiosk.Page.Locator("#pairing-code");
         await Expect(code).ToContainTextAsync("-");
         await desk.ClickAsync("Add print terminal");

@@ -9,8 +9,7 @@ namespace Actors.Browser.Tests.Printing;
 public sealed class UnusualPdfTests
 {
     private const string IsCentreBlackScript = """
-        async (picture) => {
-          await picture.decode?.();
+        (picture) => {
           const context = new OffscreenCanvas(9, 9).getContext('2d');
           context.drawImage(picture, 0, 0, 9, 9);
           return context.getImageData(4, 4, 1, 1).data.join() === '0,0,0,255';
@@ -36,9 +35,9 @@ public sealed class UnusualPdfTests
         var pins = await page.Pins.AllInnerTextsAsync();
 
         await phone.Page.SetViewportSizeAsync(1080, 1920);
-        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}&simulate").ToString());
+        var sheets = await PrintCapture.StartAsync(phone.Page);
+        await phone.Page.GotoAsync(new Uri(api.BaseAddress, $"/terminal#token={token}").ToString());
         await Expect(phone.Page.Locator("#connection")).ToHaveAttributeAsync("data-state", "connected");
-        var sheets = phone.Page.Locator("#tray-sheets img");
         await phone.Page.Keyboard.TypeAsync($"{pins[0]}\n");
         Assert.True(await sheets.EvaluateAsync<bool>(IsCentreBlackScript));
         await phone.Page.Keyboard.TypeAsync($"{pins[1]}\n");

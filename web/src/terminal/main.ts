@@ -131,10 +131,9 @@ function renderPairing(): void {
 }
 
 function startTerminal(identity: TerminalIdentity, configuration: PrintConfiguration): void {
-  const { token, simulate } = identity;
+  const { token } = identity;
   byId('service').hidden = false;
-  byId('tray').hidden = !simulate;
-  byId('tray').classList.toggle('is-large', isSampleToken(token));
+  byId('tray').hidden = !isSampleToken(token);
   const qr = new QrView(configuration.qrTokenLength);
   const printer = new TerminalPrinter(identity, (report) => {
     hub.reportPrinter(report);

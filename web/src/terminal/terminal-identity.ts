@@ -9,8 +9,6 @@ const retryDelayMs = 10_000;
 export interface TerminalIdentity {
   readonly token: string;
   readonly name: string;
-  /** Whether sheets are displayed on the screen instead of printed. */
-  readonly simulate: boolean;
   /** Whether the printer always prints on both sides of a sheet. */
   readonly duplex: boolean;
 }
@@ -42,7 +40,7 @@ function loadIdentity(): TerminalIdentity | null {
 }
 
 /**
- * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&simulate&duplex`. An omitted
+ * Reads the terminal's token and settings from a URL fragment: `#token=…&name=…&duplex`. An omitted
  * setting keeps its previous value, unless the token has changed. `duplex=no` turns that flag off.
  */
 export function parseIdentity(hash: string, previous: TerminalIdentity | null): TerminalIdentity | null {
@@ -50,13 +48,10 @@ export function parseIdentity(hash: string, previous: TerminalIdentity | null): 
   const token = parameters.get('token') ?? previous?.token;
   if (!token) return null;
   const known = token === previous?.token ? previous : null;
-  const readFlag = (name: 'simulate' | 'duplex') =>
-    parameters.has(name) ? parameters.get(name) !== 'no' : known?.[name] === true;
   return {
     token,
     name: parameters.get('name') ?? known?.name ?? '',
-    simulate: isSampleToken(token) || readFlag('simulate'),
-    duplex: readFlag('duplex'),
+    duplex: parameters.has('duplex') ? parameters.get('duplex') !== 'no' : known?.duplex === true,
   };
 }
 

@@ -6,7 +6,7 @@ import { printJob } from './print-job';
 import { SimulatedPrinter } from './simulated-printer';
 import { findStopReason } from './stop-reasons';
 import type { JobFile, KioskJob, PrinterReport } from './terminal-hub';
-import type { TerminalIdentity } from './terminal-identity';
+import { isSampleToken, type TerminalIdentity } from './terminal-identity';
 
 /**
  * Prints with CUPS if the launcher offers it, and otherwise through the browser or on the screen. Also answers
@@ -14,6 +14,8 @@ import type { TerminalIdentity } from './terminal-identity';
  */
 export class TerminalPrinter {
   isRebootRequested = false;
+  /** Only the sample terminal, which gets no real jobs, shows its pages on the screen. */
+  private readonly isSample: boolean;
   private readonly usesCups: boolean;
   private readonly launcher = new Launcher();
 
@@ -21,13 +23,14 @@ export class TerminalPrinter {
     private readonly identity: TerminalIdentity,
     private readonly onReport: (report: PrinterReport) => void,
   ) {
-    this.usesCups = !identity.simulate && new URLSearchParams(location.search).get('printing') === 'cups';
+    this.isSample = isSampleToken(identity.token);
+    this.usesCups = !this.isSample && new URLSearchParams(location.search).get('printing') === 'cups';
   }
 
   /** Starts to report the printer's abilities and faults. */
   start(): void {
     window.actorsLauncher = (status) => {
-      if (status.printer !== null && !this.identity.simulate) {
+      if (status.printer !== null && !this.isSample) {
         const problem = findStopReason(status.printer.reasons);
         if (this.usesCups) this.onReport({ abilities: status.printer.abilities, problem });
         else this.reportWithoutCups(problem);
@@ -44,7 +47,7 @@ export class TerminalPrinter {
     cancellation: AbortSignal,
   ): Promise<void> {
     if (this.usesCups) return new CupsPrinter(this.launcher).print(job, fetchFile, onSheet, cancellation);
-    if (this.identity.simulate) {
+    if (this.isSample) {
       return printJob(job, fetchFile, new SimulatedPrinter(byId('tray-sheets')), onSheet);
     }
 
@@ -54,7 +57,7 @@ export class TerminalPrinter {
 
   /** A web page can choose neither the sides nor the colour, so the printer's defaults apply. */
   private reportWithoutCups(problem: string | null): void {
-    const twoSided = this.identity.simulate || this.identity.duplex;
+    const twoSided = this.isSample || this.identity.duplex;
     this.onReport({ abilities: { twoSided, colour: null, paperSizes: [] }, problem });
   }
 }

@@ -317,12 +317,19 @@ describe('pairing', () => {
 
 describe('the terminal identity', () => {
   it('is read from the URL and kept until the token changes', () => {
-    const first = parseIdentity('#token=one&simulate', null);
-    expect(first).toEqual({ token: 'one', name: '', simulate: true, duplex: false });
+    const first = parseIdentity('#token=one&duplex', null);
+    expect(first).toEqual({ token: 'one', name: '', duplex: true });
     expect(parseIdentity('', first)).toEqual(first);
-    expect(parseIdentity('#simulate=no&duplex=yes', first)).toMatchObject({ simulate: false, duplex: true });
-    expect(parseIdentity('#token=two&duplex', first)).toMatchObject({ simulate: false, duplex: true });
+    expect(parseIdentity('#duplex=no', first)).toMatchObject({ duplex: false });
+    expect(parseIdentity('#token=two', first)).toMatchObject({ duplex: false });
     expect(parseIdentity('', null)).toBeNull();
+  });
+
+  it('drops the simulate flag of 1.0.0, from the URL and from storage', () => {
+    const identity = { token: 'one', name: '', duplex: true };
+    const stored = { ...identity, simulate: true };
+    expect(parseIdentity('#token=one&simulate&duplex=yes', null)).toEqual(identity);
+    expect(parseIdentity('', stored)).toEqual(identity);
   });
 });
 
