@@ -115,9 +115,9 @@ public sealed class CampaignOverviewStore(Tables tables)
                 SELECT id, event_id, certificate, type, related_event, answer, reader, reader_name, time
                 FROM tally_event WHERE campaign = @campaign {(refusedOnly ? "AND " + s_isRefusalSql : "")}
                 ORDER BY id DESC LIMIT {FeedWindow}) AS recent
-              WHERE {s_isScanSql} AND related_event IS NULL ORDER BY id DESC LIMIT @limit) AS e
+              WHERE {s_isScanSql} AND related_event IS NULL ORDER BY time DESC, id DESC LIMIT @limit) AS e
             LEFT JOIN tally_certificate c ON c.certificate = e.certificate AND c.campaign = @campaign
-            ORDER BY e.id DESC
+            ORDER BY e.time DESC, e.id DESC
             """,
             new
             {

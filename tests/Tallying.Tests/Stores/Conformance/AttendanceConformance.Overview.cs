@@ -5,6 +5,20 @@ public abstract partial class AttendanceConformance<THarness>
     private CampaignOverviewStore Overviews => Storage.GetService<CampaignOverviewStore>();
 
     [Fact]
+    public async Task LatestScans_UploadedLate_AreOrderedByTheTimeOfTheScan()
+    {
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Ada")));
+        var earlier = Scans.Time.AddMinutes(-30);
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Omar")), earlier);
+
+        var scans = await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 8, Cancellation);
+        var latest = await Overviews.ListLatestScansAsync("expo", refusedOnly: false, limit: 1, Cancellation);
+
+        Assert.Equal(["Ada", "Omar"], scans.Select(scan => scan.Name));
+        Assert.Equal("Ada", Assert.Single(latest).Name);
+    }
+
+    [Fact]
     public async Task LatestScans_AreNewestFirst_AndOmitRowsThatAreNotScans()
     {
         var ada = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Ada"));
