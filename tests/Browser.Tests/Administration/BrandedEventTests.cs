@@ -88,8 +88,14 @@ public sealed class BrandedEventTests
         await desk.Page.GotoAsync("/console/settings/email");
         await desk.Field("Server name").FillAsync("127.0.0.1");
         await desk.Field("Encryption").SelectOptionAsync(nameof(MailSecurity.None));
-        await desk.Field("Port").FillAsync($"{port}");
+        await desk.Field("Port").FillAsync("1");
         await desk.Field("Sender").FillAsync("events@example.org");
+        await desk.Field("Send the test to").FillAsync("ada@example.org");
+        await desk.ClickAsync("Send a test email");
+        var failure = desk.MainContent.GetByLabel("Check that it works").Locator(".note.bad");
+        await Expect(failure).ToBeVisibleAsync();
+        await desk.Field("Port").FillAsync($"{port}");
+        await Expect(failure).ToHaveCountAsync(0);
         await desk.ClickAsync("Save changes");
         await Expect(desk.StatusNotice).ToContainTextAsync("Your changes are saved.");
     }
