@@ -35,7 +35,7 @@ public sealed class NewsPageTests
         await desk.ClickAsync("Write to subscribers");
         await Expect(desk.MainContent).ToContainTextAsync("Subscribed devices: 1.");
         await desk.Field("Title").FillAsync("Pont fermé");
-        await desk.Field("Send to all subscribers of this topic").CheckAsync();
+        await desk.Field("Send to all subscribers of Travaux").CheckAsync();
         await desk.ClickAsync("Send");
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Sent · 1 device reached");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-broadcast");
@@ -44,6 +44,7 @@ public sealed class NewsPageTests
         );
 
         await page.ReloadAsync();
+        await Expect(page.Locator("#state")).ToContainTextAsync("Travaux.");
         await Expect(page.Locator("#message-title")).ToHaveTextAsync("Pont fermé");
         await page.GetByLabel("Culture").CheckAsync();
         await page.Locator("#save").ClickAsync();

@@ -16,10 +16,19 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.SubmitAsync();
 
         await using var message = await host.OpenPageAsync("/console/notifications/write");
+        message.ShouldShow("Send to all subscribers of");
         await message.SelectAsync("To", "Topic Road works");
         message.ShouldShow("No device is subscribed yet");
         await message.FillAsync("Title", "Bridge closed");
-        await message.SetCheckboxAsync("Send to all subscribers of this topic");
+        await message.SetCheckboxAsync("Send to all subscribers of Road works");
+        foreach (var link in (string[])["see the site", "ada@example.org", "javascript:alert(1)"])
+        {
+            await message.FillAsync("Link", link);
+            await message.SubmitExpectingErrorAsync("Enter a link such as");
+        }
+
+        await message.FillAsync("Link", " www.example.org/bridge");
+        message.ShouldShow("Opens https://www.example.org/bridge");
         await message.SubmitAsync();
         await message.RefreshUntilAsync(() => message.GetDefinitionValue("Status") == "No device reached");
         Assert.DoesNotContain("Sent", string.Concat(message.GetTexts("main")), StringComparison.Ordinal);
