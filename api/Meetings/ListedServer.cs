@@ -14,4 +14,8 @@ public sealed record ListedServer(
     bool FromSettings,
     BbbServerStatus Status,
     bool HasPreviousSecret
-);
+)
+{
+    /// <summary>Whether the server should be working and is not. A drained one may be switched off.</summary>
+    internal bool NeedsAttention => Weight > 0 && !Status.Answers;
+}

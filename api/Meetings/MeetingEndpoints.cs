@@ -93,7 +93,8 @@ internal static class MeetingEndpoints
     {
         try
         {
-            var meeting = await meetings.CreateAsync(caller, body.ToDefinition(), http.RequestAborted);
+            var content = body.ToDefinition();
+            var meeting = await meetings.CreateAsync(caller, content, toleratesOutage: true, http.RequestAborted);
             var response = MeetingResponse.From(meeting, caller.BaseUrl, http.GetTimeZone(), includeAgentUrl: true);
             return TypedResults.Created($"/api/meetings/{meeting.Id}", response);
         }

@@ -12,6 +12,7 @@ internal sealed class MeetingService(
     public Task<MeetingInfo> CreateAsync(
         Caller caller,
         MeetingDefinition content,
+        bool toleratesOutage,
         CancellationToken cancellationToken
     ) => audit.DoAsync(caller, MeetingScopes.Write, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
         {
@@ -22,7 +23,8 @@ internal sealed class MeetingService(
             }
 
             var guid = await secrets.DeriveGuidAsync(content.Slug, content.IdempotentId, cancellationToken);
-            var outcome = await grains.GetMeetingGrain(guid).CreateAsync(new CreateMeeting(content, caller.BaseUrl));
+            var command = new CreateMeeting(content, caller.BaseUrl, toleratesOutage);
+            var outcome = await grains.GetMeetingGrain(guid).CreateAsync(command);
             return outcome.Status switch
             {
                 MeetingStatus.Done => outcome.Meeting!,

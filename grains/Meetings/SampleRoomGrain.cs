@@ -10,6 +10,7 @@ internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGra
 
     private readonly List<Participant> _people = [];
     private Room? _room;
+    private bool _hasEnded;
 
     public Task OpenAsync(string meeting, string attendeePassword, string moderatorPassword)
     {
@@ -23,6 +24,7 @@ internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGra
         var isAdmitted = isModerator || password == _room?.AttendeePassword;
         if (isAdmitted && _people.Count < MaxParticipants && !_people.Exists(other => other.Id == person))
         {
+            _hasEnded = false;
             _people.Add(new Participant(person, new(name, isModerator, userId)) { SeenAt = time.GetUtcNow() });
         }
 
@@ -36,7 +38,9 @@ internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGra
         var self = _people.Find(other => other.Id == person);
         self?.SeenAt = now;
         var people = _people.Select(other => other.Attendee);
-        return Task.FromResult(_room is null ? null : new SampleRoomView(_room.Meeting, [.. people], self?.Attendee));
+        return Task.FromResult(
+            _room is null ? null : new SampleRoomView(_room.Meeting, [.. people], self?.Attendee, _hasEnded)
+        );
     }
 
     public Task LeaveAsync(string person)
@@ -48,6 +52,7 @@ internal sealed class SampleRoomGrain(TimeProvider time) : Grain, ISampleRoomGra
     public Task EndAsync()
     {
         _people.Clear();
+        _hasEnded = true;
         return Task.CompletedTask;
     }
 

@@ -3,10 +3,11 @@ using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Meetings;
 
-/// <summary>Reads today's meetings for the home page.</summary>
+/// <summary>Reads today's meetings and the servers' status for the home page.</summary>
 internal sealed class MeetingsHome(
     MeetingStaffService meetings,
     MeetingList meetingList,
+    BbbServerService servers,
     PublicOptions publicOptions,
     TimeProvider time
 ) : IHomeContributor
@@ -22,7 +23,8 @@ internal sealed class MeetingsHome(
             return null;
         }
 
-        return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken));
+        var listed = await servers.ListAsync(caller, new(Limit: 1_000), cancellationToken);
+        return new MeetingsToday(await ListMeetingsAsync(caller, cancellationToken), listed.Items);
     }
 
     private async Task<IReadOnlyList<ListedMeeting>> ListMeetingsAsync(

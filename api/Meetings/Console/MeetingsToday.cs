@@ -1,11 +1,28 @@
+using Actors.Api.Meetings;
+using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 
 namespace Actors.Api.StaffConsole.Meetings;
 
-/// <summary>Today's meetings, earliest first.</summary>
-internal sealed record MeetingsToday(IReadOnlyList<ListedMeeting> Meetings) : IHomeSummary
+/// <summary>Today's meetings, earliest first, and the BigBlueButton servers.</summary>
+internal sealed record MeetingsToday(IReadOnlyList<ListedMeeting> Meetings, IReadOnlyList<ListedServer> Servers)
+    : IHomeSummary
 {
     public bool HasActivity => Meetings.Count > 0;
+
+    public IEnumerable<AttentionItem> ListProblems(ConsoleState state, Func<DateTimeOffset?, string> formatTime) =>
+        Servers
+            .Where(server => server.NeedsAttention)
+            .Select(server => new AttentionItem(
+                Icons.Named("video"),
+                IsUrgent: HasActivity,
+                state.PageLanguage.L("The video server {name} is not working", server.Name),
+                state.PageLanguage.L(
+                    "You can book meetings for later, but they cannot take place on this server until it works again."
+                ),
+                state.PageLanguage.L("View servers"),
+                "/console/meetings/servers"
+            ));
 
     /// <summary>Lists the meetings around a time. Those that began over an hour ago give way to later ones.</summary>
     public IEnumerable<ListedMeeting> ListAround(DateTimeOffset now) =>

@@ -107,7 +107,7 @@ internal static class PasserelleMeetingEndpoints
                 );
             }
         });
-        var meeting = await meetings.CreateAsync(caller, content, http.RequestAborted);
+        var meeting = await meetings.CreateAsync(caller, content, toleratesOutage: false, http.RequestAborted);
         var response = PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets: true);
         var warnings = MeetingPlan.FindWarnings(meeting.Content.Metadata, http.GetTimeZone()).ToList();
         return BbbEnvelope.Success(response with { Warnings = warnings.Count > 0 ? warnings : null });

@@ -42,9 +42,10 @@ internal static class SampleRoomEndpoints
     )
     {
         var slug = MeetingsSample.GetSlug(await store.GetAsync(http.RequestAborted));
-        return await grains.GetSampleRoomGrain(slug).PollAsync(person) is { Self: not null } room
+        var room = await grains.GetSampleRoomGrain(slug).PollAsync(person);
+        return room is { Self: not null }
             ? SampleRoomPages.CreateRoom(http, room, RoomPath + person)
-            : SampleRoomPages.CreateFarewell(http);
+            : SampleRoomPages.CreateFarewell(http, hasEnded: room is { HasEnded: true });
     }
 
     private static async Task<IResult> LeaveAsync(
@@ -57,7 +58,7 @@ internal static class SampleRoomEndpoints
         var slug = MeetingsSample.GetSlug(await store.GetAsync(http.RequestAborted));
         await grains.GetSampleRoomGrain(slug).LeaveAsync(person);
         await grains.GetBbbServerGrain(slug).ForcePollAsync();
-        return SampleRoomPages.CreateFarewell(http);
+        return SampleRoomPages.CreateFarewell(http, hasEnded: false);
     }
 
     private static async Task<IResult> EndAsync(

@@ -29,10 +29,11 @@ internal static class SampleRoomPages
         }
     }
 
-    public static IResult CreateFarewell(HttpContext http)
+    public static IResult CreateFarewell(HttpContext http, bool hasEnded)
     {
         var language = http.GetLanguage(InvitationTexts.LanguageArea);
         var hint = HtmlEncode(language.L("To rejoin, open your link again."));
-        return SmallPage.Create(http, language, language.L("You have left the meeting"), $"<p>{hint}</p>");
+        var title = hasEnded ? language.L("The meeting is over") : language.L("You have left the meeting");
+        return SmallPage.Create(http, language, title, $"<p>{hint}</p>");
     }
 }

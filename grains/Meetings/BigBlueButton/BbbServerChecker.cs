@@ -69,9 +69,19 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
                         + "network, and run bbb-conf --status on the BigBlueButton server."
                 );
             var networkRemedy = OutboundFailures.Describe(OutboundFailures.FindProxyOrTlsFailure(exception));
-            return check.WithFailure(BbbErrorTexts.DescribeOutage(exception.Message), networkRemedy ?? remedy);
+            return check.WithFailure(DescribeFailure(exception), networkRemedy ?? remedy);
         }
     }
+
+    private static LocalizableText DescribeFailure(IOException exception) =>
+        (exception.InnerException as HttpRequestException)?.HttpRequestError switch
+        {
+            null or HttpRequestError.ConfigurationLimitExceeded => BbbErrorTexts.DescribeOutage(exception.Message),
+            HttpRequestError.NameResolutionError => Translatable(
+                "The server cannot be reached, because its address was not found."
+            ),
+            _ => Translatable("The server cannot be reached."),
+        };
 
     private async Task<BbbServerCheckResult> CheckSecretAsync(
         BbbServerCheckResult check,

@@ -96,6 +96,10 @@ internal sealed partial class ConferenceManager(
         );
     }
 
+    /// <summary>Chooses a server without creating a conference. Returns null if none accepts new ones.</summary>
+    public async Task<string?> ChooseServerAsync(string slug) =>
+        await selector.ChooseServerAsync(await servers.ReadOrUseCacheAsync(), slug, current: "");
+
     public async Task<MeetingStatus> EndAsync(StoredMeeting meeting)
     {
         tracker.Confirmed = null;

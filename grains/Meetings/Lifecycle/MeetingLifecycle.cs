@@ -47,7 +47,14 @@ internal sealed partial class MeetingLifecycle(
             LastTimeRunning: null
         );
         var outcome = await conferences.FindOrCreateAsync(next);
-        if (outcome is not { Status: MeetingStatus.Done, Conference: { } conference })
+        var server = outcome.Conference?.Server;
+        var canWait = command.ToleratesOutage && next.GetStartTime(organisation.Value.Zone) > now;
+        if (outcome.Status is MeetingStatus.Unavailable && canWait)
+        {
+            server = await conferences.ChooseServerAsync(command.Content.Slug);
+        }
+
+        if (server is null)
         {
             return new(outcome.Status, Problem: outcome.Problem);
         }
@@ -62,11 +69,11 @@ internal sealed partial class MeetingLifecycle(
         await saved.StoreAsync(
             saved.State with
             {
-                Meeting = next.MoveTo(conference.Server) with { CreateAnswer = conference.CreateResponseValues },
+                Meeting = next.MoveTo(server) with { CreateAnswer = outcome.Conference?.CreateResponseValues ?? [] },
             }
         );
         await indexer.UpdateMeetingListAsync();
-        LogCreated(saved.Id, conference.Server);
+        LogCreated(saved.Id, server);
         return new(MeetingStatus.Done, await ToInfoAsync(saved.Meeting!));
     }
 

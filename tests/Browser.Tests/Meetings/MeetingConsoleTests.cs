@@ -85,6 +85,7 @@ public sealed class MeetingConsoleTests
         await desk.ClickAsync("Edit");
         await Expect(desk.Field("Secret")).ToHaveValueAsync("");
         await desk.Field("Secret").FillAsync(bbb.Secret);
+        await desk.Page.Locator("dialog[open] summary").ClickAsync();
         await desk.Field("Weight").FillAsync("2.5");
         await desk.SubmitDialogAsync();
         await Expect(desk.MainContent).ToContainTextAsync("Connection successful: BigBlueButton 3.0.4");

@@ -28,8 +28,8 @@ public sealed class SampleMeetingTests
         await Expect(agent.Page.Locator("#people")).ToContainTextAsync("Zoé <b>");
         await agent.SaveScreenshotAsync("sample-room-agent");
         await agent.Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "End for all" }).ClickAsync();
-        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("You have left the meeting");
-        await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Vous avez quitté le rendez-vous");
+        await Expect(agent.Page.Locator("h1")).ToHaveTextAsync("The meeting is over");
+        await Expect(user.Page.Locator("h1")).ToHaveTextAsync("Le rendez-vous est terminé");
         await user.SaveScreenshotAsync("sample-ended");
         await agent.Page.GotoAsync(links["host"]);
         await Expect(agent.Page.Locator("#people li")).ToHaveCountAsync(1);

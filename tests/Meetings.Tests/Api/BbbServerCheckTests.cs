@@ -64,7 +64,7 @@ public sealed class BbbServerCheckTests(ApiFactory shared) : IClassFixture<ApiFa
         AssertDiagnosis("d-old", "does not support sha256", "Algorithm to sha1");
         AssertDiagnosis("f-late", "clock differs", "NTP");
         AssertDiagnosis("g-page", "not a valid BigBlueButton response", "before /api");
-        AssertDiagnosis("h-gone", "cannot be reached", "Bbb:Servers:h-gone:Url");
+        AssertDiagnosis("h-gone", "The server cannot be reached.", "Bbb:Servers:h-gone:Url");
         Assert.DoesNotContain(good.Secret, JsonSerializer.Serialize(servers), StringComparison.Ordinal);
 
         slow.Fault = BbbFault.NoResponse;

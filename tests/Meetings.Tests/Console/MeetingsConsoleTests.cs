@@ -142,6 +142,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.FillAsync("Pool", "without-meetings");
         await page.SubmitAsync();
         page.ShouldShow("The secret is wrong.");
+        await using var home = await host.OpenPageAsync("/console");
+        await home.RefreshUntilAsync(() => home.ShowsText("The video server bbb-2 is not working"));
 
         await page.ClickAsync("bbb-2");
         await page.ClickAsync("Edit");

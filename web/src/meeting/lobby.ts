@@ -40,14 +40,17 @@ export type LobbyChange = Pick<
  * - `early`: the meeting is today, but visitors cannot join yet.
  * - `waiting`: visitors can join, but the conference has not started.
  * - `no-host`: the meeting is open, but visitors cannot join until a host has.
+ * - `host-left`: like `no-host`, but the visitor has seen a host come and go.
  */
-export type LobbyState = 'other-day' | 'early' | 'waiting' | 'no-host' | 'running' | 'over' | 'cancelled';
+export type LobbyState =
+  'other-day' | 'early' | 'waiting' | 'no-host' | 'host-left' | 'running' | 'over' | 'cancelled';
 
 /** Returns the lobby state at `now`, a time on the API's clock. "Today" is in the visitor's time zone. */
-export function getLobbyState(lobby: Lobby, now: number): LobbyState {
+export function getLobbyState(lobby: Lobby, now: number, hasSeenHost = false): LobbyState {
   if (lobby.cancelled) return 'cancelled';
   const state = getTimeState(lobby, now);
-  return canJoin(state) && lobby.waitsForAgent && !lobby.agentPresent ? 'no-host' : state;
+  if (!canJoin(state) || !lobby.waitsForAgent || lobby.agentPresent) return state;
+  return hasSeenHost ? 'host-left' : 'no-host';
 }
 
 function getTimeState(lobby: Lobby, now: number): LobbyState {

@@ -31,6 +31,7 @@ let lobby: Lobby | null = null;
 let linkError: LinkError | null = null;
 let isHubConnected = false;
 let isOffline = false;
+let hasSeenHost = false;
 /** Add this to `Date.now()` to get the time on the API's clock. */
 let clockOffsetMs = 0;
 
@@ -44,7 +45,8 @@ function show(): void {
   }
 
   const now = Date.now() + clockOffsetMs;
-  const state = getLobbyState(lobby, now);
+  const state = getLobbyState(lobby, now, hasSeenHost);
+  hasSeenHost ||= state === 'running';
   const { start, place, person } = lobby;
   setPageTitle(`${describeState(state).heading} · ${lobby.name}`);
   byId('about').hidden = false;

@@ -39,6 +39,11 @@ export function describeState(state: PageState): { readonly heading: string; rea
         heading: L('Waiting for the host'),
         help: L('Keep this page open. You can join as soon as the host arrives.'),
       };
+    case 'host-left':
+      return {
+        heading: L('The host has left the meeting'),
+        help: L('If they do not return, contact the person who invited you.'),
+      };
     case 'cancelled':
       return {
         heading: L('The meeting has been cancelled'),

@@ -72,6 +72,8 @@ describe('a meeting', () => {
     expect(getLobbyState(waiting, at(0))).toBe('no-host');
     expect(getLobbyState({ ...waiting, running: true }, at(0))).toBe('no-host');
     expect(getLobbyState({ ...waiting, running: true, agentPresent: true }, at(0))).toBe('running');
+    expect(getLobbyState(waiting, at(0), true)).toBe('host-left');
+    expect(getLobbyState({ ...waiting, running: true, agentPresent: true }, at(0), true)).toBe('running');
     expect(canJoin('no-host')).toBe(false);
   });
 
