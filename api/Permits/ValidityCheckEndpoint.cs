@@ -9,6 +9,9 @@ internal static class ValidityCheckEndpoint
     public const string Path = "/api/v1/apt_validity_check";
     private const int MinDossierNumberDigits = 6;
 
+    /// <summary>Marks an office's own number. Other text stays malformed, as in work-in-france.</summary>
+    private const string ReferencePrefix = "ref-";
+
     public static void MapValidityCheck(this IEndpointRouteBuilder app) =>
         app.MapGet(Path + "/{ds_id}/{date}", CheckAsync)
             .AsForeignProtocol()
@@ -32,8 +35,7 @@ internal static class ValidityCheckEndpoint
     )
     {
         if (
-            ds_id.Length < MinDossierNumberDigits
-            || !long.TryParse(ds_id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ParseIdentifier(ds_id) is not var (number, key)
             || !DateOnly.TryParseExact(
                 date,
                 "yyyy-MM-dd",
@@ -55,8 +57,8 @@ internal static class ValidityCheckEndpoint
         var guess = await limiter.EvaluateAsync(
             PermitGuesses.Permits,
             client,
-            target: number.ToString(CultureInfo.InvariantCulture),
-            async () => PermitRules.Choose(await permits.ListAsync(number, http.RequestAborted), birthDate, today),
+            target: key,
+            async () => await FindAsync(permits, number, key, birthDate, today, http.RequestAborted),
             static permit => permit is null,
             http.RequestAborted
         );
@@ -67,8 +69,47 @@ internal static class ValidityCheckEndpoint
         }
 
         var isValid = guess.Value?.IsValidOn(today) == true;
-        await permits.AddLookupAsync(new PermitLookup(now, number, isValid, client.Key), http.RequestAborted);
+        var lookup = new PermitLookup(now, guess.Value?.Number ?? number ?? 0, isValid, client.Key);
+        await permits.AddLookupAsync(lookup, http.RequestAborted);
         instruments.ValidityCheckCounter.Increment(isValid ? "Valid" : "Invalid");
         return Results.Ok(isValid ? PermitCheckResponse.From(guess.Value!) : PermitCheckResponse.Invalid);
+    }
+
+    /// <remarks>All spellings of an identifier have the same key, so they share one limit on guesses.</remarks>
+    private static (long? Number, string Key)? ParseIdentifier(string text)
+    {
+        if (text.StartsWith(ReferencePrefix, StringComparison.Ordinal))
+        {
+            return PermitReferences.GetKey(text[ReferencePrefix.Length..]) is { } key ? (null, key) : null;
+        }
+
+        return
+            text.Length >= MinDossierNumberDigits
+            && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? (number, number.ToString(CultureInfo.InvariantCulture))
+            : null;
+    }
+
+    private static async Task<Permit?> FindAsync(
+        PermitStore permits,
+        long? number,
+        string key,
+        DateOnly birthDate,
+        DateOnly today,
+        CancellationToken cancellationToken
+    )
+    {
+        if (number is { } given && await ChooseAsync(given) is { } numbered)
+        {
+            return numbered;
+        }
+
+        // A reference such as 000042 looks like a permit number, so those are tried as references too.
+        var candidates = await permits.ListNumbersAsync(key, cancellationToken);
+        var matches = await Task.WhenAll(candidates.Select(ChooseAsync));
+        return matches.OfType<Permit>().MaxBy(permit => permit.IsValidOn(today));
+
+        async Task<Permit?> ChooseAsync(long candidate) =>
+            PermitRules.Choose(await permits.ListAsync(candidate, cancellationToken), birthDate, today);
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Permits;
 /// <param name="Ends">The last valid day.</param>
 /// <param name="Purpose">What the permit allows, or null. The public check shows it.</param>
 /// <param name="Siret">The employer's SIRET, or null. The public check shows it.</param>
-/// <param name="Reference">The office's own identifier, or null. Only staff see it.</param>
+/// <param name="Reference">The office's own identifier, or null. The check never shows it.</param>
 [GenerateSerializer, Immutable, Alias("actors.permits.entry")]
 public sealed record PermitEntry(
     string FirstName,

@@ -56,7 +56,7 @@ internal static class PermitColumns
     public static readonly ImportField Purpose = new(
         "purpose",
         Translatable("Purpose of the permit"),
-        "purpose, permit type, objet, type d’autorisation"
+        "purpose, permit type, objet, type d’autorisation, type de permis, type, nature, catégorie, category, motif"
     );
 
     public static readonly ImportField Siret = new(
@@ -77,7 +77,7 @@ internal static class PermitColumns
     public static IReadOnlyList<ImportField> All { get; } =
     [LastName, FirstName, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference];
 
-    /// <remarks>An office's own number, such as AT-26-042, becomes the reference: the check cannot take it.</remarks>
+    /// <remarks>An office's own number, such as AT-26-042, becomes the reference.</remarks>
     public static PermitRequest Read(ImportTable table, SheetRow row, DateOnly today)
     {
         var numberText = table.GetCell(row, Number);

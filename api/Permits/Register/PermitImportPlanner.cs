@@ -17,7 +17,7 @@ internal sealed class PermitImportPlanner(
     );
     private static readonly ImportProblem s_numberAssigned = new(
         "number_assigned",
-        Translatable("The public check needs 6 to 15 digits. A number is assigned, and yours is kept as a reference.")
+        Translatable("A number is assigned, and yours is kept as a reference. The public check accepts both.")
     );
     private static readonly ImportProblem s_staysWithdrawn = new(
         "stays_withdrawn",

@@ -26,6 +26,6 @@ public sealed record PermitRequest
     /// <summary>The employer's SIRET, of 14 digits. The public check shows it.</summary>
     public string? Siret { get; set; }
 
-    /// <summary>The office's own identifier. Only staff see it.</summary>
+    /// <summary>The office's own identifier. The public check accepts it, but never shows it.</summary>
     public string? Reference { get; set; }
 }

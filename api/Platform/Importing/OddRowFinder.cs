@@ -6,6 +6,8 @@ internal static class OddRowFinder
     /// <summary>The number of rows that make a pattern, from which a footer can stand out.</summary>
     private const int MinRowsForPattern = 4;
     private const int MaxFooterRows = 3;
+    private const int MinRecordCells = 3;
+    private const int MinDateDigits = 4;
 
     /// <summary>Returns the numbers of the rows that stand out. A row with an email address never does.</summary>
     public static HashSet<int> FindLines(ImportTable table) =>
@@ -13,6 +15,7 @@ internal static class OddRowFinder
             .. FindFooter(table.Rows)
                 .Concat(FindHeadings(table.Rows))
                 .Concat(FindNamesWithDigits(table))
+                .Where(row => !IsDatedRecord(table, row))
                 .Select(row => row.Line),
         ];
 
@@ -43,6 +46,11 @@ internal static class OddRowFinder
             }
         }
     }
+
+    /// <summary>A row with several values and a date in a date column is a record, even if it is incomplete.</summary>
+    private static bool IsDatedRecord(ImportTable table, SheetRow row) =>
+        row.FilledCount >= MinRecordCells
+        && table.Columns.Any(pair => pair.Key.IsDate && row[pair.Value].Count(char.IsAsciiDigit) >= MinDateDigits);
 
     /// <summary>Returns the lone cells below an empty row, such as "Waiting list".</summary>
     private static IEnumerable<SheetRow> FindHeadings(IReadOnlyList<SheetRow> rows)

@@ -14,11 +14,11 @@ public sealed class DossierStore(Tables tables)
     private const string Columns =
         "version, etag, saved_at, next_look, source_id, group_id, group_label, state, initiated_at, received_at, "
         + "processed_at, starts, ends, nationality, faults, origin, record, "
-        + "permit_number, search_text, withdrawn, import_id, imported_at";
+        + "permit_number, search_text, withdrawn, import_id, imported_at, reference_key";
     private const string ValuesSql =
         "@Version, @etag, @SavedAt, @NextLook, @sourceId, @group, @label, @State, @InitiatedAt, @ReceivedAt, "
         + "@ProcessedAt, @starts, @ends, @nationality, @faults, @Origin, @record, "
-        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt";
+        + "@listedNumber, @searchText, @withdrawn, @importId, @importedAt, @referenceKey";
     private const string InsertSql =
         $"INSERT INTO permit_case (key, {Columns}) VALUES (@key, {ValuesSql}) ON CONFLICT DO NOTHING";
     private const string UpdateSql =
@@ -138,6 +138,7 @@ public sealed class DossierStore(Tables tables)
                 record = DossierCodec.Encode(new Document(record, changed.Certificate, changed.WithdrawnAt, imports)),
                 listedNumber,
                 searchText = listedNumber is null ? null : PermitRegister.GetSearchText(record),
+                referenceKey = listedNumber is null ? null : PermitReferences.GetKey(record.Reference),
                 withdrawn = changed.WithdrawnAt is not null,
                 importId = lastImport?.ImportId.ToString(),
                 importedAt = lastImport?.At,

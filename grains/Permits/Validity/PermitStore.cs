@@ -15,6 +15,17 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the numbers of the permits with a reference, or none if too many share it.</summary>
+    public async Task<ImmutableArray<long>> ListNumbersAsync(string referenceKey, CancellationToken cancellationToken)
+    {
+        var numbers = await tables.ListAsync<long>(
+            "SELECT permit_number FROM permit_case WHERE reference_key = @referenceKey LIMIT @limit",
+            new { referenceKey, limit = PermitReferences.MaxPermits + 1 },
+            cancellationToken
+        );
+        return numbers.Length > PermitReferences.MaxPermits ? [] : numbers;
+    }
+
     /// <summary>
     /// Deletes up to <paramref name="limit"/> permits that ended earlier than <paramref name="before"/>, and returns
     /// how many were deleted. Permits without an end date are kept.

@@ -35,9 +35,9 @@ public sealed class PermitPageTests
         await page.GotoAsync(office.GetUrl("/permit"));
         await phone.SaveScreenshotAsync("permit-empty");
 
-        await SubmitPermitCheckAsync(page, "12345", "31/02/1990");
+        await SubmitPermitCheckAsync(page, "taxi", "31/02/1990");
         await Expect(page.Locator("#number")).ToBeFocusedAsync();
-        await Expect(page.Locator("#number-problem")).ToContainTextAsync("six chiffres");
+        await Expect(page.Locator("#number-problem")).ToContainTextAsync("figurant sur le document");
         await Expect(page.Locator("#born-problem")).ToContainTextAsync("une date valide");
 
         await SubmitPermitCheckAsync(page, $"n° {DossierNumber}", "10 12 1990");

@@ -28,7 +28,7 @@ public sealed class PermitsConsoleTests
         await office.AddAcceptedDossierAsync(378403, s_paris, lastMonth, lastMonth.AddDays(200), decided);
 
         await EnterAndWithdrawPermitAsync(desk, office.Today);
-        await desk.ClickAsync("Problèmes d’import");
+        await desk.ClickAsync("Dossiers à corriger");
         await Expect(desk.Row("123-378400")).ToContainTextAsync("Date de naissance");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-problems");
         await ReadReportsAsync(desk, lastMonth);

@@ -131,6 +131,42 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("permit_number_retired", (string?)result["refused"]![0]!["code"]);
     }
 
+    [Theory]
+    [InlineData("AOT-2026-3", "ref-aot20263", 1, true)]
+    [InlineData("N° 26/815", "ref-26-815", 3, true)]
+    [InlineData("000816", "000816", 1, true)]
+    [InlineData("Zone 817", "ref-Zone817", 4, false)]
+    [InlineData("Taxi", "ref-Taxi", 1, false)]
+    public async Task Check_ByTheOfficesOwnNumber_NeedsTheBirthDateAndFewHolders(
+        string own,
+        string asked,
+        int holders,
+        bool isValid
+    )
+    {
+        var rows = Enumerable.Range(1965, holders).Select(year => $"{own},Ibsen,{year}-02-03,2020-01-31,2098-01-31");
+        await ImportAsync(Header + string.Join('\n', rows));
+
+        var right = await api.GetJsonAsync($"/api/v1/apt_validity_check/{asked}/1965-02-03");
+        var wrong = await api.GetJsonAsync($"/api/v1/apt_validity_check/{asked}/1965-02-04");
+
+        Assert.Equal(isValid ? "valid" : "invalid", (string?)right["status"]);
+        Assert.Equal("invalid", (string?)wrong["status"]);
+    }
+
+    [Theory]
+    [InlineData("720046,Roux,1991-06-05,2026-01-01,")]
+    [InlineData("720046,Roux,,2026-01-01,2098-01-01")]
+    [InlineData("720046,Roux,1991-06-05,,")]
+    public async Task Import_WithAnIncompleteLastRow_RefusesItInsteadOfTakingItForATotal(string last)
+    {
+        var rows = Enumerable.Range(720_041, 5).Select(number => $"{number},Roux,1965-02-03,2020-01-31,2098-01-31");
+
+        var result = await ImportAsync(Header + string.Join('\n', rows.Append(last)), "&preview=true");
+
+        Assert.Equal("""{"new":5,"refused":1}""", result["counts"]!.ToJsonString());
+    }
+
     private static string Describe(string lastName, long? number = null) =>
         JsonSerializer.Serialize(
             new

@@ -1,3 +1,5 @@
+using ClosedXML.Excel;
+
 namespace Actors.Permits.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -41,6 +43,34 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         Assert.Single(await host.ListItemsAsync("/api/permits?search=lefevre&status=valid"));
         await page.ClickAndConfirmAsync("Delete the permit", "for good?");
         Assert.Empty(await host.ListItemsAsync("/api/permits?search=lefevre"));
+    }
+
+    [Fact]
+    public async Task Clerk_ImportsAWorkbookWithDateCells_AndSeesWhichColumnsAreLeftOut()
+    {
+        XLCellValue[] headers = ["N°", "Nom", "Né(e) le", "Type", "Début", "Fin", "Quartier"];
+        var born = new DateTime(1955, 11, 12, 0, 0, 0, DateTimeKind.Unspecified);
+        XLCellValue[] values = [730_011, "Kerbrat", born, "Terrasse", born.AddYears(65), born.AddYears(140), "Port"];
+        using var book = new XLWorkbook();
+        var sheet = book.AddWorksheet();
+        for (var index = 0; index < headers.Length; index++)
+        {
+            sheet.Cell(1, index + 1).Value = headers[index];
+            sheet.Cell(2, index + 1).Value = values[index];
+        }
+
+        using var file = new MemoryStream();
+        book.SaveAs(file);
+        await using var page = await host.OpenPageAsync("/console/permits/import");
+
+        await page.ChooseFileAsync("autorisations.xlsx", file.ToArray());
+        page.ShouldHaveRow("Kerbrat", "730011", "1955-11-12", "2095-11-12");
+        page.ShouldShow("Columns that are not imported: G – Quartier");
+        await page.SubmitAsync();
+
+        var permit = Assert.Single(await host.ListItemsAsync("/api/permits?search=kerbrat&status=valid"));
+        Assert.Contains("Terrasse", $"{permit}", StringComparison.Ordinal);
+        await page.ClickAndConfirmAsync("Undo the import", "1 permit");
     }
 
     [Fact]

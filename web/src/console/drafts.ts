@@ -38,6 +38,7 @@ export function markDraftSubmitted({ target }: Event): void {
   const form = target as HTMLElement;
   const draft = drafts[form.dataset['draft'] ?? ''];
   form.removeAttribute('data-sent');
+  form.removeAttribute('data-restored');
   if (draft) draft[submittedMarker] = true;
   storeDrafts(drafts);
 }
@@ -88,8 +89,9 @@ export function restoreDrafts(resend = false): void {
   }
   for (const form of document.querySelectorAll<HTMLFormElement>('form[data-draft]')) {
     const draft = drafts[form.dataset['draft'] ?? ''] ?? {};
-    if (markIfNew(form) && draft[submittedMarker]) form.toggleAttribute('data-sent');
     const order = Object.keys(draft);
+    if (markIfNew(form) && order.length > 0)
+      form.toggleAttribute(draft[submittedMarker] ? 'data-sent' : 'data-restored');
     const inputs = [...form.querySelectorAll<HTMLInputElement>(draftFieldSelector)];
     for (const field of inputs.sort((a, b) => order.indexOf(a.name) - order.indexOf(b.name))) {
       restoreField(field, draft[field.name], resend);

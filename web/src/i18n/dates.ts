@@ -23,7 +23,10 @@ export const formatDateTime = (time: string | Date): string =>
 
 /** Formats a calendar date given as `yyyy-mm-dd`. */
 export const formatCalendarDate = (iso: string): string =>
-  withNonBreakingSpaces(format(iso, { dateStyle: 'long', timeZone: 'UTC' }));
+  withNonBreakingSpaces(withOrdinal(format(iso, { dateStyle: 'long', timeZone: 'UTC' })));
+
+/** French writes the first day of a month as "1er", which `Intl` does not. */
+const withOrdinal = (date: string): string => (getLanguage() === 'fr' ? date.replace(/^1 /, '1er ') : date);
 
 const format = (time: string | Date, options: Intl.DateTimeFormatOptions): string =>
   getDateFormat(getLocale(), options).format(new Date(time));

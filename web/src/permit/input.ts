@@ -6,10 +6,14 @@ export interface PermitQuery {
 
 const earliestYear = 1900;
 
-/** Parses a permit number, ignoring an `n°` prefix, spaces and dots. Returns null if it is invalid. */
+/** Tells a dossier number or an assigned number from an office's own, such as AOT-2026-3. */
+export const isPlainNumber = (number: string): boolean => /^\d{6,18}$/.test(number);
+
+/** Parses a permit number, ignoring an `n°` prefix. Returns null if it is invalid. */
 export function parsePermitNumber(text: string): string | null {
-  const number = text.replace(/^\s*n\s*[°º]?/i, '').replace(/[\s.]/g, '');
-  return /^\d{6,18}$/.test(number) ? number : null;
+  const number = text.replace(/^\s*n\s*[°º]|^\s*n(?=\s+\d)/i, '').replace(/[\s.]/g, '');
+  if (/^\d{19,}$/.test(number) || !/\d/.test(number)) return null;
+  return number.replace(/[^\p{L}\d]+/gu, '-');
 }
 
 /**
@@ -39,7 +43,8 @@ export const formatInputDate = (born: string): string => born.split('-').reverse
 export function parseSharedLink(fragment: string, today: Date): PermitQuery | null {
   // The day needs both digits. Otherwise, a link that lost its last character would name another date.
   const [, given, date] = /^#([^/]+)\/(\d{4}-\d{2}-\d{2})$/.exec(fragment) ?? [];
-  const number = parsePermitNumber(given ?? '');
+  // Unlike decodeURIComponent, this decodes a damaged link without throwing.
+  const number = parsePermitNumber(new URLSearchParams(`number=${given ?? ''}`).get('number') ?? '');
   const born = parseBirthDate(date ?? '', today);
   return number !== null && born !== null ? { number, born } : null;
 }

@@ -33,7 +33,7 @@ const getInput = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 
 function show(): void {
   const fieldErrors = {
-    number: L('Enter a number with at least six digits and no letters.'),
+    number: L('Enter the number on the document. If it has none, ask the issuing office.'),
     born: L('Enter a valid date with a four-digit year, for example 31/12/1990.'),
   };
   const linkProblem = L('This link is incomplete, so the permit was not checked. Enter its details below.');

@@ -1,5 +1,5 @@
 import { request } from '../ui/http';
-import type { PermitQuery } from './input';
+import { isPlainNumber, type PermitQuery } from './input';
 
 /**
  * A currently valid permit, as returned by the API.
@@ -36,7 +36,8 @@ const defaultWaitSeconds = 60;
 
 /** Checks a permit. Returns `invalid` only when the API says so explicitly, never after an error. */
 export async function checkPermit({ number, born }: PermitQuery): Promise<CheckResult> {
-  const result = await request(`/api/v1/apt_validity_check/${number}/${born}`, {
+  const identifier = isPlainNumber(number) ? number : `ref-${number}`;
+  const result = await request(`/api/v1/apt_validity_check/${identifier}/${born}`, {
     // A response that is not JSON comes from a proxy or a Wi-Fi login page. Treat it as empty.
     read: async (response): Promise<unknown> => response.json().catch(() => null),
   });

@@ -34,9 +34,12 @@ describe('the number', () => {
     [' 378 335 ', '378335'],
     ['N° 378335', '378335'],
     ['n°378.335', '378335'],
-    ['12345', null],
+    ['12345', '12345'],
+    ['n° AOT/2026/3', 'AOT-2026-3'],
+    ['N26-4', 'N26-4'],
+    ['taxi', null],
     ['', null],
-    ['378335a', null],
+    ['378335a', '378335a'],
     ['1'.repeat(19), null],
   ])('%j is %s', (text, number) => expect(parsePermitNumber(text)).toBe(number));
 });
@@ -77,7 +80,7 @@ describe('a shared link', () => {
       expect(parseSharedLink(fragment.slice(0, length), today)).toBeNull();
   });
 
-  it.each(['', '#', '#378335', '#378335/1990-13-31', '#12/1990-12-31', '#378335/1990-12-31/x'])(
+  it.each(['', '#', '#378335', '#378335/1990-13-31', '#ab/1990-12-31', '#378335/1990-12-31/x'])(
     'asks nothing when it ends with %j',
     (fragment) => expect(parseSharedLink(fragment, today)).toBeNull(),
   );
@@ -91,6 +94,17 @@ describe('a check', () => {
       expect(url).toBe('/api/v1/apt_validity_check/378335/1990-12-31');
       return Promise.resolve(new Response(body, { status, headers }));
     });
+
+  it("marks an office's own number, also from a shared link", async () => {
+    const query = { ...question, number: 'É-26-3' };
+    expect(parseSharedLink(new URL(buildSharedLink(query, 'https://example.org')).hash, today)).toEqual(
+      query,
+    );
+    const fetch = vi.fn(() => Promise.resolve(new Response('{}')));
+    vi.stubGlobal('fetch', fetch);
+    await checkPermit(query);
+    expect(fetch).toHaveBeenCalledWith('/api/v1/apt_validity_check/ref-É-26-3/1990-12-31', expect.anything());
+  });
 
   it('recognises a valid permit', async () => {
     answer(200, JSON.stringify({ status: 'valid', data: [permit] }));
@@ -142,6 +156,13 @@ describe('the displayed result', () => {
     expect(describeCheckResult({ kind: 'valid', permit }, question, today).details.at(-2)?.name).toBe(
       'Occupation',
     );
+  });
+
+  it('writes the first of a month as 1er in French', () => {
+    useLanguage('fr');
+    const dated = { ...permit, date_de_debut_apt: '2026-01-01' };
+    const answer = describeCheckResult({ kind: 'valid', permit: dated }, question, today);
+    expect(plain(answer.explanation)).toContain('du 1er janvier 2026 au 31 décembre');
   });
 
   it('omits missing dates', () => {
