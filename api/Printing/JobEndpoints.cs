@@ -112,6 +112,10 @@ internal static class JobEndpoints
             job = job with { Progress = job.Progress with { Reason = printer?.GetOngoingProblem() } };
         }
 
+        var isSingleSidedInstead =
+            job is not null
+            && file.Options.TwoSided
+            && await grains.GetTerminalGrain(terminal!).GetAsync() is { PrinterAbilities.TwoSided: false };
         var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
         return Results.Ok(
             new PrintFileResponse(
@@ -133,7 +137,8 @@ internal static class JobEndpoints
                         job.Progress.Reason,
                         job.QueuedAt,
                         job.GetSheetsPrintedBeforeFailure(),
-                        job.Sheets - job.GetSheetsPrintedBeforeFailure()
+                        job.Sheets - job.GetSheetsPrintedBeforeFailure(),
+                        isSingleSidedInstead
                     ),
                 file.IsGuest
             )
@@ -206,6 +211,7 @@ public sealed record PrintFileResponse(
 /// <param name="Reason">Why the job is waiting, has stopped or has failed, if the terminal reported a reason.</param>
 /// <param name="Printed">For a failed job, the sheets that came out and were charged. Otherwise null.</param>
 /// <param name="Refunded">For a failed job, the sheets that did not come out. Otherwise null.</param>
+/// <param name="IsSingleSidedInstead">Whether the file is set to two-sided, which this terminal cannot print.</param>
 public sealed record PrintJobProgressResponse(
     Guid Id,
     string? TerminalName,
@@ -215,5 +221,6 @@ public sealed record PrintJobProgressResponse(
     string? Reason,
     DateTimeOffset QueuedAt,
     int? Printed,
-    int? Refunded
+    int? Refunded,
+    bool IsSingleSidedInstead = false
 );

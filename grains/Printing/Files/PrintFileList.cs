@@ -50,6 +50,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
                 print.File,
                 print.Terminal,
                 print.Job,
+                print.Sheets,
                 At = ColumnTypes.ToTicks(print.At),
                 Stage = GetStage(print.State),
                 State = (int)print.State,
@@ -60,12 +61,12 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         {
             var items = tables.JsonRowsSql(
                 "@rows",
-                "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text"
+                "file uuid, terminal text, job uuid, at bigint, stage text, state integer, reason text, sheets integer"
             );
             await tables.WriteAsync(
                 $"""
                 UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
-                  state = item.state, reason = item.reason
+                  state = item.state, reason = item.reason, sheets = coalesce(item.sheets, print_file.sheets)
                 FROM {items}
                 WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
                 """,
@@ -150,7 +151,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
         state switch
         {
             PrintState.Taken or PrintState.Done => PrintedStage,
-            PrintState.Stopped or PrintState.Failed or PrintState.Unknown => FailedStage,
+            PrintState.Stopped or PrintState.Failed or PrintState.Unknown or PrintState.Cancelled => FailedStage,
             _ => WaitingStage,
         };
 

@@ -72,6 +72,8 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.ClickAsync("thesis.pdf");
         await desk.ClickAsync("Cancel print");
         await desk.SubmitDialogAsync();
+        await Expect(thesis).ToContainTextAsync("Cancelled");
+        await desk.ClickAsync("Close panel");
 
         await PrintAsync(kiosk, pin);
         await Assert.ThrowsAsync<HubException>(() => PrintAsync(kiosk, pin));

@@ -33,6 +33,8 @@ public sealed class TerminalPrinterTests(PrintApi api)
         Assert.True(await kiosk.AcknowledgeAsync((string)job["id"]!));
         await kiosk.ReportProgressAsync((string)job["id"]!, "done");
         Assert.Equal(sheets, await GetChargedSheetsAsync(id));
+        using var shown = await api.AnonymousClient.GetAsync($"/api/print/files/{pin}".ToUri(), Cancellation);
+        Assert.Equal(!hasTwoSided, (bool)(await shown.ReadJsonAsync())["job"]!["isSingleSidedInstead"]!);
     }
 
     [Fact]

@@ -113,9 +113,12 @@ export class FileUpload {
     return this.context.getOfferedOptions();
   }
 
-  /** The selected options, without double-sided printing if it is not on offer. */
+  /** The selected options, without double-sided if it is not on offer or the job's terminal lacks it. */
   get effectiveOptions(): PrintOptions {
-    return this.offeredOptions.twoSided === 'none' ? { ...this.options, twoSided: false } : this.options;
+    // A selected file is about to be printed again, perhaps at another terminal.
+    const job = this.isSelected || this.job?.state === 'cancelled' ? null : this.job;
+    const isSingleSided = this.offeredOptions.twoSided === 'none' || job?.isSingleSidedInstead;
+    return isSingleSided ? { ...this.options, twoSided: false } : this.options;
   }
 
   get canRetry(): boolean {

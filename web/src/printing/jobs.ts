@@ -16,6 +16,8 @@ export interface PrintJob {
   readonly printed?: number | null;
   /** For a failed job, the sheets that did not come out. */
   readonly refunded?: number | null;
+  /** Whether the file is set to double-sided, which this terminal cannot print. */
+  readonly isSingleSidedInstead?: boolean;
 }
 
 /** How many of the terminals at which a file may be printed support an option. */

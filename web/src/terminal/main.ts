@@ -137,6 +137,7 @@ function startTerminal(identity: TerminalIdentity, configuration: PrintConfigura
   const qr = new QrView(configuration.qrTokenLength);
   const printer = new TerminalPrinter(identity, (report) => {
     hub.reportPrinter(report);
+    pinView?.setSingleSided(report.abilities?.twoSided === false);
     if (report.problem === printerFault) return;
     printerFault = report.problem;
     queue.setPrinterFault(printerFault);

@@ -41,6 +41,7 @@ export class PinView {
   private readonly entry: PinEntry;
   private readonly idleTimer = new IdleTimer(idleResetMs, () => this.reset());
   private message: PinMessage | null = null;
+  private isSingleSided = false;
 
   constructor(
     private readonly configuration: PrintConfiguration,
@@ -100,10 +101,17 @@ export class PinView {
     if (this.message === 'accepted') this.showMessage(null);
   }
 
+  /** A terminal that cannot print double-sided says so before a PIN is entered. */
+  setSingleSided(isSingleSided: boolean): void {
+    this.isSingleSided = isSingleSided;
+    this.render();
+  }
+
   render(): void {
     const messageElement = byId('pin-answer');
     messageElement.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
-    setText(messageElement, this.message ? messages[this.message]() : '');
+    const message = this.message ?? (this.isSingleSided ? 'single_sided' : null);
+    setText(messageElement, message ? messages[message]() : '');
   }
 
   private reset(): void {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { PrintConfiguration } from '../../src/printing/jobs';
+import type { PrintConfiguration, PrintJob } from '../../src/printing/jobs';
 import type { FileOwner, PrintApi, PrintFile } from '../../src/print/print-api';
 import {
   clearDeviceStorage,
@@ -126,6 +126,22 @@ describe('counting sheets', () => {
     const file = chosen(new File([new Uint8Array([255, 216, 255, 224])], name));
     await file.upload();
     expect([file.format, file.needsApproval]).toEqual(['jpeg', true]);
+  });
+
+  it.each([
+    ['printing', false, 12],
+    ['done', false, 12],
+    ['done', true, 6],
+    ['cancelled', false, 6],
+  ])('follows a single-sided job that is %s (selected: %s)', async (state, isSelected, sheets) => {
+    const file = chosen();
+    await file.upload();
+    file.setOptions({ pages: '', copies: 1, twoSided: true });
+
+    file.job = { state, isSingleSidedInstead: true } as PrintJob;
+    file.isSelected = isSelected;
+
+    expect(file.sheetCount).toBe(sheets);
   });
 
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {

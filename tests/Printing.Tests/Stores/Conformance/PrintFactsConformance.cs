@@ -137,6 +137,10 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         );
         Assert.Equal((print, true), Assert.Single(await list.ListPrintsAsync([file.Id, other.Id], Cancellation)));
         Assert.Equal(1, (await list.CountByStageAsync(Cancellation))["waiting"]);
+        var cancelled = stopped with { File = other.Id, State = PrintState.Cancelled, Sheets = 3 };
+        await list.SetProgressAsync([cancelled], Cancellation);
+        Assert.Equal(2, (await list.CountByStageAsync(Cancellation))["failed"]);
+        Assert.Equal(3, (await list.FindAsync(other.Id, Cancellation))!.Sheets);
         await list.DeleteAsync(other.Id, Cancellation);
         Assert.Null(await list.FindAsync(other.Id, Cancellation));
         Assert.NotNull(await list.FindAsync(file.Id, Cancellation));
