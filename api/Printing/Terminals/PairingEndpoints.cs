@@ -73,7 +73,10 @@ internal static class PairingEndpoints
                     Translatable("This pairing code is no longer valid. Request a new one.")
                 );
             case { Name: { } name } pairing:
-                var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt);
+                var origin = new TokenOrigin(pairing.ConfirmedBy ?? "kiosk pairing", pairing.TokenExpiresAt)
+                {
+                    Notice = TerminalService.AddedNotice,
+                };
                 var (token, secret) = await tokens.CreateAsync(
                     name,
                     [PrintScopes.QrTaskGet],

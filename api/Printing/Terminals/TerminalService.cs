@@ -9,6 +9,9 @@ internal sealed class TerminalService(
     TimeProvider time
 )
 {
+    public static LocalizableText AddedNotice { get; } =
+        Translatable("A print terminal was added with your account. You can see it in the console, under “Printing”.");
+
     /// <summary>Searches, sorts and pages terminals in memory, because their status comes from grains.</summary>
     public static ListPage<TerminalResponse> GetPage(IEnumerable<TerminalResponse> terminals, ListQuery query) =>
         terminals.Page(
@@ -33,6 +36,7 @@ internal sealed class TerminalService(
             {
                 ValidateTerminalName(name);
                 var origin = await tokens.GetOriginAsync(caller, PrintScopes.TerminalService, cancellationToken);
+                origin = origin with { Notice = AddedNotice };
                 return await tokens.CreateAsync(name, [PrintScopes.QrTaskGet], origin, cancellationToken);
             },
             static created => TokenService.Describe(created.Token)

@@ -352,7 +352,7 @@ public sealed class AccountTests(AccountTests.AccountApi api) : IClassFixture<Ac
         [
             "A passkey was added to your account.",
             "A passkey was removed from your account.",
-            "An API key was created with your account.",
+            "A print terminal was added with your account. You can see it in the console, under “Printing”.",
             "An API key was created with your account.",
             "An administrator created a link that resets your password.",
             "Your password was changed.",

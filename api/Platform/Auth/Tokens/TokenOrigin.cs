@@ -5,6 +5,9 @@ namespace Actors.Api.Auth;
 /// <param name="NotAfter">The latest allowed expiry; null for no limit.</param>
 public sealed record TokenOrigin(string? CreatedBy, DateTimeOffset? NotAfter = null)
 {
+    /// <summary>The sentence that is emailed to the creator. It names what they did, in the console's words.</summary>
+    public LocalizableText Notice { get; init; } = Translatable("An API key was created with your account.");
+
     /// <summary>Returns the ID in a <see cref="CreatedBy"/> of the form <c>name (id)</c>, or null.</summary>
     /// <remarks>The last parentheses count, because the name can contain others.</remarks>
     public static string? FindCreatorId(string? createdBy) =>

@@ -203,7 +203,7 @@ public sealed class TokenService(
             throw new InvalidOperationException("The randomly generated token id is already in use.");
         }
 
-        await NotifyCreatorAsync(token);
+        await NotifyCreatorAsync(token, origin.Notice);
         return (token, secret);
     }
 
@@ -238,7 +238,7 @@ public sealed class TokenService(
             throw new InvalidOperationException("The randomly generated token id is already in use.");
         }
 
-        await NotifyCreatorAsync(token);
+        await NotifyCreatorAsync(token, origin.Notice);
         return (token, secret);
     }
 
@@ -399,14 +399,14 @@ public sealed class TokenService(
     }
 
     /// <summary>Emails the owner of the staff account that created a token, also that of a print terminal.</summary>
-    private async Task NotifyCreatorAsync(ApiToken token)
+    private async Task NotifyCreatorAsync(ApiToken token, LocalizableText notice)
     {
         if (
             TokenOrigin.FindCreatorId(token.CreatedBy) is { } id
             && await accounts.FindAsync(id, CancellationToken.None) is { } account
         )
         {
-            await notices.SendAsync(account, Translatable("An API key was created with your account."));
+            await notices.SendAsync(account, notice);
         }
     }
 
