@@ -16,7 +16,7 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
         "unionNumber",
         Translatable("Member number"),
         "union_number, union number, union #, member #, membership #, card #, "
-            + "numéro d’adhérent, n° adhérent, n° membre, n° carte, mitgliedsnummer, "
+            + "numéro de membre, numéro d’adhérent, n° adhérent, n° membre, n° carte, mitgliedsnummer, "
             + "номер профсоюзного билета, профсоюзный билет, профбилет, номер"
     );
 

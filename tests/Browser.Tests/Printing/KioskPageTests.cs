@@ -63,7 +63,7 @@ public sealed partial class KioskPageTests
         }
 
         await Expect(kiosk.Page.Locator("#pin")).ToHaveTextAsync("AC2AZ0");
-        foreach (var name in (string[])["Erase", "Erase", "Erase", "Erase", "0 1 I O", "0", "O", "1", "I"])
+        foreach (var name in (string[])["Erase", "Erase", "Erase", "Erase", "More keys", "0", "O", "1", "I"])
         {
             await kiosk.Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();
         }

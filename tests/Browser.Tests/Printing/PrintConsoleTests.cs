@@ -107,7 +107,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await using var desk = await ConsoleBrowser.OpenAsync(_apiAddress, "/console/print/members", locale: "fr-FR");
         await desk.ClickAsync("Ajouter un membre");
         await desk.Field("Nom de famille").FillAsync("N’Guessan");
-        await desk.Field("Numéro d’adhérent").FillAsync("9000017");
+        await desk.Field("Numéro de membre").FillAsync("9000017");
         await desk.SubmitDialogAsync();
         var pin = await UploadAsync("Nguessan", "9000017", "cv.pdf");
         await desk.Field("Rechercher").FillAsync("nguessan");

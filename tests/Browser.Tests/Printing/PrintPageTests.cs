@@ -140,7 +140,8 @@ public sealed class PrintPageTests
         await page.ChooseFilesAsync(("a.pdf", PdfBuilder.WithPageCount(1)));
         await page.ExpectTextAsync("#owner-problem", "Enter your surname");
         await page.FillMemberDetailsAsync("Petrov", "1");
-        await page.ExpectTextAsync(".file .problem", "No member matches this surname");
+        await page.ExpectTextAsync("#owner-problem", "ask staff to register you");
+        await page.ExpectTextAsync(".file .problem", "Waiting to upload");
         await page.RetryUploadAsync();
         await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await Expect(page.Pins).ToHaveCountAsync(1);

@@ -10,7 +10,6 @@ public sealed class GuestPrintingConsoleTests(ConsoleHost host)
         page.ShouldShow("Guest printing is off.");
 
         await page.ClickAsync("Set up guest printing");
-        await page.SetCheckboxAsync("Let guests print");
         await page.FillAsync("Sheets a day per guest", "300");
         await page.SubmitExpectingErrorAsync("cannot be higher");
         await page.FillAsync("Sheets a day per guest", "7");

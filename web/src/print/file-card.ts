@@ -114,7 +114,13 @@ export class FileCard {
     this.showPin(isReady ? (file.pin ?? '') : '');
     this.setElementText('.job', job ? describeJob(job) : '');
     this.findElement('.job').dataset['state'] = job?.state ?? '';
-    this.setElementText('.problem', describeProblem(problem ?? file.guestLimitWarning));
+    // The form for the surname and number explains its own errors.
+    const isAboutOwner =
+      phase === 'refused' && ['not-a-member', 'owner-missing'].includes(problem?.key ?? '');
+    const message = isAboutOwner
+      ? L('Waiting to upload')
+      : describeProblem(problem ?? file.guestLimitWarning);
+    this.setElementText('.problem', message);
     this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
     this.setElementText('.copy-label', this.isCopied ? L('Copied') : L('Copy'));
     this.setElementText('[name=refit]', file.fill ? L('Fit to page') : L('Fill page'));

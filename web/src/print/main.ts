@@ -227,6 +227,7 @@ function addCard(file: FileUpload, isNew: boolean): void {
     // Scroll to the card when the upload moves to its next step. On a small screen, the PIN or error would
     // otherwise be out of view.
     if ((owner || isGuest()) && file.phase !== phase) card.element.scrollIntoView({ block: 'nearest' });
+    else if (file.problem?.key === 'not-a-member') byId('owner-problem').scrollIntoView({ block: 'nearest' });
     phase = file.phase;
   };
   cards = isNew ? [card, ...cards] : [...cards, card];

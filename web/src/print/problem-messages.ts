@@ -43,7 +43,8 @@ const messages = {
 
   // The member
   'owner-missing': () => L('Enter your surname and number to upload your files.'),
-  'not-a-member': () => L('No member matches this surname and number. Check both against your card.'),
+  'not-a-member': () =>
+    L('No member matches this surname and number. Check your card, or ask staff to register you.'),
 
   // Uploading and deleting files
   'bad-name': () => L('This file name is not allowed. Rename the file, for example to “document.pdf”.'),

@@ -56,7 +56,6 @@ export class PinView {
     const extraSymbols = [...allSymbols].filter((key) => !pinSymbols.includes(key));
     const more = byId('more-keys');
     more.hidden = extraSymbols.length === 0;
-    setText(more, extraSymbols.slice(0, 4).join(' '));
     more.addEventListener('click', () => {
       this.showKeys(allSymbols);
       this.idleTimer.restart();
