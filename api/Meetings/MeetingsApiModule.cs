@@ -25,6 +25,7 @@ public sealed class MeetingsApiModule : IApiModule
     {
         services.AddValidation();
         services.AddSingleton<IModuleSample, MeetingsSample>();
+        services.AddSingleton<IStartPageCard, MeetingsStartPageCard>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer(new MeetingSchemaTransformer()));
         services
             .AddSingleton(new ApiTopic("meetings"))

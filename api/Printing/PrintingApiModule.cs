@@ -26,6 +26,7 @@ public sealed class PrintingApiModule : IApiModule
     {
         services.AddValidation();
         services.AddSingleton<IModuleSample, PrintingSample>();
+        services.AddSingleton<IStartPageCard, PrintingStartPageCard>();
         foreach (var path in (string[])[services.GetSettings<PrintingOptions>().Prefix, "/qr", "/admin", "/auth"])
         {
             services.AddSingleton(new ErrorFormatPath(path, PrintApiErrorFormat.Instance));

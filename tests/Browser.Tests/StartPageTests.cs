@@ -13,6 +13,13 @@ public sealed class StartPageTests
     public async Task NotFoundPage_WithSiteDataBlocked_LeadsToTheStartPage_InTheBrowserLanguage()
     {
         var api = await SharedServer.GetAsync();
+        using var admin = api.CreateClient();
+        using var terminal = await admin.PostAsJsonAsync(
+            "/api/print/terminals",
+            new { name = "Start page" },
+            TestContext.Current.CancellationToken
+        );
+        terminal.EnsureSuccessStatusCode();
         await using var phone = await Phone.CreateAsync();
         await phone.BlockSiteDataAsync();
         await phone.OpenAsync("en-GB", cameras: 0);

@@ -7,6 +7,7 @@ internal sealed partial class PublicStartPage(
     BrandedPages pages,
     OrganisationProvider organisation,
     IEnumerable<IStartPageSection> sections,
+    IEnumerable<IStartPageCard> cards,
     TimeProvider time,
     ILogger<PublicStartPage> logger
 )
@@ -27,8 +28,9 @@ internal sealed partial class PublicStartPage(
 
         var language = http.GetLanguage(area: "home");
         var enabled = sections.Where(section => organisation.Current.IsEnabled(section.Product));
+        var withCards = HideCardsAsync(Encoding.UTF8.GetString(file.Content), http.RequestAborted);
         var parts = await Task.WhenAll(enabled.Select(section => RenderAsync(section, language, http.RequestAborted)));
-        var page = Encoding.UTF8.GetString(file.Content);
+        var page = await withCards;
         var html = page.Replace(SectionsMarker, string.Concat<SafeHtml>(parts), StringComparison.Ordinal);
         var content = Encoding.UTF8.GetBytes(html);
         http.Response.Headers.CacheControl = "no-cache";
@@ -42,6 +44,29 @@ internal sealed partial class PublicStartPage(
             <h3><a href="{link.Path}"><bdi>{link.Title}</bdi></a></h3><p>{link.Detail}</p></div>
             <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-7-7l7 7l-7 7"/></svg></li>
             """;
+
+    /// <summary>Hides the cards of services that are not set up. During an outage, the cards stay.</summary>
+    private async Task<string> HideCardsAsync(string page, CancellationToken cancellationToken)
+    {
+        try
+        {
+            foreach (var card in cards.Where(card => organisation.Current.IsEnabled(card.Product)))
+            {
+                if (!await card.IsSetUpAsync(cancellationToken).WaitAsync(s_sectionTimeout, time, cancellationToken))
+                {
+                    var marker = $"data-service=\"{card.Product.Name}\"";
+                    page = page.Replace(marker, $"{marker} hidden", StringComparison.Ordinal);
+                }
+            }
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            var level = Outages.IsOutage(exception) ? LogLevel.Debug : LogLevel.Error;
+            LogCardsFailed(level, exception);
+        }
+
+        return page;
+    }
 
     private async Task<SafeHtml> RenderAsync(
         IStartPageSection section,
@@ -75,4 +100,7 @@ internal sealed partial class PublicStartPage(
 
     [LoggerMessage(EventId = 1, Message = "The start page was served without the section of {Product}.")]
     private partial void LogSectionFailed(LogLevel level, Exception exception, string product);
+
+    [LoggerMessage(EventId = 2, Message = "The start page was served without checking which services are set up.")]
+    private partial void LogCardsFailed(LogLevel level, Exception exception);
 }

@@ -1,6 +1,8 @@
 using Actors.Api.Pages;
 using Actors.Organisations;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Platform.Tests.Pages;
 
@@ -67,6 +69,21 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
         Assert.DoesNotContain("href=\"/print\"", html, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task StartPage_UntilAServiceIsSetUp_HidesItsCard(bool isSetUp)
+    {
+        var cards = api.Services.GetServices<IStartPageCard>().Select(card => new FixedCard(card.Product, isSetUp));
+        var page = ActivatorUtilities.CreateInstance<PublicStartPage>(api.Services, cards);
+
+        var result = await page.ShowAsync(new DefaultHttpContext { RequestServices = api.Services });
+
+        var html = Encoding.UTF8.GetString(Assert.IsType<FileContentHttpResult>(result).FileContents.Span);
+        Assert.Equal(!isSetUp, html.Contains("data-service=\"printing\" hidden", StringComparison.Ordinal));
+        Assert.Equal(!isSetUp, html.Contains("data-service=\"meetings\" hidden", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task PrintPage_WithAWordForTheMemberNumber_UsesOnlyThatWord()
     {
@@ -111,5 +128,10 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
         var file = await pages.FindAsync(name, Cancellation);
         Assert.NotNull(file);
         return System.Text.Encoding.UTF8.GetString(file.Content);
+    }
+
+    private sealed record FixedCard(ProductModule Product, bool IsSetUp) : IStartPageCard
+    {
+        public Task<bool> IsSetUpAsync(CancellationToken cancellationToken) => Task.FromResult(IsSetUp);
     }
 }
