@@ -15,6 +15,8 @@ public sealed class PermitsApiModule : IApiModule
 
     public IReadOnlyList<AuditPhrase> AuditPhrases => PermitsAuditPhrases.All;
 
+    public IReadOnlyList<AuditTerm> AuditTerms => PermitsAuditPhrases.Terms;
+
     public void AddServices(IServiceCollection services)
     {
         services.AddValidation();

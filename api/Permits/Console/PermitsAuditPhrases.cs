@@ -67,4 +67,13 @@ internal static class PermitsAuditPhrases
             "POST /api/20190501/monthly-reports/sync-all"
         ),
     ];
+
+    public static IReadOnlyList<AuditTerm> Terms { get; } =
+    [
+        new("(?<=/[0-9]+ )not handled", _ => TranslatableIn("audit subject", "not handled")),
+        new("(?<=/[0-9]+ )handled", _ => TranslatableIn("audit subject", "handled")),
+        new("(?<=/[0-9]+ .*)\\bcomment\\b", _ => TranslatableIn("audit subject", "comment")),
+        new("(?<=/[0-9]+ .*)\\bsnoozed(?= )", _ => TranslatableIn("audit subject", "snoozed")),
+        new("(?<=/[0-9]+ .*)\\bwoken$", _ => TranslatableIn("audit subject", "woken")),
+    ];
 }

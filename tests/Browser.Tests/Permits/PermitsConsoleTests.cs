@@ -34,7 +34,8 @@ public sealed class PermitsConsoleTests
         await ReadReportsAsync(desk, lastMonth);
         await HandleAlertsAsync(desk, office);
         await desk.ClickMenuAsync("Journal d’audit");
-        await Expect(desk.Row("123-378401/100")).ToContainTextAsync(["woken", "snoozed until", "comment", "handled"]);
+        await Expect(desk.Row("123-378401/100"))
+            .ToContainTextAsync(["réactivée", "reportée jusqu’au", "commentée", "traitée"]);
 
         await using var reader = await ConsoleBrowser.OpenAsync(
             office.Api.BaseAddress,
