@@ -84,6 +84,7 @@ public sealed class PrintConsoleTests : IAsyncLifetime
         await desk.SubmitDialogAsync();
         await Expect(thesis).ToContainTextAsync("Refunded: 3");
         await PrintAsync(kiosk, pin);
+        await Expect(thesis).ToContainTextAsync("Prints: 2 · Sheets counted: 3 · Refunded: 3");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-print-files");
 
         await desk.ClickAsync("letter.pdf");
