@@ -22,6 +22,9 @@ public sealed class GuestPageTests
 
         await page.ChooseFilesAsync(("form.pdf", PdfBuilder.WithPageCount(12)));
         await page.ExpectTextAsync(".file .problem", "Guests can print 10 sheets a day.");
+        await page.ExpectTextAsync("#limits", "and 10 sheets");
+        await page.ExpectTextAsync("#title", "Print a document");
+        await Expect(phone.Page.Locator(".pin-row:visible, #next:visible, #selection:visible")).ToHaveCountAsync(0);
         await page.OpenOptionsAsync();
         await page.SetPageRangeAsync("1 2");
         await page.ExpectTextAsync(".file .problem", "such as 1-5, 8");
@@ -44,5 +47,12 @@ public sealed class GuestPageTests
         await page.FillMemberDetailsAsync("Ivanov", "1015000");
         await page.ChooseFilesAsync(("thesis.pdf", PdfBuilder.WithPageCount(12)));
         await page.ExpectTextAsync("#known-owner", "Ivanov · 1015000");
+
+        await page.ChooseFilesAsync(("letter.pdf", PdfBuilder.WithPageCount(1)));
+        await page.ExpectTextInNewestFileAsync(".summary-text", "1 sheet");
+        await page.OpenOptionsAsync();
+        await Expect(copies.First).ToBeVisibleAsync();
+        await Expect(phone.Page.Locator("[name=pages]").First).ToBeHiddenAsync();
+        await Expect(phone.Page.Locator("[name=two-sided]").First).ToBeHiddenAsync();
     }
 }

@@ -94,13 +94,13 @@ export class FileCard {
 
   /** Whether the file has a PIN and has not been sent to a terminal yet. */
   get isWaitingForTerminal(): boolean {
-    const { phase, needsApproval, job } = this.file;
-    return phase === 'ready' && !needsApproval && (job === null || job.state === 'cancelled');
+    const { isPrintable, job } = this.file;
+    return isPrintable && (job === null || job.state === 'cancelled');
   }
 
   show(): void {
     const { file } = this;
-    const { phase, job, problem, needsApproval } = file;
+    const { phase, job, problem, needsApproval, isPrintable } = file;
     const isReady = phase === 'ready' && !needsApproval;
     const isSending = phase === 'sending' || phase === 'checking';
     const select = this.findElement<HTMLInputElement>('[name=select]');
@@ -111,7 +111,7 @@ export class FileCard {
     else bar.value = file.progress;
     this.setElementText('.name', file.name);
     this.setElementText('.phase', this.describePhase());
-    this.showPin(isReady ? (file.pin ?? '') : '');
+    this.showPin(isPrintable ? (file.pin ?? '') : '');
     this.setElementText('.job', job ? describeJob(job) : '');
     this.findElement('.job').dataset['state'] = job?.state ?? '';
     // The form for the surname and number explains its own errors.
@@ -126,9 +126,9 @@ export class FileCard {
     this.setElementText('[name=refit]', file.fill ? L('Fit to page') : L('Fill page'));
     const visibility = {
       refit: isPhoto(file.format),
-      select: isReady,
-      copy: isReady && 'clipboard' in navigator,
-      share: isReady && 'share' in navigator,
+      select: isPrintable,
+      copy: isPrintable && 'clipboard' in navigator,
+      share: isPrintable && 'share' in navigator,
       'take-back': job?.state === 'queued',
       again: file.canRetry,
       stop: isSending || phase === 'waiting',
@@ -137,6 +137,7 @@ export class FileCard {
     };
     for (const [name, isShown] of Object.entries(visibility))
       this.findElement(`[name=${name}]`).hidden = !isShown;
+    this.findElement<HTMLButtonElement>('[name=approve]').disabled = file.guestLimitWarning !== null;
     bar.hidden = !isSending;
     this.element.classList.toggle('is-proof', needsApproval);
     if (needsApproval && file.storedName !== null && file.storedName !== this.lastPreviewedName) {
@@ -175,6 +176,8 @@ export class FileCard {
       sheetCount === null ? L('Print options') : N('{count} sheet', '{count} sheets', sheetCount);
     const sides = this.file.effectiveOptions.twoSided ? L('Double-sided') : L('Single-sided');
     this.setElementText('.summary-text', `${sheets} · ${sides}`);
+    for (const part of this.element.querySelectorAll<HTMLElement>('[for^=pages], [id^=pages]'))
+      part.hidden = this.file.isSinglePage && document.activeElement !== this.pagesField;
     this.pagesField.placeholder = L('All pages');
     this.pagesField.setAttribute(
       'aria-invalid',
@@ -192,7 +195,8 @@ export class FileCard {
   private showPrinterOptions(): void {
     const { options, offeredOptions } = this.file;
     this.twoSidedCheckbox.checked = options.twoSided;
-    this.twoSidedCheckbox.closest('label')!.hidden = offeredOptions.twoSided === 'none';
+    this.twoSidedCheckbox.closest('label')!.hidden =
+      offeredOptions.twoSided === 'none' || this.file.isSinglePage;
     this.shortEdgeCheckbox.checked = options.shortEdge ?? false;
     this.shortEdgeCheckbox.closest('label')!.hidden = !this.file.effectiveOptions.twoSided;
     this.colourCheckbox.checked = options.colour ?? true;

@@ -118,7 +118,17 @@ export class FileUpload {
     // A selected file is about to be printed again, perhaps at another terminal.
     const job = this.isSelected || this.job?.state === 'cancelled' ? null : this.job;
     const isSingleSided = this.offeredOptions.twoSided === 'none' || job?.isSingleSidedInstead;
-    return isSingleSided ? { ...this.options, twoSided: false } : this.options;
+    return isSingleSided || this.isSinglePage ? { ...this.options, twoSided: false } : this.options;
+  }
+
+  /** Whether the page offers to print the file, with its PIN or with "Print now". */
+  get isPrintable(): boolean {
+    return this.phase === 'ready' && !this.needsApproval && this.guestLimitWarning === null;
+  }
+
+  /** Whether there are no pages or sides to choose. A page range that is already set stays editable. */
+  get isSinglePage(): boolean {
+    return this.pageCount === 1 && this.options.pages === '';
   }
 
   get canRetry(): boolean {

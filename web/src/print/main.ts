@@ -83,10 +83,11 @@ function showOwner(): void {
 function describeLimits(configuration: PrintConfiguration): string {
   const formats = joinFormatNames(configuration.formats);
   const size = toMegabytes(configuration.maxSize);
+  const dailySheets = isGuest() ? getGuestSheets() : null;
   return N(
     '{formats}: up to {size} MB and {count} sheet',
     '{formats}: up to {size} MB and {count} sheets',
-    configuration.maxSheets,
+    Math.min(configuration.maxSheets, dailySheets ?? Infinity),
     { formats, size },
   );
 }
@@ -134,7 +135,7 @@ async function watchClaimedPrinter(): Promise<void> {
 }
 
 function getSelectedFiles(): readonly FileUpload[] {
-  return cards.map(({ file }) => file).filter((file) => file.isSelected && file.phase === 'ready');
+  return cards.map(({ file }) => file).filter((file) => file.isSelected && file.isPrintable);
 }
 
 /** Leads from choosing a file to collecting its printout. */

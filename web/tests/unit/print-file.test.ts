@@ -335,6 +335,17 @@ describe('a guest’s file', () => {
     expect(file.guestLimitWarning?.key).toBe('guest-file-too-long');
     file.setOptions({ ...file.options, pages: '1-10' });
     expect(file.guestLimitWarning).toBeNull();
+    expect(file.isPrintable).toBe(true);
+  });
+
+  it('is not printable with more copies of a single page than a day allows', async () => {
+    server.acceptsGuests = true;
+    server.pages = 1;
+    const file = chosen();
+    await file.upload();
+    expect(file.isSinglePage).toBe(true);
+    file.setOptions({ ...file.options, copies: 11 });
+    expect(file.isPrintable).toBe(false);
   });
 
   it('asks for a member if guest printing has been switched off', async () => {
