@@ -202,15 +202,23 @@ internal sealed class BbbServerService(
         ?? throw new ProblemException(settings.Servers.ContainsKey(name) ? s_definedInSettings : Problem.NotFound);
 
     /// <summary>Validates a request body and merges it into a server's current values.</summary>
-    private RuntimeBbbServer ValidateAndMerge(BbbServerRequest body, RuntimeBbbServer server)
+    private static RuntimeBbbServer ValidateAndMerge(BbbServerRequest body, RuntimeBbbServer server)
     {
         ProblemException.ThrowIfInvalid(body);
         var pool = body.Pool is "" ? null : body.Pool ?? server.Pool;
-        if (!MeetingOptions.IsSlug(server.Name) || !MeetingOptions.IsSlug(pool ?? server.Name))
+        if (!MeetingOptions.IsSlug(server.Name))
         {
             throw ProblemException.ForField(
-                MeetingOptions.IsSlug(server.Name) ? "pool" : "name",
-                Translatable("The name and pool must be 1 to 50 letters, digits, - or _.")
+                "name",
+                Translatable("Use 1 to 50 letters (A to Z), digits, - or _ for the name.")
+            );
+        }
+
+        if (pool is not null && !MeetingOptions.IsSlug(pool))
+        {
+            throw ProblemException.ForField(
+                "pool",
+                Translatable("Use 1 to 50 letters (A to Z), digits, - or _ for the pool.")
             );
         }
 

@@ -81,6 +81,13 @@ internal sealed class MeetingStaffService(
             .Page(query, meeting => meeting.Name);
     }
 
+    /// <summary>Returns the IDs of the meetings in which guests are waiting.</summary>
+    public async Task<HashSet<Guid>> GetWaitingIdsAsync(Caller caller)
+    {
+        caller.EnsureScope(MeetingScopes.Manage);
+        return [.. (await grains.GetWaitingRoomGrain().ListAsync()).Select(guest => guest.Meeting)];
+    }
+
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {

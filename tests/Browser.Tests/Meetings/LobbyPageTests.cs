@@ -36,7 +36,6 @@ public sealed class LobbyPageTests
         await marie.Page.GotoAsync(link);
         await marie.Page.Locator("#name").ClickAsync();
         await desk.ClickAsync("Join", alerts);
-        await desk.ClickAsync("Join conference");
         await Expect(alerts).ToBeEmptyAsync();
         await marie.Page.Locator("#enter-button").ClickAsync();
         await Expect(marie.Page.Locator("#person")).ToHaveTextAsync("Marie Dupont");

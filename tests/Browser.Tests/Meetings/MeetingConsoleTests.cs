@@ -35,7 +35,6 @@ public sealed class MeetingConsoleTests
         using var early = await browser.GetAsync(link, Cancellation);
         Assert.Equal(403, (int)early.StatusCode);
         await desk.ClickAsync("Join as host");
-        await desk.ClickAsync("Join conference");
         await Expect(desk.DetailValue("Status")).ToContainTextAsync("In progress");
         await browser.GetStringAsync(link, Cancellation);
         await Expect(desk.MainContent.Locator(".rows strong")).ToHaveTextAsync(["admin", "Marie Dupont"]);
@@ -48,6 +47,8 @@ public sealed class MeetingConsoleTests
 
         await desk.ClickAsync("Permit interview");
         await desk.ClickAsync("End conference");
+        await Expect(desk.Field("Also close the meeting")).ToBeCheckedAsync();
+        await desk.Field("Also close the meeting").UncheckAsync();
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("No participants");
         Assert.Empty(bbb.Conferences);

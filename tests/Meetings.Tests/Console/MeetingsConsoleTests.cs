@@ -29,6 +29,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         using var arrived = await guest.PutAsync(visit, content: null, cancellation);
         await page.RefreshUntilAsync(() => page.ShowsText("Zoé is waiting."));
         Assert.Equal("Parking", Assert.Single(page.GetTexts("[aria-live=assertive] a")));
+        await using var list = await host.OpenPageAsync("/console/meetings");
+        list.ShouldHaveRow("Parking", "Waiting for the host");
         await page.ClickAsync("Join");
         page.ShouldShow($"{meeting["id"]}/join/link/");
 
@@ -45,6 +47,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.SubmitExpectingErrorAsync("at least 2 characters");
         await page.FillAsync("Subject", "Permit interview");
         await page.FillAsync("Start", "2020-05-06T10:00");
+        await page.SubmitExpectingErrorAsync("The meeting would already be over.");
+        await page.FillAsync("Start", "2099-05-06T10:00");
         await page.FillAsync("What to bring", "Passport\nContract");
         await page.SubmitAsync();
         Assert.Equal("Passport, Contract", page.GetDefinitionValue("What to bring"));
@@ -62,13 +66,40 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldHaveRow("Omar Haddad", "Revoked");
         Assert.False(page.ShowsText("/join/link/"));
 
+        var booked = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
+        var conference = Bbb.Conferences[(string)booked["id"]!];
+        conference.UserIds["Marie"] = "w_1";
+        conference.Participants.Enqueue(("Marie", "VIEWER"));
+        await page.RefreshUntilAsync(() => page.ShowsText("Close meeting") && page.ShowsText("End conference"));
+        await page.ClickAsync("End conference");
+        await page.SubmitAsync();
+        await page.ClickAsync("All meetings");
+        await page.RefreshUntilAsync(() => !page.ShowsText("1 participant"));
+        page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Closed");
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
+        Assert.Equal(new DateTimeOffset(2099, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
+        Assert.NotNull(meeting["closed"]);
+    }
+
+    [Fact]
+    public async Task PastMeeting_CanBeClosedButNotCancelled()
+    {
+        var metadata = new { start = "2020-05-06T10:00:00+02:00" };
+        await host.PostAsync(
+            "/bbb/visio/meeting",
+            new
+            {
+                name = "Bygone",
+                idempotent_id = "bygone",
+                metadata,
+            }
+        );
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("Bygone");
+
         Assert.False(page.ShowsText("Cancel meeting"));
         await page.ClickAndConfirmAsync("Close meeting", "Close this meeting?");
-        await page.ClickAsync("All meetings");
-        page.ShouldHaveRow("Permit interview", "6 May 2020 10:00", "Closed");
-        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));
-        Assert.Equal(new DateTimeOffset(2020, 5, 6, 8, 0, 0, TimeSpan.Zero), (DateTimeOffset?)meeting["start"]);
-        Assert.NotNull(meeting["closed"]);
+        Assert.Equal("Closed", page.GetDefinitionValue("Status"));
     }
 
     [Fact]
@@ -136,10 +167,10 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     {
         await using var page = await host.OpenPageAsync("/console/meetings/servers");
         await page.ClickAsync("Add server");
-        await page.FillAsync("Name", "bbb-2");
+        await page.FillAsync("Name", " bbb (2)");
         await page.FillAsync("Address", $"{Bbb.Address}api/");
         await page.FillAsync("Secret", "a typo");
-        await page.FillAsync("Pool", "without-meetings");
+        await page.FillAsync("Pool", "Vidéo d’été");
         await page.SubmitAsync();
         page.ShouldShow("The secret is wrong.");
         await using var home = await host.OpenPageAsync("/console");
@@ -152,7 +183,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.FillAsync("Weight", "2.5");
         await page.SubmitAsync();
         page.ShouldShow("Connection successful: BigBlueButton");
-        page.ShouldHaveRow("bbb-2", "Weight: 2.5", "In service");
+        page.ShouldHaveRow("bbb-2", "Video-d-ete", "Weight: 2.5", "In service");
 
         await page.ClickAsync("Drain");
         page.ShouldHaveRow("bbb-2", "Drained");

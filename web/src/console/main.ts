@@ -27,6 +27,13 @@ export function reloadAt(url: string): void {
   location.replace(url);
 }
 
+/** Opens `url` in a new tab. Returns false if the browser blocks it, which `noopener` would hide. */
+export function openTab(url: string): boolean {
+  const tab = window.open(url);
+  if (tab !== null) tab.opener = null;
+  return tab !== null;
+}
+
 /** Makes the browser download `content` as a file. Blazor passes it as a `DotNetStreamReference`. */
 export async function saveFile(
   name: string,
