@@ -156,6 +156,8 @@ internal static class JoinEndpoints
                 return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
             case MeetingStatus.Revoked:
                 return page?.RenderLinkRevoked() ?? MeetingProblems.LinkRevoked.ToResult();
+            case MeetingStatus.InvitationOnly:
+                return page?.RenderInvitationOnly() ?? MeetingProblems.InvitationOnly.ToResult();
             case MeetingStatus.Cancelled:
                 return page?.RenderCancelled() ?? MeetingProblems.MeetingCancelled.ToResult();
             case MeetingStatus.WaitingForAgent or MeetingStatus.TooEarly when page is not null:

@@ -113,6 +113,13 @@ internal sealed class JoinPageRenderer
             StatusCodes.Status410Gone
         );
 
+    public IResult RenderInvitationOnly() =>
+        CreatePage(
+            _language.L("This meeting is by invitation only"),
+            _language.L("Open your personal link, or ask the organiser for one."),
+            StatusCodes.Status403Forbidden
+        );
+
     private IResult CreatePage(
         string title,
         string text,

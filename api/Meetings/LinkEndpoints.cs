@@ -42,6 +42,16 @@ internal static class LinkEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("inviteToMeeting")
             .WithSummary("Emails a link's invitation again, at most once per minute.");
+        meeting
+            .MapPut("invitation-only", RequireInvitationAsync)
+            .RequireScope(MeetingScopes.Write)
+            .WithName("requireMeetingInvitation")
+            .WithSummary("Disables the shared link for users, who then need a personal link.");
+        meeting
+            .MapDelete("invitation-only", EnableSharedLinkAsync)
+            .RequireScope(MeetingScopes.Write)
+            .WithName("enableMeetingSharedLink")
+            .WithSummary("Enables the shared link for users again.");
     }
 
     private static async Task<ListPage<MeetingLinkResponse>> ListAsync(
@@ -99,6 +109,18 @@ internal static class LinkEndpoints
     {
         var (meeting, link) = await service.InviteAsync(caller, new(id), DecodeSlashes(linkId));
         return MeetingLinkResponse.From(meeting, link, caller.BaseUrl);
+    }
+
+    private static async Task<NoContent> EnableSharedLinkAsync(Caller caller, MeetingLinkService service, Guid id)
+    {
+        await service.EnableSharedLinkAsync(caller, new(id));
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> RequireInvitationAsync(Caller caller, MeetingLinkService service, Guid id)
+    {
+        await service.RequireInvitationAsync(caller, new(id));
+        return TypedResults.NoContent();
     }
 
     /// <summary>A link's ID can contain a slash, which ASP.NET Core leaves encoded in route values.</summary>

@@ -1,7 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// Serves a meeting's lobby (waiting room) page and its data. Anyone who knows the meeting's GUID has access.
+/// Serves a meeting's lobby (waiting room) page and its data. Anyone who knows the meeting's GUID has access,
+/// unless the meeting is by invitation only.
 /// </summary>
 internal static class LobbyEndpoints
 {
@@ -90,6 +91,11 @@ internal static class LobbyEndpoints
         // The personal link's key is sent in a header, because URLs are written to logs.
         if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
         {
+            if (meeting.IsInvitationOnly)
+            {
+                return MeetingProblems.InvitationOnly.ToResult();
+            }
+
             return Results.Ok(
                 LobbyResponse.Create(
                     meeting,

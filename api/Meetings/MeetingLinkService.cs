@@ -49,6 +49,15 @@ internal sealed class MeetingLinkService(
         string id
     ) => ChangeAsync(caller, reference, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
 
+    /// <summary>Disables the shared link for users, which anyone who has held a personal link can find.</summary>
+    public Task RequireInvitationAsync(Caller caller, MeetingReference reference) =>
+        audit.DoAsync(caller, MeetingScopes.Write, "", () => SetInvitationOnlyAsync(reference, isInvitationOnly: true));
+
+    public Task EnableSharedLinkAsync(Caller caller, MeetingReference reference) =>
+        audit.DoAsync(caller, MeetingScopes.Write, "", () =>
+            SetInvitationOnlyAsync(reference, isInvitationOnly: false)
+        );
+
     public async Task<(MeetingInfo Meeting, ImmutableArray<LinkInfo> Links)> ListLinksAsync(
         Caller caller,
         MeetingReference reference
@@ -70,6 +79,17 @@ internal sealed class MeetingLinkService(
             ("name", link => link.Content.Name),
             ("firstUsed", link => link.FirstUsed)
         );
+
+    private async Task<MeetingInfo> SetInvitationOnlyAsync(MeetingReference reference, bool isInvitationOnly)
+    {
+        var meeting = await meetings.GetAsync(reference);
+        return await grains.GetMeetingGrain(meeting.Id).SetInvitationOnlyAsync(isInvitationOnly)
+            ? meeting with
+            {
+                IsInvitationOnly = isInvitationOnly,
+            }
+            : throw new ProblemException(MeetingProblems.UnknownMeeting);
+    }
 
     private Task<(MeetingInfo Meeting, LinkInfo Link)> ChangeAsync(
         Caller caller,

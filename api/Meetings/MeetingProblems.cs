@@ -69,6 +69,11 @@ internal static class MeetingProblems
         410,
         Translatable("This link has been revoked. Ask for a new one.")
     );
+    public static readonly Problem InvitationOnly = new(
+        "invitation_only",
+        403,
+        Translatable("Open your personal link, or ask the organiser for one.")
+    );
     public static readonly Problem TooEarly = new("too_early", 403, Translatable("The meeting is not open yet."));
     public static readonly Problem TooLate = new("too_late", 403, Translatable("The meeting is closed."));
     public static readonly Problem MeetingCancelled = new(

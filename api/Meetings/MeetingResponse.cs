@@ -1,7 +1,7 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>A meeting.</summary>
-/// <param name="Id">The meeting's GUID. Anyone who knows it can open the meeting page and join as a user.</param>
+/// <param name="Id">The meeting's GUID. It lets anyone join as a user, unless <c>invitationOnly</c> is true.</param>
 /// <param name="Slug">The BigBlueButton server or pool for which the meeting was created.</param>
 /// <param name="Duration">The planned duration in minutes, rounded up.</param>
 /// <param name="Server">The BigBlueButton server that hosts the conference.</param>
@@ -34,6 +34,7 @@ internal sealed record MeetingResponse(
     DateTimeOffset Created,
     DateTimeOffset? Closed,
     bool Cancelled,
+    bool InvitationOnly,
     string LobbyUrl,
     string JoinUserUrl,
     string? JoinAgentUrl
@@ -63,6 +64,7 @@ internal sealed record MeetingResponse(
             meeting.Created,
             meeting.Closed,
             meeting.IsCancelled,
+            meeting.IsInvitationOnly,
             meeting.GetLobbyUrl(baseUrl),
             meeting.GetUserUrl(baseUrl),
             includeAgentUrl ? meeting.GetAgentUrl(baseUrl) : null

@@ -41,6 +41,10 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("revoke-link"), AtMostOnce]
     Task<LinkOutcome> RevokeLinkAsync(string id);
 
+    /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
+    [Alias("set-invitation-only"), Idempotent]
+    Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);
+
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     /// <param name="id">The link's ID.</param>
     /// <param name="address">The public base URL of Actors, without a trailing slash.</param>

@@ -30,7 +30,8 @@ public sealed record MeetingInfo(
     DateTimeOffset? Closed,
     bool IsCancelled,
     int Revision,
-    ImmutableArray<string> UsedServers
+    ImmutableArray<string> UsedServers,
+    bool IsInvitationOnly = false
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

@@ -42,4 +42,7 @@ public enum MeetingStatus
 
     /// <summary>Users must wait until an agent is in the conference.</summary>
     WaitingForAgent = 12,
+
+    /// <summary>Users need a personal link.</summary>
+    InvitationOnly = 13,
 }

@@ -55,6 +55,9 @@ internal sealed class MeetingGrain(
     public Task<LinkOutcome> SendInvitationAsync(string id, string address) =>
         personalLinks.SendInvitationAsync(id, address);
 
+    public Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly) =>
+        admission.SetInvitationOnlyAsync(isInvitationOnly);
+
     public Task<JoinOutcome> JoinAsync(JoinMeeting command) => admission.JoinAsync(command);
 
     public Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command) => admission.JoinByLinkAsync(command);

@@ -69,6 +69,16 @@ internal static class MeetingsAuditPhrases
             "POST /bbb/*/meeting/*/links"
         ),
         new(
+            Translatable("Enabled the shared link of a meeting"),
+            "EnableSharedLink",
+            "DELETE /api/meetings/*/invitation-only"
+        ),
+        new(
+            Translatable("Disabled the shared link of a meeting"),
+            "RequireInvitation",
+            "PUT /api/meetings/*/invitation-only"
+        ),
+        new(
             Translatable("Revoked a meeting link"),
             "RevokeLink",
             "DELETE /api/meetings/*/links/*",

@@ -116,6 +116,11 @@ internal static class PasserelleMeetingEndpoints
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(MeetingReference.Parse(slug, guid));
+        if (meeting.IsInvitationOnly && !caller.HasScope(MeetingScopes.Read) && !caller.HasScope(MeetingScopes.Write))
+        {
+            throw new ProblemException(MeetingProblems.InvitationOnly);
+        }
+
         return BbbEnvelope.Success(
             PasserelleMeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read))
         );

@@ -24,6 +24,11 @@ internal sealed class MeetingAdmission(
             return new(MeetingStatus.Cancelled);
         }
 
+        if (saved.IsInvitationOnly && command.Role is MeetingRole.User)
+        {
+            return new(MeetingStatus.InvitationOnly);
+        }
+
         var now = time.GetUtcNow();
         var rejection = JoinRules.RejectIfOutsideJoinWindow(meeting, command.Role, link: null, tracker.IsRunning, now)
             ?? await RejectIfAgentIsAwaitedAsync(meeting, command.Role);
@@ -47,6 +52,17 @@ internal sealed class MeetingAdmission(
 
         var info = link.ToInfo(await saved.Keys.DeriveLinkKeyAsync(link));
         return new(await JoinWithLinkAsync(meeting, link, command), info);
+    }
+
+    public async Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly)
+    {
+        if (saved.Meeting is null)
+        {
+            return false;
+        }
+
+        await saved.StoreAsync(saved.State with { IsInvitationOnly = isInvitationOnly });
+        return true;
     }
 
     private async Task<JoinOutcome> JoinWithLinkAsync(StoredMeeting meeting, StoredLink link, JoinByLink command)

@@ -253,7 +253,8 @@ internal sealed partial class MeetingLifecycle(
             meeting.Closed,
             meeting.IsCancelled,
             meeting.Revision,
-            meeting.UsedServers
+            meeting.UsedServers,
+            saved.IsInvitationOnly
         );
 
     [LoggerMessage(

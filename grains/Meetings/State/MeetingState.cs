@@ -35,4 +35,8 @@ internal sealed record MeetingState
     /// </summary>
     [Id(6)]
     public List<string>? ErasedAttendees { get; set; }
+
+    /// <summary>Whether the shared link for users is disabled.</summary>
+    [Id(7)]
+    public bool IsInvitationOnly { get; set; }
 }

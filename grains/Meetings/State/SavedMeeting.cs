@@ -28,6 +28,8 @@ internal sealed class SavedMeeting(MeetingSecrets secrets)
 
     public bool RecordExists => _state.RecordExists;
 
+    public bool IsInvitationOnly { get; private set; }
+
     /// <summary>Takes over the loaded state. The grain calls this on activation, before any other member.</summary>
     public void Attach(Grain grain, IPersistentState<MeetingState> state)
     {
@@ -55,6 +57,7 @@ internal sealed class SavedMeeting(MeetingSecrets secrets)
 
     private void Publish(MeetingState stored)
     {
+        IsInvitationOnly = stored.IsInvitationOnly;
         Meeting = stored.Meeting;
         Links = [.. stored.Links];
         Attendance = [.. stored.Attendance ?? []];

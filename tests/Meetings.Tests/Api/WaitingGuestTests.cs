@@ -66,6 +66,38 @@ public sealed class WaitingGuestTests(MeetingApi api)
         Assert.Null(await FindWaitingAsync(meeting));
     }
 
+    [Fact]
+    public async Task Stranger_WhileTheMeetingIsByInvitationOnly_CannotReadWaitOrJoin()
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var invited = await api.PostAsync(
+            $"{meeting["url"]}links",
+            new
+            {
+                id = "m",
+                name = "Marie",
+                role = "user",
+            }
+        );
+        var path = $"/api/meetings/{meeting["guid"]}";
+
+        using var set = await api.AdminClient.PutAsync($"{path}/invitation-only", content: null, Cancellation);
+
+        foreach (var url in new[] { $"{path}/lobby", $"{meeting["url"]}", $"{meeting["join_user_url"]}" })
+        {
+            using var refused = await api.AnonymousClient.GetAsync(url, Cancellation);
+            Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
+        }
+
+        await ReportVisitAsync(meeting);
+        Assert.Null(await FindWaitingAsync(meeting));
+        await api.JoinConferenceAsync(meeting["join_agent_url"]!);
+        await api.JoinConferenceAsync(invited!["url"]!);
+
+        using var undone = await api.AdminClient.DeleteAsync($"{path}/invitation-only", Cancellation);
+        await api.JoinConferenceAsync(meeting["join_user_url"]!);
+    }
+
     private async Task ReportVisitAsync(JsonNode meeting, string key = "")
     {
         using var request = new HttpRequestMessage(HttpMethod.Put, $"/api/meetings/{meeting["guid"]}/lobby/{_visit:N}");

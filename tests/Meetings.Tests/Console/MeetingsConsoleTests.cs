@@ -64,6 +64,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldShow("/join/link/");
         await page.ClickAndConfirmAsync("Revoke", "Revoke the link for Omar Haddad?");
         page.ShouldHaveRow("Omar Haddad", "Revoked");
+        page.ShouldShow("This meeting is by invitation only");
         Assert.False(page.ShowsText("/join/link/"));
 
         var booked = Assert.Single(await host.ListItemsAsync("/api/meetings?search=interview"));

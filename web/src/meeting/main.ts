@@ -85,6 +85,7 @@ async function refresh(url = lobbyUrl, method = 'GET'): Promise<void> {
     lobby = result.value;
   } else if (result.kind === 'refused') {
     if (result.status === 404 && !lobby) linkError = 'unknown';
+    if (result.code === 'invitation_only') linkError = 'invitation-only';
     if (result.status === 410) linkError = result.code === 'link_revoked' ? 'link-revoked' : 'link-used';
   }
   show();

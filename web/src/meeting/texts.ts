@@ -2,7 +2,7 @@ import { getLocale, L, N } from '../i18n';
 import type { LobbyState } from './lobby';
 
 /** Why the visitor's join link cannot be used. */
-export type LinkError = 'unknown' | 'link-used' | 'link-revoked';
+export type LinkError = 'unknown' | 'link-used' | 'link-revoked' | 'invitation-only';
 
 export type PageState = LobbyState | LinkError | 'loading';
 
@@ -19,6 +19,11 @@ export function describeState(state: PageState): { readonly heading: string; rea
       return { heading: L('This link has already been used'), help: L('Ask the sender for a new link.') };
     case 'link-revoked':
       return { heading: L('This link is no longer valid'), help: L('Ask the sender for a new link.') };
+    case 'invitation-only':
+      return {
+        heading: L('This meeting is by invitation only'),
+        help: L('Open your personal link, or ask the organiser for one.'),
+      };
     case 'other-day':
       return {
         heading: L('The meeting is not today'),

@@ -23,6 +23,8 @@ internal sealed class MeetingsFacts : ModuleFacts
             meetings.write            POST   /api/meetings/{id}/cancel
             meetings.write            POST   /api/meetings/{id}/close
             meetings.write            POST   /api/meetings/{id}/end
+            meetings.write            DELETE /api/meetings/{id}/invitation-only
+            meetings.write            PUT    /api/meetings/{id}/invitation-only
             meetings.read             GET    /api/meetings/{id}/links
             meetings.write            POST   /api/meetings/{id}/links
             meetings.write            DELETE /api/meetings/{id}/links/{linkId}
