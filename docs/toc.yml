@@ -46,7 +46,7 @@
       href: how-to/data-requests.md
 - name: Operate
   items:
-    - name: Running Actors
+    - name: Run Actors
       href: operate/README.md
     - name: Install on a server
       href: ../deploy/README.md
@@ -54,12 +54,16 @@
       href: ../deploy/kiosk/README.md
     - name: Staff accounts
       href: operate/accounts.md
+    - name: Single sign-on
+      href: operate/single-sign-on.md
     - name: Your organisation
       href: operate/organisation.md
     - name: Proxies and private authorities
       href: operate/network.md
     - name: Backup
       href: operate/backup.md
+    - name: Upgrade
+      href: operate/upgrade.md
     - name: Privacy
       href: operate/privacy.md
     - name: Security
@@ -84,6 +88,10 @@
       href: reference/api.md
     - name: Settings
       href: reference/settings.md
+    - name: Limits of requests
+      href: reference/limits.md
+    - name: Templates of permit emails
+      href: reference/mail-templates.md
     - name: Scanner snapshot
       href: reference/scanner-snapshot.md
     - name: Benchmarks
