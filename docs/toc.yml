@@ -4,6 +4,10 @@
   items:
     - name: Organise an event
       href: how-to/organise-an-event.md
+    - name: Import attendees
+      href: how-to/import.md
+    - name: Work with attendees
+      href: how-to/attendees.md
     - name: Sign-up
       href: how-to/sign-up.md
     - name: Door guide
@@ -12,8 +16,12 @@
       href: how-to/door-guide.fr.md
     - name: The scanner
       href: how-to/scanner.md
+    - name: Doors without internet
+      href: how-to/offline-doors.md
     - name: Entry rules
       href: how-to/entry-rules.md
+    - name: Cards and season passes
+      href: how-to/passes.md
     - name: Tickets
       href: how-to/tickets.md
     - name: Other shops' tickets
@@ -24,8 +32,14 @@
       href: how-to/badges.md
     - name: Badges at check-in
       href: how-to/badge-printing.md
-    - name: Check-in in detail
+    - name: After the event
+      href: how-to/after-the-event.md
+    - name: Check-in for programmers
       href: how-to/tallying.md
+    - name: Entry rules for programmers
+      href: how-to/entry-rules-api.md
+    - name: Build your own reader
+      href: how-to/own-reader.md
 - name: Other modules
   items:
     - name: Printing
@@ -94,6 +108,8 @@
       href: reference/mail-templates.md
     - name: Scanner snapshot
       href: reference/scanner-snapshot.md
+    - name: Reader protocol
+      href: reference/reader-protocol.md
     - name: Benchmarks
       href: ../bench/README.md
       items:

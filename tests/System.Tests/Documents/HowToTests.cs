@@ -9,8 +9,19 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     public async Task TallyingGuide_RunsAndRevokesALeakedReader()
     {
         await using var guide = OpenGuide("docs/how-to/tallying.md");
-        Directory.CreateSymbolicLink(Path.Combine(guide.Folder, "web"), Repository.PathOf("web"));
         await guide.RunToEndAsync(Cancellation);
+
+        await using var ownReader = OpenGuide("docs/how-to/own-reader.md");
+        Directory.CreateSymbolicLink(Path.Combine(ownReader.Folder, "web"), Repository.PathOf("web"));
+        File.Copy(Path.Combine(guide.Folder, "code.png"), Path.Combine(ownReader.Folder, "code.png"));
+        await ownReader.RunCommandsAsync(
+            await guide.RunCommandsAsync(
+                "echo \"${ACTORS@A} ${AUTH@A} ${CERT@A} ${READER@A} ${OTHER@A}\"",
+                Cancellation
+            ),
+            Cancellation
+        );
+        await ownReader.RunToEndAsync(Cancellation);
 
         await using var security = OpenGuide("docs/operate/security.md");
         await security.RunCommandsAsync(
@@ -49,7 +60,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     [Fact]
     public async Task EntryRulesGuide_Runs()
     {
-        await using var guide = OpenGuide("docs/how-to/entry-rules.md");
+        await using var guide = OpenGuide("docs/how-to/entry-rules-api.md");
         await guide.RunToEndAsync(Cancellation);
     }
 
