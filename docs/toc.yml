@@ -82,6 +82,10 @@
       href: operate/privacy.md
     - name: Security
       href: operate/security.md
+    - name: Limit access
+      href: operate/limit-access.md
+    - name: Upgrade from 1.0.0
+      href: operate/upgrade-from-1.md
     - name: Monitoring
       href: operate/monitoring.md
     - name: Troubleshooting
@@ -102,6 +106,14 @@
       href: reference/api.md
     - name: Settings
       href: reference/settings.md
+    - name: Limits
+      href: reference/limits.md
+    - name: Threat model
+      href: reference/threats.md
+    - name: Personal data
+      href: reference/personal-data.md
+    - name: API changes since 1.0.0
+      href: reference/api-changes.md
     - name: Limits of requests
       href: reference/limits.md
     - name: Templates of permit emails

@@ -5,7 +5,7 @@ namespace Actors.ApiKit;
 /// <summary>Declares every table and grain state as personal or not. A test fails if one is missing.</summary>
 /// <remarks>
 /// A personal one also needs a handler that erases it, a retention rule, a marker in <c>MarkerScenario</c> and a row in
-/// docs/operate/privacy.md.
+/// docs/reference/personal-data.md.
 /// </remarks>
 public static class PersonalDataCatalog
 {

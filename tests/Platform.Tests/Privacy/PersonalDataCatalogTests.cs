@@ -47,14 +47,14 @@ public sealed partial class PersonalDataCatalogTests
     }
 
     [Fact]
-    public void PrivacyGuide_NamesEveryPersonalTableAndGrainState()
+    public void Inventory_NamesEveryPersonalTableAndGrainState()
     {
-        var guide = File.ReadAllText(Repository.PathOf("docs/operate/privacy.md"));
+        var inventory = File.ReadAllText(Repository.PathOf("docs/reference/personal-data.md"));
 
         Assert.Empty(
             from declaration in PersonalDataCatalog.Tables.Concat(PersonalDataCatalog.GrainStates)
             where declaration.Kind is not StorageKind.NotPersonal
-            where !guide.Contains($"`{declaration.Name}`", StringComparison.Ordinal)
+            where !inventory.Contains($"`{declaration.Name}`", StringComparison.Ordinal)
             select declaration.Name
         );
     }

@@ -4,16 +4,16 @@ using Markdig.Syntax.Inlines;
 
 namespace Actors.Platform.Tests.Documents;
 
-public sealed partial class SecurityGuideTests
+public sealed partial class ThreatModelTests
 {
     [Fact]
-    public void Tests_NamedInTheGuide_Exist()
+    public void Tests_NamedInTheThreatModel_Exist()
     {
         var files = Directory
             .EnumerateDirectories(Repository.PathOf("tests"), "*.Tests")
             .SelectMany(project => Directory.EnumerateFiles(project, "*.cs", SearchOption.AllDirectories))
             .ToLookup(path => Path.GetFileName(path).Split('.')[0]);
-        var names = new MarkdownFile("docs/operate/security.md")
+        var names = new MarkdownFile("docs/reference/threats.md")
             .SyntaxTree.Descendants<CodeInline>()
             .Select(code => code.Content)
             .Where(name => TestNameRegex().IsMatch(name))
