@@ -77,15 +77,13 @@
     - name: Backup
       href: operate/backup.md
     - name: Upgrade
-      href: operate/upgrade.md
+      href: operate/upgrade-from-1.md
     - name: Privacy
       href: operate/privacy.md
     - name: Security
       href: operate/security.md
     - name: Limit access
       href: operate/limit-access.md
-    - name: Upgrade from 1.0.0
-      href: operate/upgrade-from-1.md
     - name: Monitoring
       href: operate/monitoring.md
     - name: Troubleshooting
