@@ -44,12 +44,22 @@
   items:
     - name: Printing
       href: how-to/printing.md
+    - name: Printing by email
+      href: how-to/print-by-email.md
+    - name: Printing with the API
+      href: how-to/printing-api.md
     - name: Meetings
       href: how-to/meetings.md
+    - name: Meetings with the API
+      href: how-to/meetings-api.md
     - name: Notifications
       href: how-to/notifications.md
+    - name: Notifications with the API
+      href: how-to/notifications-api.md
     - name: Permits
       href: how-to/permits.md
+    - name: Permits with the API
+      href: how-to/permits-api.md
     - name: Webhooks
       href: how-to/webhooks.md
     - name: Generate a client
@@ -112,6 +122,8 @@
       href: reference/personal-data.md
     - name: API changes since 1.0.0
       href: reference/api-changes.md
+    - name: Hubs for printing and notifications
+      href: reference/module-hubs.md
     - name: Limits of requests
       href: reference/limits.md
     - name: Templates of permit emails

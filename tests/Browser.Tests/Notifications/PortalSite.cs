@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Browser.Tests.Notifications;
 
 /// <summary>
-/// A test website that uses Actors notifications from another origin, as docs/how-to/notifications.md describes. Its
+/// A test website that uses Actors notifications from another origin, as in docs/how-to/notifications-api.md. Its
 /// service worker imports the Actors service worker. Its content security policy allows only itself and the API.
 /// </summary>
 internal sealed class PortalSite : IAsyncDisposable

@@ -67,10 +67,10 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     [Fact]
     public async Task PrintingGuide_RunsAndDeliversTheFileToTheTerminal()
     {
-        await using var guide = OpenGuide("docs/how-to/printing.md");
+        await using var guide = OpenGuide("docs/how-to/printing-api.md");
         await File.WriteAllBytesAsync(Path.Combine(guide.Folder, "a.pdf"), PdfBuilder.WithPageCount(2), Cancellation);
         File.Copy(SampleFiles.GetPath("photo.jpg"), Path.Combine(guide.Folder, "photo.jpg"));
-        await guide.RunNextBlockAsync("For programs", Cancellation);
+        await guide.RunNextBlockAsync("Print a PDF", Cancellation);
         await using var terminal = await WindowsTerminal.ConnectAsync(
             server.Api.BaseAddress,
             await guide.RunCommandsAsync("echo $TERMINAL", Cancellation),
@@ -96,7 +96,7 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     public async Task MeetingsGuide_Runs()
     {
         await using var bbb = await BbbDouble.StartAsync();
-        await using var guide = OpenGuide("docs/how-to/meetings.md");
+        await using var guide = OpenGuide("docs/how-to/meetings-api.md");
         guide.Variables["BBB_URL"] = bbb.Address.ToString();
         guide.Variables["BBB_SECRET"] = bbb.Secret;
         await guide.RunToEndAsync(Cancellation);
@@ -105,14 +105,14 @@ public sealed class HowToTests(HowToServer server) : IClassFixture<HowToServer>
     [Fact]
     public async Task NotificationsGuide_Runs()
     {
-        await using var guide = OpenGuide("docs/how-to/notifications.md");
+        await using var guide = OpenGuide("docs/how-to/notifications-api.md");
         await guide.RunToEndAsync(Cancellation);
     }
 
     [Fact]
     public async Task PermitsGuide_Runs()
     {
-        await using var guide = OpenGuide("docs/how-to/permits.md");
+        await using var guide = OpenGuide("docs/how-to/permits-api.md");
         await guide.RunToEndAsync(Cancellation);
     }
 
