@@ -124,10 +124,10 @@
       href: reference/api-changes.md
     - name: Hubs for printing and notifications
       href: reference/module-hubs.md
-    - name: Limits of requests
-      href: reference/limits.md
     - name: Templates of permit emails
       href: reference/mail-templates.md
+    - name: Glossary
+      href: reference/glossary.md
     - name: Scanner snapshot
       href: reference/scanner-snapshot.md
     - name: Reader protocol
