@@ -13,6 +13,6 @@ public enum ShopTicketState
     Cancelled = 3,
     Blocked = 4,
 
-    /// <summary>The list does not admit its product or date. An adapter never returns this.</summary>
+    /// <summary>The check-in list excludes its product or date. Actors derives this state itself.</summary>
     NotOnList = 5,
 }

@@ -18,7 +18,7 @@ internal sealed class SignUpTickets(
         return BookingRules.Create(secret, $"S-{Convert.ToHexString(hash, 0, 8)}", buyerName: "", buyerEmail: "")!;
     }
 
-    /// <summary>Creates the missing tickets, and returns the UUIDs of all. The first has the name.</summary>
+    /// <summary>Creates the missing tickets, and returns all UUIDs. Only the first has an attendee name.</summary>
     public async Task<Guid[]> IssueAsync(SignUp signUp, CertificateSecret secret, CancellationToken cancellationToken)
     {
         Guid[] ids =
