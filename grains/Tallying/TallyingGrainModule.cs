@@ -38,6 +38,8 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddPlacementDirector<CampaignPlacement, CampaignPlacementDirector>();
         services.AddSingleton<IIncomingGrainCallFilter, RegroupingFilter>();
         services.AddGrainService<ScanGateway>();
+        // Orleans logs the ring range of a grain service in the service's own category.
+        services.AddLogging(logging => logging.AddFilter(typeof(ScanGateway).FullName, LogLevel.Warning));
         services.AddSingleton<LocalScanGateway>();
         services.AddSingleton<EntryRulesCache>();
         services.AddSingleton<ScanDecider>();

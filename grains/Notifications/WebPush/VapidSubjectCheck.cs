@@ -1,7 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// Logs a warning at startup if the operator's contact address (<c>Push:Subject</c>) is missing or not public. Apple's
+/// Logs a warning at startup if the operator's contact address (<c>Push:Subject</c>) is not public. Apple's
 /// push service then rejects every message, which is hard to diagnose without the warning.
 /// </summary>
 internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, ILogger<VapidSubjectCheck> logger)
@@ -9,26 +9,15 @@ internal sealed partial class VapidSubjectCheck(IOptions<PushOptions> settings, 
 {
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        if (settings.Value.Subject is null)
+        if (settings.Value.Subject is { } subject && !VapidSubject.HasPublicDomain(VapidSubject.Normalise(subject)))
         {
-            LogNoSubject(logger);
-        }
-        else if (!VapidSubject.HasPublicDomain(VapidSubject.Normalise(settings.Value.Subject)))
-        {
-            LogSubjectNotPublic(logger, settings.Value.Subject);
+            LogSubjectNotPublic(logger, subject);
         }
 
         return Task.CompletedTask;
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Push:Subject is not set, so Apple's push service will reject all messages unless the "
-            + "organisation has a contact email address or a public address."
-    )]
-    private static partial void LogNoSubject(ILogger logger);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -5,10 +5,10 @@ namespace Actors.Notifications.Tests.Rules;
 public sealed class VapidSubjectCheckTests
 {
     [Theory]
-    [InlineData("mailto:it@example.org")]
-    [InlineData(null, "Push:Subject is not set")]
-    [InlineData("mailto:it@localhost", "Push:Subject is mailto:it@localhost")]
-    public async Task Start_MissingOrUnreachableSubject_LogsAWarning(string? subject, params string[] expected)
+    [InlineData("mailto:it@example.org", 0)]
+    [InlineData(null, 0)]
+    [InlineData("mailto:it@localhost", 1)]
+    public async Task Start_WarnsOnlyAboutAnUnreachableSubject(string? subject, int warnings)
     {
         var logger = new RecordingLogger();
 
@@ -16,9 +16,9 @@ public sealed class VapidSubjectCheckTests
             TestContext.Current.CancellationToken
         );
 
-        Assert.Equal(expected.Length, logger.Warnings.Count);
-        Assert.All(expected.Zip(logger.Warnings), pair =>
-            Assert.StartsWith(pair.First, pair.Second, StringComparison.Ordinal)
+        Assert.Equal(warnings, logger.Warnings.Count);
+        Assert.All(logger.Warnings, warning =>
+            Assert.StartsWith($"Push:Subject is {subject}", warning, StringComparison.Ordinal)
         );
     }
 
