@@ -95,7 +95,13 @@ public sealed partial class Language
     public string FormatDate(DateOnly date) => date.ToString("d", Culture);
 
     /// <summary>Formats a date with the names of its day and month, such as "Wednesday 3 March 2027".</summary>
-    public string FormatLongDate(DateOnly date) => date.ToString("D", Culture);
+    public string FormatLongDate(DateOnly date) => WithOrdinalDay(date.ToString("D", Culture));
+
+    /// <summary>Formats a day with the abbreviation of its month, such as "3 Mar".</summary>
+    public string FormatShortDay(DateOnly date) => WithOrdinalDay(date.ToString("d MMM", Culture));
+
+    /// <summary>Formats the day of the month. Some languages use an ordinal number, such as "16." in German.</summary>
+    public string FormatDayOfMonth(DateOnly date) => WithOrdinalDay(P("day of the month", "{day}", date.Day));
 
     /// <summary>Formats a time of day without seconds.</summary>
     public string FormatTime(TimeOnly time) => time.ToString("t", Culture);
@@ -148,6 +154,10 @@ public sealed partial class Language
 
         return bound;
     }
+
+    /// <summary>French writes the first day of a month as "1er", which no date pattern can express.</summary>
+    private string WithOrdinalDay(string date) =>
+        Code is "fr" ? string.Join(' ', date.Split(' ').Select(word => word is "1" ? "1er" : word)) : date;
 
     [GeneratedRegex(@"\{[A-Za-z][A-Za-z0-9]*\}", RegexOptions.NonBacktracking)]
     private static partial Regex PlaceholderRegex();

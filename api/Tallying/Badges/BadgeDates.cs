@@ -48,7 +48,7 @@ internal static class BadgeDates
         }
 
         return first.Month == last.Month
-            ? $"{EventDateTexts.FormatDay(language, first)}–{end}"
+            ? $"{language.FormatDayOfMonth(first)}–{end}"
             : $"{EventDateTexts.FormatDayAndMonth(language, first)} – {end}";
     }
 }

@@ -38,6 +38,10 @@ internal static class DayTypeNames
         var replacements = pairs
             .SelectMany(pair => ListNames(pair.Item1, before.Event, week).Zip(ListNames(pair.Item2, after.Event, week)))
             .Where(names => names.First.Length > 0 && names.Second.Length > 0)
+            // People write "1 mai" as well as "1er mai".
+            .SelectMany(names =>
+                new[] { names, names with { First = names.First.Replace("1er", "1", StringComparison.Ordinal) } }
+            )
             .DistinctBy(names => names.First, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(names => names.First, names => names.Second, StringComparer.OrdinalIgnoreCase);
         var updated = Replace(name, replacements);
@@ -95,7 +99,7 @@ internal static class DayTypeNames
             {
                 yield return $"{weekday} {date}";
                 yield return $"{weekday} {shortDate}";
-                yield return $"{weekday} {EventDateTexts.FormatDay(language, day)}";
+                yield return $"{weekday} {language.FormatDayOfMonth(day)}";
                 yield return weekday;
             }
 

@@ -58,7 +58,7 @@ public static class EventDateTexts
         }
 
         return first.Month == last.Month
-            ? $"{FormatDay(language, first)}–{end}"
+            ? $"{language.FormatDayOfMonth(first)}–{end}"
             : $"{FormatDayAndMonth(language, first)} – {end}";
     }
 
@@ -70,12 +70,8 @@ public static class EventDateTexts
         return text.Length == 0 ? null : text;
     }
 
-    /// <summary>Some languages write the day as an ordinal number, such as "16." in German.</summary>
-    public static string FormatDay(Language language, DateOnly date) =>
-        language.P("day of the month", "{day}", date.Day);
-
     public static string FormatDayAndMonth(Language language, DateOnly date) =>
-        $"{FormatDay(language, date)} {date.ToString("MMMM", language.Culture)}";
+        $"{language.FormatDayOfMonth(date)} {date.ToString("MMMM", language.Culture)}";
 
     private static TimeOnly GetTimeOfDay(DateTimeOffset time, EventDetails details) =>
         TimeOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(time));

@@ -74,6 +74,20 @@ public sealed class LanguageTests
         Assert.Equal(expected, s_polish.IsOfferedIn(area));
 
     [Theory]
+    [InlineData("fr", 1, "samedi 1er mai 2027", "1er")]
+    [InlineData("fr", 21, "vendredi 21 mai 2027", "21")]
+    [InlineData("en", 1, "Saturday 1 May 2027", "1")]
+    [InlineData("de", 1, "Samstag, 1. Mai 2027", "1.")]
+    public void FirstDayOfAMonth_IsOrdinalInFrench(string code, int day, string longDate, string dayOfMonth)
+    {
+        var language = Languages.Find(code)!;
+        var date = new DateOnly(2027, 5, day);
+
+        Assert.Equal(longDate, language.FormatLongDate(date));
+        Assert.Equal(dayOfMonth, language.FormatDayOfMonth(date));
+    }
+
+    [Theory]
     [InlineData("en", "1,234,567 | 3 Mar 2027 | Wednesday 3 March 2027")]
     [InlineData("fr", "1\u202f234\u202f567 | 03/03/2027 | mercredi 3 mars 2027")]
     [InlineData("de", "1.234.567 | 03.03.2027 | Mittwoch, 3. März 2027")]

@@ -130,6 +130,19 @@ public sealed class MovedRulesTests
         Assert.Equal(reader, ReaderRules.Move(reader, timeline, now: At(19)));
     }
 
+    [Theory]
+    [InlineData(1, "Pass 1 mars", 2, "Pass 2 mars")]
+    [InlineData(1, "Lundi 1er mars", 2, "Mardi 2 mars")]
+    [InlineData(2, "Mardi 2 mars", 1, "Lundi 1er mars")]
+    public void Copy_FromOrToTheFirstOfAMonth_KnowsTheFrenchOrdinal(int from, string name, int to, string expected)
+    {
+        Start(Days(from, from + 1), new TicketType("first", name, Windows: [Day(from)]));
+
+        var copy = new DateShift(Current, new DateOnly(2027, 3, to)).CreateChange(Current);
+
+        Assert.Equal(expected, Assert.Single(copy.Types!).Name);
+    }
+
     [Fact]
     public void Copy_ToOtherWeekdays_RenamesLikeAMove()
     {

@@ -23,10 +23,7 @@ export const formatDateTime = (time: string | Date): string =>
 
 /** Formats a calendar date given as `yyyy-mm-dd`. */
 export const formatCalendarDate = (iso: string): string =>
-  withNonBreakingSpaces(withOrdinal(format(iso, { dateStyle: 'long', timeZone: 'UTC' })));
-
-/** French writes the first day of a month as "1er", which `Intl` does not. */
-const withOrdinal = (date: string): string => (getLanguage() === 'fr' ? date.replace(/^1 /, '1er ') : date);
+  withNonBreakingSpaces(format(iso, { dateStyle: 'long', timeZone: 'UTC' }));
 
 const format = (time: string | Date, options: Intl.DateTimeFormatOptions): string =>
   getDateFormat(getLocale(), options).format(new Date(time));

@@ -1,13 +1,22 @@
 /** Caches `Intl` formatters. Creating one is slow, and the scanner formats times and numbers after every key. */
 
-const dateFormats = new Map<string, Intl.DateTimeFormat>();
+type DateFormat = Pick<Intl.DateTimeFormat, 'format'>;
+
+const dateFormats = new Map<string, DateFormat>();
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
-export const getDateFormat = (locale: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
-  getOrCreate(dateFormats, [locale, options], () => new Intl.DateTimeFormat(locale, options));
+export const getDateFormat = (locale: string, options: Intl.DateTimeFormatOptions): DateFormat =>
+  getOrCreate(dateFormats, [locale, options], () => createDateFormat(locale, options));
 
 export const getNumberFormat = (locale: string, options: Intl.NumberFormatOptions): Intl.NumberFormat =>
   getOrCreate(numberFormats, [locale, options], () => new Intl.NumberFormat(locale, options));
+
+/** French writes the first day of a month as "1er", which `Intl` does not. In Canada, "1 h" is a time. */
+function createDateFormat(locale: string, options: Intl.DateTimeFormatOptions): DateFormat {
+  const intl = new Intl.DateTimeFormat(locale, options);
+  if (!locale.startsWith('fr')) return intl;
+  return { format: (date) => intl.format(date).replace(/\b1(?=\s[adfjmnos])/, '1er') };
+}
 
 function getOrCreate<Format>(cache: Map<string, Format>, parameters: unknown, create: () => Format): Format {
   const key = JSON.stringify(parameters);

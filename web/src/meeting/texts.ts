@@ -1,4 +1,4 @@
-import { getLocale, L, N } from '../i18n';
+import { getDateFormat, getLocale, L, N } from '../i18n';
 import type { LobbyState } from './lobby';
 
 /** Why the visitor's join link cannot be used. */
@@ -67,7 +67,7 @@ export function describeState(state: PageState): { readonly heading: string; rea
 /** Formats the meeting time in the visitor's time zone, including the zone name. */
 export function formatMeetingTime(start: string, minutes: number | null): string {
   const date = new Date(start);
-  const day = new Intl.DateTimeFormat(getLocale(), { dateStyle: 'full' }).format(date);
+  const day = getDateFormat(getLocale(), { dateStyle: 'full' }).format(date);
   const time = new Intl.DateTimeFormat(getLocale(), {
     hour: 'numeric',
     minute: '2-digit',

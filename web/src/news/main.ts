@@ -1,5 +1,5 @@
 import languages from 'virtual:catalogs/notifications';
-import { L } from '../i18n';
+import { getDateFormat, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { getLanguage } from '../i18n/translate';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
@@ -57,7 +57,9 @@ async function showMessage(): Promise<void> {
   setText(byId('message-title'), message.summary);
   setText(
     byId('message-time'),
-    new Date(message.receivedAt).toLocaleString(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }),
+    getDateFormat(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }).format(
+      new Date(message.receivedAt),
+    ),
   );
   setText(byId('message-body'), message.body);
   byId('message').hidden = false;
