@@ -27,6 +27,10 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         Assert.Equal(["Nothing needs your attention"], home.GetTexts(".attention li strong"));
         home.ShouldShow("Set up backups");
 
+        await using var modules = await _host.OpenPageAsync("/console/settings/modules");
+        await using var afterVisit = await _host.OpenPageAsync("/console");
+        Assert.Equal(["Choose your modules", "Connect your mail server"], afterVisit.GetTexts(".setup li.good strong"));
+
         await home.ClickAsync("Hide checklist");
         await using var later = await _host.OpenPageAsync("/console");
 

@@ -12,6 +12,7 @@ internal sealed class SetupChecklist(
 )
 {
     private const string HiddenSetting = "setup-checklist-hidden";
+    private const string ModulesSeenSetting = "setup-modules-seen";
 
     /// <summary>Returns the steps, or none if all are done or an administrator has hidden the checklist.</summary>
     public async Task<IReadOnlyList<SetupStep>> ListAsync(
@@ -27,8 +28,8 @@ internal sealed class SetupChecklist(
 
         var organisation = organisations.Current;
         var moduleSteps = await ListModuleStepsAsync(organisation, cancellationToken);
-        var hasStarted = moduleSteps.Exists(step => step.IsDone);
-        List<SetupStep> steps = [.. ListSettingsSteps(organisation, hasStarted)];
+        var hasSeenModules = await settings.ReadAsync(ModulesSeenSetting, cancellationToken) is not null;
+        List<SetupStep> steps = [.. ListSettingsSteps(organisation, hasSeenModules)];
         if (accountOptions.Enabled)
         {
             var team = await accounts.ListAsync(new(Limit: 1), cancellationToken);
@@ -64,6 +65,10 @@ internal sealed class SetupChecklist(
             return true;
         });
 
+    /// <summary>Records that an administrator has opened the list of modules.</summary>
+    public async Task MarkModulesSeenAsync(CancellationToken cancellationToken) =>
+        await settings.GetOrCreateAsync(ModulesSeenSetting, () => [1], cancellationToken);
+
     private async Task<List<SetupStep>> ListModuleStepsAsync(
         OrganisationProfile organisation,
         CancellationToken cancellationToken
@@ -81,7 +86,7 @@ internal sealed class SetupChecklist(
         return steps;
     }
 
-    private SetupStep[] ListSettingsSteps(OrganisationProfile organisation, bool hasStarted) =>
+    private SetupStep[] ListSettingsSteps(OrganisationProfile organisation, bool hasSeenModules) =>
         [
             new(
                 Translatable("Add your name, logo and colour"),
@@ -95,8 +100,8 @@ internal sealed class SetupChecklist(
                 Translatable("Events, printing, meetings, notifications and permits. Switch off what you do not use."),
                 TranslatableIn("set-up step", "Choose"),
                 "/console/settings/modules",
-                // Keeping all modules is also a choice, which shows when the organisation starts to work.
-                IsDone: !organisation.DisabledModules.IsEmpty || hasStarted
+                // Keeping all modules is also a choice.
+                IsDone: !organisation.DisabledModules.IsEmpty || hasSeenModules
             ),
             new(
                 Translatable("Set the public address"),
