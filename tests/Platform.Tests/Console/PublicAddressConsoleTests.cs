@@ -1,4 +1,6 @@
 using Actors.Api.Auth;
+using Actors.Api.Hosting;
+using Microsoft.AspNetCore.Http;
 
 namespace Actors.Platform.Tests.StaffConsole;
 
@@ -45,6 +47,24 @@ public sealed class PublicAddressConsoleTests(ConsoleHost host) : IAsyncDisposab
         await page.FillAsync("Public address", entered);
 
         await page.SubmitExpectingErrorAsync("Enter an address such as");
+    }
+
+    [Theory]
+    [InlineData("town.example", "X-Forwarded-Proto", "https", "https")]
+    [InlineData("town.example", "Origin", "https://town.example", "https")]
+    [InlineData("town.example", "Referer", "https://town.example/console/sign-in", "https")]
+    [InlineData("town.example", "Origin", "http://town.example", "http")]
+    [InlineData("other.example", "Origin", "https://town.example", "http")]
+    public async Task SignInUrl_IsTheSavedOneIfTheBrowserUsesIt(string name, string header, string value, string scheme)
+    {
+        await host.PutAsync(Route, new { url = "https://town.example" });
+        var request = new DefaultHttpContext().Request;
+        request.Host = new HostString(name);
+        request.Headers[header] = value;
+
+        var url = host.Factory.Services.GetRequiredService<PublicUrlProvider>().GetSignInBaseUrl(request);
+
+        Assert.Equal($"{scheme}://{name}", url);
     }
 
     [Theory]

@@ -230,9 +230,8 @@ public sealed partial class SessionService(
     }
 
     /// <summary>
-    /// Returns whether the browser uses HTTPS. That is the case if the request is HTTPS, or if Public:Url is an https
-    /// URL for this host. The second check is needed behind a TLS proxy that Proxy:Known does not list, because its
-    /// requests look like plain HTTP.
+    /// Returns whether the browser uses HTTPS. The public address counts too, because requests look like plain HTTP
+    /// behind a TLS proxy that Proxy:Known does not list.
     /// </summary>
     private bool IsHttps(HttpRequest request) =>
         request.IsHttps || address.GetSignInBaseUrl(request) == $"https://{request.Host}";
@@ -241,7 +240,9 @@ public sealed partial class SessionService(
     /// Returns the name of the session cookie. Over HTTPS, the name has the <c>__Host-</c> prefix. This prevents other
     /// subdomains and plain HTTP responses from setting the cookie (RFC 6265bis, 4.1.3).
     /// </summary>
-    private string GetCookieName(HttpRequest request) => IsHttps(request) ? "__Host-actors-session" : "actors-session";
+    /// <remarks>The console's public address has no effect on it, so that a change does not sign staff out.</remarks>
+    private string GetCookieName(HttpRequest request) =>
+        request.IsHttps || address.IsConfiguredForHttps(request) ? "__Host-actors-session" : "actors-session";
 
     private CookieOptions CreateCookieOptions(HttpRequest request) =>
         new()
