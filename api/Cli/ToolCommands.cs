@@ -66,6 +66,11 @@ internal static class ToolCommands
         await audit.AddAsync(
             CreateAuditEvent("token revoke", id, revoked ? StatusCodes.Status200OK : StatusCodes.Status404NotFound)
         );
+        foreach (var created in await tokens.ListCreatedByAsync(id, CancellationToken.None))
+        {
+            await Console.Error.WriteLineAsync($"Created with this token and still valid: {created.Id} {created.Name}");
+        }
+
         return revoked
             ? Exit.Success
             : Exit.WithMessage(Exit.Failure, $"No active token has the id '{id}' (see 'token list').");

@@ -70,6 +70,22 @@ public sealed class TokenServiceTests
         Assert.False(await service.CreateFirstAdminAsync(TokenSecret.Create(), Cancellation));
     }
 
+    [Fact]
+    public async Task EnsureAdmin_WithANewValue_RevokesOnlyTheFormerValueForGood()
+    {
+        var service = CreateService();
+        var (_, other) = await service.CreateAsync("admin", [Scopes.Admin], new("test"), Cancellation);
+        await service.EnsureAdminAsync("former", Cancellation);
+
+        Assert.True(await service.EnsureAdminAsync("current", Cancellation));
+        Assert.True(await service.EnsureAdminAsync("current", Cancellation));
+        Assert.False(await service.EnsureAdminAsync("former", Cancellation));
+
+        Assert.Null(await service.FindCallerAsync("former", Cancellation));
+        Assert.NotNull(await service.FindCallerAsync("current", Cancellation));
+        Assert.NotNull(await service.FindCallerAsync(other, Cancellation));
+    }
+
     private TokenService CreateService() =>
         new(_store, accounts: null!, uses: null!, audit: null!, access: null!, limits: null!, notices: null!, _time);
 }

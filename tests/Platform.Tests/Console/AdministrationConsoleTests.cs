@@ -46,6 +46,20 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Revoke_AKeyThatCreatedAnother_NamesItBeforeAndMarksItAfterwards()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var (leaked, _) = await host.Tokens.CreateAsync("Leaked key", [Scopes.Admin], new("test"), cancellation);
+        await host.Tokens.CreateAsync("Planted key", [Scopes.Admin], new($"({leaked.Id})"), cancellation);
+        await using var page = await host.OpenPageAsync("/console/tokens");
+
+        await page.ClickAsync("Leaked key");
+        await page.ClickAndConfirmAsync("Revoke", "which keep working: Planted key");
+
+        page.ShouldHaveRow("Planted key", "Created with a key that is now revoked");
+    }
+
+    [Fact]
     public async Task Token_CanBeCreatedUsedToSignInAndRevoked_AndIsAudited()
     {
         await using var page = await host.OpenPageAsync("/console/tokens");

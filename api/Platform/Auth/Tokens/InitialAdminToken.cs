@@ -27,13 +27,14 @@ public sealed class InitialAdminToken(TokenService tokens, DataOptions data, Adm
     }
 
     /// <summary>Ensures that an admin token exists.</summary>
-    /// <returns>A message for the operator if a token was generated, otherwise null.</returns>
+    /// <returns>A message for the operator if a token was generated or does not work, otherwise null.</returns>
     public async Task<string?> EnsureExistsAsync(CancellationToken cancellationToken)
     {
         if (admin.Token is { } configured)
         {
-            await tokens.EnsureAdminAsync(configured, cancellationToken);
-            return null;
+            return await tokens.EnsureAdminAsync(configured, cancellationToken)
+                ? null
+                : "The token in Admin:Token was revoked or replaced. Remove the setting, or give it a new value.";
         }
 
         if (await tokens.HasAdminTokenAsync(cancellationToken))

@@ -266,12 +266,25 @@ public sealed class TokenService(
             cancellationToken
         );
 
-    /// <summary>Stores the secret from the Admin:Token setting as an admin token, if it is not stored yet.</summary>
-    public async ValueTask EnsureAdminAsync(string secret, CancellationToken cancellationToken) =>
-        await store.InsertAsync(
-            BuildToken(InitialAdminToken.Name, [Scopes.Admin], secret, new(InitialTokenCreator)),
-            cancellationToken
-        );
+    /// <summary>Stores the Admin:Token setting as an admin token, and revokes the setting's other values.</summary>
+    /// <returns>False if this value was revoked. A process with an outdated setting then changes nothing.</returns>
+    public async ValueTask<bool> EnsureAdminAsync(string secret, CancellationToken cancellationToken)
+    {
+        var current = BuildToken(InitialAdminToken.Name, [Scopes.Admin], secret, new(InitialTokenCreator));
+        await store.InsertAsync(current, cancellationToken);
+        var active = await ListAsync(cancellationToken);
+        if (active.FirstOrDefault(token => TokenSecret.HashesEqual(token.Hash, current.Hash)) is not { } stored)
+        {
+            return false;
+        }
+
+        foreach (var former in active.Where(token => token.CreatedBy is InitialTokenCreator && token.Id != stored.Id))
+        {
+            await RevokeAsync(former.Id, cancellationToken);
+        }
+
+        return true;
+    }
 
     /// <summary>Stores a token whose ID and secret the caller has derived. Does nothing if it exists.</summary>
     public async ValueTask EnsureAsync(
@@ -315,14 +328,14 @@ public sealed class TokenService(
     }
 
     /// <summary>
-    /// Lists the active tokens that the caller created, newest first. It includes those created with such a token, even
-    /// if that one has been revoked since.
+    /// Lists the active tokens that an account or token created, newest first. It includes those created with such a
+    /// token, even if that one has been revoked since.
     /// </summary>
-    public async Task<IReadOnlyList<TokenInfo>> ListCreatedByAsync(Caller caller, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<TokenInfo>> ListCreatedByAsync(string id, CancellationToken cancellationToken)
     {
         var all = await store.ListAsync(cancellationToken);
         var byCreator = all.ToLookup(token => TokenOrigin.FindCreatorId(token.CreatedBy), StringComparer.Ordinal);
-        var created = byCreator[caller.Id].ToList();
+        var created = byCreator[id].ToList();
         for (var index = 0; index < created.Count; index++)
         {
             created.AddRange(byCreator[created[index].Id]);
