@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Runtime.InteropServices;
+using Actors.Privacy;
 using Actors.Silo.Hosting;
 
 namespace Actors.Api.Cli;
@@ -77,6 +78,7 @@ internal static class BackupCommands
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
             Secrets = settings.GetSettings<SecretsOptions>(),
             AdditionalErasures = ErasureCommands.ReadOption(parsed),
+            DefaultPeriods = GetDefaultPeriods(),
         };
         var file = parsed.GetRequiredValue(s_fileArgument);
         var isBackup = parsed.CommandResult.Command == Backup;
@@ -131,8 +133,18 @@ internal static class BackupCommands
 
         if (contents.Erasures is { } erasures)
         {
-            var lines = ErasureCommands.DescribeRestore(erasures, contents.ReplacedFolder);
+            var lines = ErasureCommands.DescribeRestore(erasures).Prepend(DescribeSafeguards(contents.Safeguards));
             await output.WriteLineAsync(string.Join('\n', lines));
+        }
+
+        if (contents.ReplacedFolder is { } replaced)
+        {
+            await output.WriteLineAsync(
+                database is null
+                    ? $"The replaced data is in {replaced}. Erasures do not reach it, so Actors deletes it after "
+                        + $"{ReplacedFolders.KeptDays} days. Move it elsewhere if you need it for longer."
+                    : $"The replaced keys of --https are in {replaced}."
+            );
         }
 
         if (contents.MissingUploadCount > 0)
@@ -167,13 +179,29 @@ internal static class BackupCommands
         }
     }
 
+    private static Dictionary<string, TimeSpan> GetDefaultPeriods()
+    {
+        using var stores = new ServiceCollection().AddStores(ApiModules.Grains).BuildServiceProvider();
+        return stores
+            .GetServices<RetentionRule>()
+            .ToDictionary(rule => rule.Name, rule => rule.Default, StringComparer.Ordinal);
+    }
+
+    private static string DescribeSafeguards(KeptSafeguards? kept) =>
+        kept is null
+            ? "Tokens and accounts that were revoked or deactivated after the backup work again. End them again.\n"
+                + "The backup's retention periods apply from the start. If you had lengthened one, repeat that at once."
+            : $"Kept from the replaced data: token revocations ({kept.RevokedTokens:N0}), account deactivations "
+                + $"({kept.DeactivatedAccounts:N0}) and longer retention periods ({kept.LongerPeriods:N0}). "
+                + "If you had shortened a period, repeat that.";
+
     private static string FormatResult(string summary, bool isBackup, bool isEncrypted)
     {
         if (!isBackup)
         {
             return $"Restored and compared: {summary}.\n"
-                + "Tokens that were revoked after the backup are valid again. Revoke them again.\n"
-                + "Keys and secrets that were replaced after the backup are back. Replace them again.";
+                + "Passwords, passkeys, roles and secrets are those of the backup. "
+                + "Repeat later changes, and send open staff invitations again.";
         }
 
         if (isEncrypted)

@@ -63,7 +63,7 @@ internal static class ErasureCommands
     }
 
     /// <summary>Returns the lines that tell the operator what a restore means for erased people.</summary>
-    public static IEnumerable<string> DescribeRestore(RestoredErasures erasures, string? replacedFolder)
+    public static IEnumerable<string> DescribeRestore(RestoredErasures erasures)
     {
         foreach (var warning in erasures.Warnings)
         {
@@ -84,12 +84,6 @@ internal static class ErasureCommands
         {
             yield return "If there were other erasures, restore again with --replace --erasures FILE, "
                 + "or repeat them in the console.";
-        }
-
-        if (replacedFolder is not null)
-        {
-            yield return $"The replaced data is in {replacedFolder}. Erasure and retention do not reach it, "
-                + "so delete it once you have checked the restore.";
         }
     }
 }

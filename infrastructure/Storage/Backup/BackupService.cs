@@ -40,6 +40,10 @@ public sealed class BackupService(
     /// <summary>Erasures that a restore applies again, in addition to those that it finds in its target.</summary>
     public IReadOnlyList<KnownErasure> AdditionalErasures { get; init; } = [];
 
+    /// <summary>The default retention periods by rule, which a restore needs to tell which period is longer.</summary>
+    public IReadOnlyDictionary<string, TimeSpan> DefaultPeriods { get; init; } =
+        ImmutableDictionary<string, TimeSpan>.Empty;
+
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
@@ -127,11 +131,13 @@ public sealed class BackupService(
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
-            var erasures = new ErasureRestorer(AdditionalErasures, modules);
+            var safeguards = new SafeguardRestorer(DefaultPeriods);
+            var erasures = new ErasureRestorer(AdditionalErasures, modules, safeguards);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
             {
+                erasures.ThrowIfGivenListIsForeign(copy);
                 contents = CountContents(copy, manifest.MadeAt);
                 EpochStore.BeginInRestoredCopy(copy, time.GetUtcNow());
                 if (_uploadFolder is not null)
@@ -153,7 +159,7 @@ public sealed class BackupService(
                 }
             }
 
-            var replacedFolder = Path.Combine(dataPath, $"replaced-{time.GetUtcNow():yyyyMMdd-HHmmss-fff}");
+            var replacedFolder = ReplacedFolders.GetPath(dataPath, time.GetUtcNow(), connectionString is null);
             if (connectionString is null)
             {
                 // The two database files cannot be replaced in one atomic step. Write a marker file, which prevents
@@ -182,6 +188,7 @@ public sealed class BackupService(
             return contents with
             {
                 Erasures = erasures.Summary,
+                Safeguards = safeguards.Summary,
                 ReplacedFolder = Directory.Exists(replacedFolder) ? replacedFolder : null,
             };
         });

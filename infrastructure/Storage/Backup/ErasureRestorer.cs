@@ -8,7 +8,12 @@ namespace Actors.Storage;
 
 /// <summary>Collects the known erasures during a restore, and makes them pending in the restored data.</summary>
 /// <remarks>An unreadable list causes only a warning, because damaged data is the usual reason for a restore.</remarks>
-internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnlyList<ModuleSchema> modules)
+/// <param name="safeguards">Takes over more from the replaced database, if it is of the same installation.</param>
+internal sealed class ErasureRestorer(
+    IReadOnlyList<KnownErasure> given,
+    IReadOnlyList<ModuleSchema> modules,
+    SafeguardRestorer safeguards
+)
 {
     private const string Savepoint = "erasures";
     private const string UnreadableDatabaseWarning =
@@ -27,6 +32,19 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
     public bool HasForeignErasures { get; private set; }
 
     public RestoredErasures Summary => new(Known.Count, _repeatedCount, _warnings);
+
+    /// <summary>Refuses a given list whose erasures all belong to another installation than the backup.</summary>
+    public void ThrowIfGivenListIsForeign(SqliteConnection copy)
+    {
+        var tokens = ReadTokens(copy);
+        if (given.Count > 0 && given.All(erasure => IsForeign(erasure, tokens)))
+        {
+            throw new InvalidDataException(
+                "The list of erasures belongs to another installation than the backup, "
+                    + "so it would erase other people. Nothing was restored."
+            );
+        }
+    }
 
     public void AddFromFile(string file)
     {
@@ -82,7 +100,19 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
     /// <param name="copy">The unpacked backup, before it replaces the existing data.</param>
     public void ApplyTo(SqliteConnection copy)
     {
-        Known = KnownErasure.Merge(given.Concat(SelectOwnErasures(copy)));
+        var tokens = ReadTokens(copy);
+        if (_replacedTokens.Intersect(tokens).Any())
+        {
+            safeguards.ApplyTo(copy);
+        }
+
+        var listed = given.Where(erasure => !IsForeign(erasure, tokens)).ToList();
+        if (listed.Count < given.Count)
+        {
+            _warnings.Add("The list also has erasures of another installation. They were not applied.");
+        }
+
+        Known = KnownErasure.Merge(listed.Concat(SelectOwnErasures(tokens)));
         using var transaction = copy.BeginTransaction();
         _repeatedCount = copy.Execute(
             """
@@ -105,6 +135,9 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
         transaction.Commit();
     }
 
+    private static bool IsForeign(KnownErasure erasure, List<TokenRow> tokens) =>
+        erasure.Installation is { } id && tokens.Count > 0 && !tokens.Exists(token => token.Id == id);
+
     private static List<TokenRow> ReadTokens(DbConnection connection) =>
         [.. connection.Query<TokenRow>("SELECT id, created_at AS CreatedAt FROM api_token")];
 
@@ -112,9 +145,8 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
     /// Excludes erasures from another installation, where the same member ID or slug refers to a different record. An
     /// installation is identified by its API tokens, because it creates one at its first start and never deletes any.
     /// </summary>
-    private List<KnownErasure> SelectOwnErasures(SqliteConnection copy)
+    private List<KnownErasure> SelectOwnErasures(List<TokenRow> tokens)
     {
-        var tokens = ReadTokens(copy);
         List<KnownErasure> found = [.. _inFiles, .. _inDatabase];
         if (tokens.Count == 0)
         {
@@ -123,6 +155,7 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
 
         var installedAt = tokens.Min(token => token.CreatedAt);
         var own = found.FindAll(erasure => ColumnTypes.ToTicks(erasure.RequestedAt) >= installedAt);
+        own.RemoveAll(erasure => IsForeign(erasure, tokens));
         if (_replacedTokens.Count > 0 && !_replacedTokens.Intersect(tokens).Any())
         {
             var foreign = _inDatabase.Select(erasure => erasure.Fingerprint).ToHashSet(StringComparer.Ordinal);
@@ -145,6 +178,7 @@ internal sealed class ErasureRestorer(IEnumerable<KnownErasure> given, IReadOnly
         );
         _inDatabase = [.. rows.Select(row => row.ToErasure())];
         _replacedTokens = ReadTokens(connection);
+        safeguards.ReadFrom(connection);
     }
 
     private sealed record TokenRow(string Id, long CreatedAt);

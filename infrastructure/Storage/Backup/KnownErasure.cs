@@ -6,17 +6,30 @@ namespace Actors.Storage;
 /// <param name="RecordId">The record's ID, or null if it could identify a person.</param>
 public sealed record KnownErasure(string Kind, string Fingerprint, DateTimeOffset RequestedAt, string? RecordId = null)
 {
-    /// <summary>Keeps one entry for each record, with the time of the latest request.</summary>
+    /// <summary>The ID of the installation's first API token. Lists of version 1.0.0 lack it.</summary>
+    public string? Installation { get; init; }
+
+    /// <summary>Keeps one entry for each record of an installation, with the time of the latest request.</summary>
     public static IReadOnlyList<KnownErasure> Merge(IEnumerable<KnownErasure> erasures) =>
         [
             .. erasures
                 .GroupBy(erasure => (erasure.Kind, erasure.Fingerprint))
-                .Select(requests => new KnownErasure(
-                    requests.Key.Kind,
-                    requests.Key.Fingerprint,
-                    requests.Max(request => request.RequestedAt),
-                    requests.Select(request => request.RecordId).FirstOrDefault(id => id is not null)
-                ))
+                .SelectMany(requests => MergeRequests([.. requests]))
                 .OrderBy(erasure => erasure.RequestedAt),
         ];
+
+    private static IEnumerable<KnownErasure> MergeRequests(List<KnownErasure> requests)
+    {
+        var assumed = requests.Find(request => request.Installation is not null)?.Installation;
+        return requests
+            .GroupBy(request => request.Installation ?? assumed, StringComparer.Ordinal)
+            .Select(group =>
+                requests[0] with
+                {
+                    RequestedAt = group.Max(request => request.RequestedAt),
+                    RecordId = group.Select(request => request.RecordId).FirstOrDefault(id => id is not null),
+                    Installation = group.Key,
+                }
+            );
+    }
 }

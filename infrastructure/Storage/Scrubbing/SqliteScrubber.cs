@@ -68,6 +68,7 @@ internal sealed partial class SqliteScrubber(
             return false;
         }
 
+        DeleteExpiredCopies();
         var usedBytes = GetUsedBytes();
         if (usedBytes > MaxSmallBytes)
         {
@@ -89,6 +90,18 @@ internal sealed partial class SqliteScrubber(
         }
 
         return true;
+    }
+
+    private void DeleteExpiredCopies()
+    {
+        try
+        {
+            ReplacedFolders.DeleteExpired(dataPath, time.GetUtcNow());
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            LogCopyNotDeleted(logger, exception.Message);
+        }
     }
 
     private long GetUsedBytes() => _files.Sum(file => file.GetUsedBytes());
@@ -120,4 +133,7 @@ internal sealed partial class SqliteScrubber(
         Message = "Deleted data could not be removed from the database files. Retrying in ten minutes. {Problem}"
     )]
     private static partial void LogFailed(ILogger logger, string problem);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Data that a restore replaced could not be deleted. {Problem}")]
+    private static partial void LogCopyNotDeleted(ILogger logger, string problem);
 }

@@ -29,6 +29,21 @@ public sealed class SqliteScrubberTests : IDisposable
         _folder.Dispose();
     }
 
+    [Theory]
+    [InlineData(7, "", true)]
+    [InlineData(8, "", false)]
+    [InlineData(8, "-keep", true)]
+    public async Task TryScrub_DeletesReplacedDataAfterItsLastDay(int ageInDays, string suffix, bool isKept)
+    {
+        var restoredAt = Clock.GetUtcNow().AddDays(-ageInDays);
+        var replaced = ReplacedFolders.GetPath(_folder.Path, restoredAt, holdsDatabase: true) + suffix;
+        TestStorage.CopyEmptyDatabase(replaced);
+
+        Assert.True(await Scrubber.TryScrubAsync(Cancellation));
+
+        Assert.Equal(isKept, Directory.Exists(replaced));
+    }
+
     [Fact]
     public async Task TryScrub_AfterDeletions_LeavesNoRemnantAndKeepsWorking()
     {

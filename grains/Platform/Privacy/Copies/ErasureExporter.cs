@@ -12,6 +12,11 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
             .Where(handler => !handler.HasPersonalIds)
             .Select(handler => handler.Kind)
             .ToHashSet(StringComparer.Ordinal);
+        var installation = await tables.FindAsync<string>(
+            "SELECT id FROM api_token ORDER BY created_at, id LIMIT 1",
+            parameters: null,
+            cancellationToken
+        );
         var erasures = new List<KnownErasure>();
         ImmutableArray<ErasureRow> page;
         do
@@ -28,7 +33,7 @@ public sealed class ErasureExporter(Tables tables, IEnumerable<IPersonalDataHand
             foreach (var row in page)
             {
                 var recordId = kindsWithAnonymousIds.Contains(row.Kind) ? row.RecordId : null;
-                erasures.Add(new(row.Kind, row.Fingerprint, row.RequestedAt, recordId));
+                erasures.Add(new(row.Kind, row.Fingerprint, row.RequestedAt, recordId) { Installation = installation });
             }
         } while (page.Length == PageSize);
 

@@ -252,6 +252,66 @@ public abstract class BackupConformance : IDisposable
         Assert.Equal(8L, await members.AddAsync(new NewMember("Lovelace", "1", null), Cancellation));
     }
 
+    [Fact]
+    public async Task Restore_KeepsLaterRevocationsDeactivationsAndLongerPeriods()
+    {
+        var installation = await CreateInstallationAsync();
+        var month = TimeSpan.FromDays(30);
+        foreach (var rule in (string[])["longer", "shorter", "reset"])
+        {
+            installation.DefaultPeriods[rule] = month;
+        }
+
+        var account = new StaffAccount(StaffAccount.CreateId(), "ada@example.org", "Ada", [], "stamp");
+        byte[] backup;
+        await using (var serving = installation.OpenStorageServices())
+        {
+            var tokens = serving.GetRequiredService<TokenStore>();
+            var accounts = serving.GetRequiredService<StaffAccountStore>();
+            var retention = serving.GetRequiredService<RetentionStore>();
+            await tokens.InsertAsync(new("first", "n", ["admin"], [3], BackupSample.Now, null), Cancellation);
+            await accounts.TryInviteAsync(account, new([1], DateTimeOffset.MaxValue), Cancellation);
+            var days = new Dictionary<string, int?>(StringComparer.Ordinal) { ["reset"] = 2 };
+            await retention.SavePeriodsAsync(days, Cancellation);
+            backup = await installation.BackUpAsync();
+            await tokens.RevokeAsync("first", BackupSample.Now, Cancellation);
+            await accounts.TryDeactivateAsync(account.Id, allowLastAdmin: true, Cancellation);
+            (days["longer"], days["shorter"], days["reset"]) = (60, 1, null);
+            await retention.SavePeriodsAsync(days, Cancellation);
+        }
+
+        var summary = await installation.RestoreAsync(backup, replace: true);
+
+        Assert.Equal(new KeptSafeguards(1, 1, 2), summary.Safeguards);
+        await using var restored = installation.OpenStorageServices();
+        Assert.Equal(0, await restored.GetRequiredService<TokenStore>().CountActiveAsync("admin", Cancellation));
+        var ada = await restored.GetRequiredService<StaffAccountStore>().FindAsync(account.Id, Cancellation);
+        Assert.NotNull(ada!.DeactivatedAt);
+        var periods = await restored.GetRequiredService<RetentionStore>().ReadPeriodsAsync(Cancellation);
+        Assert.Equal((2, 2 * month, month), (periods.Count, periods["longer"], periods["reset"]));
+    }
+
+    [Fact]
+    public async Task Restore_WithAnotherInstallationsList_NeverAppliesItsErasures()
+    {
+        var (backup, target) = (await BackupSample.CreateBackupAsync(), await CreateInstallationAsync());
+        await using var other = CreateSqliteInstallation().OpenStorageServices();
+        var token = new ApiToken("other", "n", ["admin"], [3], BackupSample.Now, RevokedAt: null);
+        await other.GetRequiredService<TokenStore>().InsertAsync(token, Cancellation);
+        await other.GetRequiredService<ErasureStore>().RequestAsync("dossier", "1-1", Cancellation);
+        var foreign = await new ErasureExporter(other.GetRequiredService<Tables>(), []).ListAsync(Cancellation);
+        var own = foreign[0] with { Fingerprint = ErasureFingerprint.Compute("dossier", "1-2"), Installation = "a" };
+
+        var refusal = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            (target with { Erasures = foreign }).RestoreAsync(backup)
+        );
+        var mixed = await (target with { Erasures = KnownErasure.Merge([.. foreign, own]) }).RestoreAsync(backup);
+
+        Assert.Contains("another installation", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(1, mixed.Erasures!.RepeatedCount);
+        Assert.Null(mixed.Safeguards);
+    }
+
     /// <summary>Returns an empty installation on the database under test.</summary>
     protected abstract Task<Installation> CreateInstallationAsync();
 

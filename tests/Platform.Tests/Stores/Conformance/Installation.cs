@@ -12,6 +12,10 @@ public sealed record Installation(string Folder, string? Database)
 
     public SecretsOptions Secrets { get; init; } = new();
 
+    public IReadOnlyList<KnownErasure> Erasures { get; init; } = [];
+
+    public Dictionary<string, TimeSpan> DefaultPeriods { get; } = new(StringComparer.Ordinal);
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public ServiceProvider OpenStorageServices()
@@ -69,6 +73,8 @@ public sealed record Installation(string Folder, string? Database)
         new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null, passphrase, TimeProvider.System)
         {
             Secrets = Secrets,
+            AdditionalErasures = Erasures,
+            DefaultPeriods = DefaultPeriods,
             KeyDerivationCost = KeyDerivationCost,
         };
 }
