@@ -79,7 +79,7 @@ public sealed class MovePlanner(TicketTimesStore tickets, VisitStore visits, Cam
 /// <param name="PastCertificates">The further certificates that move only on request.</param>
 /// <param name="Revived">Those of <paramref name="Certificates"/> that have expired and become valid again.</param>
 /// <param name="Stranded">The certificates whose own validity lies on days that the event loses.</param>
-/// <param name="TookPlace">Whether somebody checked in on dates that the event has left.</param>
+/// <param name="TookPlace">Whether any attendee checked in on dates that the event has left.</param>
 public sealed record MoveCounts(
     int Certificates,
     int PastCertificates,

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>Tells an event that took place and gets new dates from one that was postponed.</summary>
-/// <param name="attended">The former dates of the event on which somebody checked in.</param>
+/// <param name="attended">The former dates of the event on which attendees checked in.</param>
 /// <param name="latest">The rules with the new dates.</param>
 internal sealed class PastEditions(IReadOnlyList<DayRange> attended, EntryRules latest, DateTimeOffset now)
 {

@@ -70,7 +70,7 @@ public sealed class VisitStore(Tables tables)
         );
     }
 
-    /// <summary>Returns whether anybody checked in to any zone on some days.</summary>
+    /// <summary>Returns whether any attendee checked in to any zone on some days.</summary>
     internal async Task<bool> HasEntriesAsync(
         string campaign,
         EntryRules rules,

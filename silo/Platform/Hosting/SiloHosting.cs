@@ -178,7 +178,7 @@ public static class SiloHosting
     {
         silo.AddDashboard(HideLogStream);
 
-        // A silo samples its statistics at this interval even if nobody watches.
+        // A silo samples its statistics at this interval even if they are never read.
         silo.Configure<DashboardOptions>(dashboard => dashboard.CounterUpdateIntervalMs = 5_000);
         DashboardStarter.Register(silo.Services);
     }

@@ -12,7 +12,7 @@ import { sortByName, visitPages } from './attendee-search';
 const maxTickets = 100;
 /** Leaves room for revoked tickets, which are recognised only once they are read. */
 const maxCandidates = 3 * maxTickets;
-/** Where nobody is checked out, a pass stays inside. After this long, its holder is taken to be on a new visit. */
+/** Without check-outs, a pass stays inside. After this long, its holder is taken to be on a new visit. */
 const visitSeconds = 4 * 3600;
 
 /** Returns the other unrevoked tickets of a ticket's booking, from the data on this device. */

@@ -11,7 +11,7 @@ import type { ScanResultView } from './scan-result-view';
 import type { Sheets } from './sheets';
 import { updateRows } from './ticket-rows';
 
-/** The sheet opens under the finger, so the second half of a double tap must not check anybody in. */
+/** The sheet opens under the finger, so the second half of a double tap must not check an attendee in. */
 const doubleTapMs = 500;
 
 const hasName = ({ data }: StoredCertificate): boolean => splitNameFromData(data).name !== '';
@@ -53,7 +53,7 @@ export class BookingSheet {
     if (isAtThisDoor && !this.resultView.isKioskMode) await this.offer(result, result.certificate);
   }
 
-  /** Updates the open sheet, and closes it when everybody is inside. */
+  /** Updates the open sheet, and closes it when all attendees are inside. */
   async refresh(): Promise<void> {
     const { scanned } = this;
     if (!this.dialog.open || !scanned) return;

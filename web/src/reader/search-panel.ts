@@ -222,7 +222,7 @@ export class SearchPanel {
     this.onChosen(found);
   }
 
-  /** Lists the ticket without scanning it, because a mistyped serial number is often somebody else's. */
+  /** Lists the ticket without scanning it, because a mistyped serial number is often another ticket's. */
   private async listBarcode(text: string): Promise<void> {
     const { session } = this;
     const problem = await session.search.findBarcode(text, (...lookup) => session.findByBarcode(...lookup));
