@@ -40,7 +40,7 @@ internal sealed class SignUpReadiness(
         var findings = new SignUpFindings(language);
         return
         [
-            .. findings.CheckDelivery(mailServer.Current, organisations.Current.PublicUrl ?? page.Site, isFailing),
+            .. findings.CheckDelivery(mailServer.Current, page.GetSite(organisations.Current), isFailing),
             .. findings.CheckSettings(page.Settings, rules, capacity),
         ];
     }

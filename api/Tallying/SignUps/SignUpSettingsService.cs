@@ -141,7 +141,7 @@ internal sealed class SignUpSettingsService(
 
     private SignUpOverview CreateOverview(SignUpEvent page, SignUpPlaces places)
     {
-        var site = organisations.Current.PublicUrl ?? page.Site;
+        var site = page.GetSite(organisations.Current);
         return new(site + SignUpLinks.GetPagePath(page.Slug), places.Phase, page.Settings, places.Total, places.Types);
     }
 

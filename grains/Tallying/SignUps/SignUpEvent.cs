@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>An event whose sign-up settings have been saved.</summary>
-/// <param name="Site">The base URL of links in emails, unless Public:Url is set.</param>
+/// <param name="Site">The base URL of links in emails, unless the installation has a public address.</param>
 /// <param name="IsActive">False if the event is archived, anonymised or deleted.</param>
 /// <param name="Details">Its dates, place and description, or null if none were saved.</param>
 public sealed record SignUpEvent(
@@ -17,4 +17,6 @@ public sealed record SignUpEvent(
     public DateTimeOffset? EventStart { get; init; }
 
     public bool IsPublic => IsActive && Settings.IsPublished;
+
+    public string GetSite(OrganisationProfile organisation) => organisation.PublicUrl ?? Site;
 }

@@ -16,7 +16,7 @@ internal sealed class SignUpNoticeQueue(
             return;
         }
 
-        var site = organisations.Current.PublicUrl ?? page.Site;
+        var site = page.GetSite(organisations.Current);
         var rules = (await grains.GetEntryRulesGrain(page.Slug).GetAsync()).GetCurrent();
         var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, rules);
         await queue.EnqueueAsync(writer.Write(notice), cancellationToken);
