@@ -15,14 +15,6 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// </summary>
     private const int TombstoneState = 4;
 
-    /// <summary>Queues an email that does not expire.</summary>
-    public ValueTask<bool> EnqueueAsync(
-        string id,
-        byte[] payload,
-        DateTimeOffset dueAt,
-        CancellationToken cancellationToken
-    ) => EnqueueAsync(new PreparedMail(id, payload), dueAt, cancellationToken);
-
     /// <summary>Queues an email. Returns false if a row with this id exists, in any state, or was erased.</summary>
     public virtual async ValueTask<bool> EnqueueAsync(
         PreparedMail mail,
@@ -47,14 +39,6 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             },
             cancellationToken
         ) == 1;
-
-    /// <summary>Reserves due emails, starting with the first mailing.</summary>
-    public ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
-        DateTimeOffset now,
-        DateTimeOffset until,
-        int limit,
-        CancellationToken cancellationToken
-    ) => ClaimDueAsync(now, until, limit, lastMailing: "", cancellationToken);
 
     /// <summary>
     /// Reserves a batch of due emails for sending, earliest first, and increments their attempt counts. If an email is
@@ -197,14 +181,6 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             cancellationToken
         );
     }
-
-    /// <summary>Returns whether an email is still waiting to be sent.</summary>
-    public async ValueTask<bool> IsQueuedAsync(string id, CancellationToken cancellationToken) =>
-        await tables.FindAsync<long>(
-            "SELECT count(*) FROM mail WHERE id = @id AND state = 1",
-            new { id },
-            cancellationToken
-        ) > 0;
 
     /// <summary>Returns whether emails with this id prefix were attempted, and the latest of them all failed.</summary>
     public async ValueTask<bool> AreLatestFailingAsync(string prefix, int limit, CancellationToken cancellationToken)

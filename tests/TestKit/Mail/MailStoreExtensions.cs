@@ -1,0 +1,29 @@
+using Actors.Mail;
+
+namespace Actors.TestKit;
+
+/// <summary>Short ways to fill and inspect the mail outbox.</summary>
+public static class MailStoreExtensions
+{
+    public static ValueTask<bool> EnqueueAsync(
+        this MailStore store,
+        string id,
+        byte[] payload,
+        DateTimeOffset dueAt,
+        CancellationToken cancellationToken
+    ) => store.EnqueueAsync(new PreparedMail(id, payload), dueAt, cancellationToken);
+
+    public static ValueTask<ImmutableArray<QueuedMail>> ClaimDueAsync(
+        this MailStore store,
+        DateTimeOffset now,
+        DateTimeOffset until,
+        int limit,
+        CancellationToken cancellationToken
+    ) => store.ClaimDueAsync(now, until, limit, lastMailing: "", cancellationToken);
+
+    public static async ValueTask<bool> IsQueuedAsync(
+        this MailStore store,
+        string id,
+        CancellationToken cancellationToken
+    ) => await store.ReadAsync(id, cancellationToken) is { State: MailState.Queued };
+}
