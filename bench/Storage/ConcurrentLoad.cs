@@ -26,28 +26,4 @@ internal static class ConcurrentLoad
             Interlocked.Add(ref count, own);
         }
     }
-
-    /// <summary>
-    /// Runs a fixed number of operations, and returns the elapsed time and the CPU time of the whole process.
-    /// </summary>
-    public static async Task<(TimeSpan Elapsed, TimeSpan Processor)> MeasureFixedCountAsync(
-        int callers,
-        int operations,
-        Func<int, Task> operation
-    )
-    {
-        var left = operations;
-        var processor = Environment.CpuUsage.TotalTime;
-        var started = Stopwatch.GetTimestamp();
-        await Task.WhenAll(Enumerable.Range(0, callers).Select(caller => Task.Run(() => RepeatAsync(caller))));
-        return (Stopwatch.GetElapsedTime(started), Environment.CpuUsage.TotalTime - processor);
-
-        async Task RepeatAsync(int caller)
-        {
-            while (Interlocked.Decrement(ref left) >= 0)
-            {
-                await operation(caller);
-            }
-        }
-    }
 }

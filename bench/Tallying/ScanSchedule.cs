@@ -11,8 +11,6 @@ internal sealed class ScanSchedule(int count, double perSecond)
 
     public int ScanCount => count;
 
-    public double ScansPerSecond => perSecond;
-
     /// <summary>The part of the UUID before the scan number.</summary>
     public string EventIdPrefix => Encoding.UTF8.GetString(_prefix);
 

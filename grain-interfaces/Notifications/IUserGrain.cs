@@ -20,8 +20,9 @@ public interface IUserGrain : IWatchedGrain
     Task<bool> HasDeviceAsync(string device);
 
     /// <summary>Updates a device. Switching it off cancels its pending deliveries.</summary>
+    /// <returns>The updated device, or null if it is unknown.</returns>
     [Alias("change-device"), Idempotent]
-    Task<ChangeDeviceOutcome> ChangeDeviceAsync(ChangeDevice command);
+    Task<DeviceInfo?> ChangeDeviceAsync(ChangeDevice command);
 
     /// <summary>Removes one or all devices and cancels their pending deliveries.</summary>
     /// <param name="device">The device id, or null for all devices.</param>

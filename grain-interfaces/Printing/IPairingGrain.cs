@@ -12,16 +12,12 @@ public interface IPairingGrain : IGrainWithStringKey
     [Alias("open"), Idempotent]
     Task<bool> ReserveCodeAsync(string kioskSecretHash, DateTimeOffset until);
 
-    /// <summary>Confirms the pairing and names the new terminal. Returns false if no kiosk holds the code.</summary>
-    [Alias("confirm"), AtMostOnce]
-    Task<bool> ConfirmAsync(string name);
-
     /// <summary>
     /// Confirms the pairing, and records the terminal's name, who confirmed it, and when the kiosk's API token must
     /// expire. Returns false if no kiosk holds the code.
     /// </summary>
     [Alias("confirm-by"), AtMostOnce]
-    Task<bool> ConfirmWithTokenDetailsAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
+    Task<bool> ConfirmAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt);
 
     /// <summary>
     /// Returns the pairing's state to the kiosk that polls for it. A confirmed pairing is returned only once, and is

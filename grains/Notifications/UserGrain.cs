@@ -102,7 +102,7 @@ internal sealed class UserGrain(
 
     public Task<ImmutableArray<DeviceInfo>> GetDevicesAsync() => Devices.ListAsync();
 
-    public Task<ChangeDeviceOutcome> ChangeDeviceAsync(ChangeDevice command) => Devices.ChangeAsync(command);
+    public Task<DeviceInfo?> ChangeDeviceAsync(ChangeDevice command) => Devices.ChangeAsync(command);
 
     public Task<int> RemoveDevicesAsync(string? device) => Devices.RemoveAsync(device);
 

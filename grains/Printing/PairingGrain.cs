@@ -27,14 +27,7 @@ internal sealed class PairingGrain(
         return true;
     }
 
-    public Task<bool> ConfirmAsync(string name) =>
-        ConfirmWithTokenDetailsAsync(name, confirmedBy: null, tokenExpiresAt: null);
-
-    public async Task<bool> ConfirmWithTokenDetailsAsync(
-        string name,
-        string? confirmedBy,
-        DateTimeOffset? tokenExpiresAt
-    )
+    public async Task<bool> ConfirmAsync(string name, string? confirmedBy, DateTimeOffset? tokenExpiresAt)
     {
         if (UnexpiredPairing is not { } kiosk)
         {

@@ -16,9 +16,6 @@ public sealed class PdfTextWriter(FontLibrary fonts, PdfDocument document, strin
 
     public void Dispose() => Shaper.Dispose();
 
-    /// <inheritdoc cref="TextShaper.Measure"/>
-    public double Measure(string text, TextStyle style) => Shaper.Measure(text, style);
-
     /// <inheritdoc cref="TextShaper.Wrap"/>
     public IReadOnlyList<string> Wrap(string text, TextStyle style, double width, int maxLines) =>
         Shaper.Wrap(text, style, width, maxLines);

@@ -190,10 +190,8 @@ internal static class DeviceEndpoints
         string id
     )
     {
-        var outcome = await grains.GetCurrentUserGrain(http).ChangeDeviceAsync(change.ToCommand(id));
-        return outcome.Device is { } device
-            ? Results.Ok(DeviceResponse.Create(device))
-            : PushProblems.DeviceUnknown.ToResult();
+        var device = await grains.GetCurrentUserGrain(http).ChangeDeviceAsync(change.ToCommand(id));
+        return device is null ? PushProblems.DeviceUnknown.ToResult() : Results.Ok(DeviceResponse.Create(device));
     }
 
     private static async Task<IResult> SendTestNotificationAsync(

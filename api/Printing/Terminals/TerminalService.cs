@@ -52,7 +52,7 @@ internal sealed class TerminalService(
             var createdBy = $"{origin.CreatedBy}, kiosk pairing";
             if (
                 !PairingEndpoints.IsWellFormedCode(code)
-                || !await grains.GetPairingGrain(code).ConfirmWithTokenDetailsAsync(name, createdBy, origin.NotAfter)
+                || !await grains.GetPairingGrain(code).ConfirmAsync(name, createdBy, origin.NotAfter)
             )
             {
                 throw new ProblemException(

@@ -1,7 +1,6 @@
 namespace Actors.Tallying;
 
 /// <summary>What following a check-in list would do. The ticket counts cover only the orders that were read.</summary>
-/// <param name="CurrentPolicy">The main zone's policy, which that of the list would replace.</param>
 /// <param name="Orders">The number of all orders of the event.</param>
 /// <param name="OrdersRead">How many of them were read. A large event is only sampled.</param>
 /// <param name="Valid">The tickets that would enter.</param>
@@ -12,7 +11,6 @@ namespace Actors.Tallying;
 public sealed record ShopPreview(
     ShopEvent Event,
     ShopList List,
-    EntryPolicy CurrentPolicy,
     ImmutableArray<ShopTypePreview> Types,
     int Orders,
     int OrdersRead,

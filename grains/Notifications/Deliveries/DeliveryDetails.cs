@@ -1,11 +1,4 @@
 namespace Actors.Notifications;
 
-/// <summary>
-/// A delivery as the staff message history needs it: with its push service, its due time and its expiry time.
-/// </summary>
-internal sealed record DeliveryDetails(
-    DeliveryInfo Info,
-    string PushServiceOrigin,
-    DateTimeOffset DueAt,
-    DateTimeOffset ExpiresAt
-);
+/// <summary>A delivery with its due time and expiry time, for the message history.</summary>
+internal sealed record DeliveryDetails(DeliveryInfo Info, DateTimeOffset DueAt, DateTimeOffset ExpiresAt);

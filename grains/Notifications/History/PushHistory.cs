@@ -175,11 +175,11 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var page = await tables.PageAsync<RecipientOutcomeRow>(list, query, parameters, cancellationToken);
         var deliveries = await tables.ListAsync(
             $"""
-            SELECT {DeliveryStore.InfoColumns}, origin, due, expires FROM push_delivery
+            SELECT {DeliveryStore.InfoColumns}, due, expires FROM push_delivery
             WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = 0
             """,
             new { ids = ColumnTypes.ToJson(page.Items.Select(row => row.Notification)) },
-            (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Origin, row.Due, row.Expires),
+            (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Due, row.Expires),
             cancellationToken
         );
         var reports = await ReadReportsAsync(page.Items, cancellationToken);
@@ -310,8 +310,6 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
 
     private sealed record DeliveryRow : DeliveryInfoRow
     {
-        public required string Origin { get; init; }
-
         public required DateTimeOffset Due { get; init; }
 
         public required DateTimeOffset Expires { get; init; }

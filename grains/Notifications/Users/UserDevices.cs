@@ -61,11 +61,11 @@ internal sealed class UserDevices(
 
     public StoredDevice? Find(string device) => state.State.Devices.Find(known => known.Id == device);
 
-    public async Task<ChangeDeviceOutcome> ChangeAsync(ChangeDevice command)
+    public async Task<DeviceInfo?> ChangeAsync(ChangeDevice command)
     {
         if (Find(command.Id) is not { } device)
         {
-            return new(NotificationStatus.Unknown);
+            return null;
         }
 
         await registration.RecordActivityAsync();
@@ -75,7 +75,7 @@ internal sealed class UserDevices(
             await deliveries.CancelPendingAsync(userId, device.Id, CancellationToken.None);
         }
 
-        return new(NotificationStatus.Done, (await ListAsync()).Single(changed => changed.Id == command.Id));
+        return (await ListAsync()).Single(changed => changed.Id == command.Id);
     }
 
     public async Task<int> RemoveAsync(string? device)

@@ -42,13 +42,7 @@ internal sealed class UserInbox(
         {
             await NotifyOpenPagesAsync(
                 new NotificationPush(
-                    new NotificationInfo(
-                        command.Id,
-                        command.Content,
-                        command.Created,
-                        NotificationMark.None,
-                        MarkedAt: null
-                    )
+                    new NotificationInfo(command.Id, command.Content, command.Created, NotificationMark.None)
                 )
             );
         }
@@ -113,9 +107,7 @@ internal sealed class UserInbox(
             DeliveryPlan.CreateDeviceSnapshots([device], [delivery])
         );
         await notifications.AddAsync(notification, [delivery], CancellationToken.None);
-        await NotifyOpenPagesAsync(
-            new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None, MarkedAt: null))
-        );
+        await NotifyOpenPagesAsync(new NotificationPush(new NotificationInfo(id, content, now, NotificationMark.None)));
         grains.WakeQueues(GetQueueKeys([delivery]));
         return new(NotificationStatus.Done, id);
     }
@@ -209,8 +201,7 @@ internal sealed class UserInbox(
             listed.Notification.Id,
             NotificationContentCodec.Decode(listed.Content),
             listed.Notification.Created,
-            listed.Mark,
-            listed.MarkedAt
+            listed.Mark
         );
 
     private static ImmutableArray<string> GetQueueKeys(ImmutableArray<QueuedDelivery> plan) =>

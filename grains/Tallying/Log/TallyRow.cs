@@ -24,8 +24,6 @@ public sealed record TallyRow(
     /// <summary>The conflicts that the row opens and closes, or null if there are none.</summary>
     public ConflictChange? Conflicts { get; init; }
 
-    public ScanSummary Summary => ScanSummary.Create(Scan.Type, Scan.Answer, Decision.Effect, Scan.Terms);
-
     /// <summary>Whether the row records a revocation. The other rows of its type record a block.</summary>
     public bool IsRevocation => Scan.Type == TallyEventType.Revoked && State is { Revoked: true };
 

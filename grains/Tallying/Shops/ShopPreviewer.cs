@@ -60,7 +60,6 @@ internal sealed class ShopPreviewer(IShop shop, ShopOrderPlanner planner, IGrain
         return new(
             subscription.Event,
             catalogue.List,
-            current.Policy,
             types,
             total,
             orders.Count,

@@ -6,7 +6,4 @@ internal sealed class DataFolderInUseException(string path, int? processId)
     : IOException(
         $"The data folder {path} is in use by {(processId is { } pid ? $"process {pid}" : "another process")}. "
             + "Stop that process, or set a different Data:Path."
-    )
-{
-    public int? ProcessId => processId;
-}
+    );

@@ -15,9 +15,6 @@ internal sealed class FakePushNetwork : INetwork
     /// <summary>The addresses that refuse connections.</summary>
     public HashSet<IPAddress> RefusingAddresses { get; } = [];
 
-    /// <summary>Whether connection attempts hang until they are canceled.</summary>
-    public bool ShouldHangOnConnect { get; set; }
-
     /// <summary>The host names that were resolved.</summary>
     public List<string> ResolvedHosts { get; } = [];
 
@@ -33,11 +30,6 @@ internal sealed class FakePushNetwork : INetwork
     public async ValueTask<Stream> ConnectAsync(IPEndPoint endPoint, CancellationToken cancellationToken)
     {
         ConnectionAttempts.Enqueue(endPoint);
-        if (ShouldHangOnConnect)
-        {
-            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
-        }
-
         return RefusingAddresses.Contains(endPoint.Address)
             ? throw new SocketException((int)SocketError.ConnectionRefused)
             : await _realNetwork.ConnectAsync(new IPEndPoint(IPAddress.Loopback, endPoint.Port), cancellationToken);

@@ -6,14 +6,12 @@ namespace Actors.TestKit;
 
 /// <summary>A VAPID Authorization header, parsed and validated as by a push service (RFC 8292, section 4).</summary>
 /// <param name="Problem">The reason why the header is invalid, or null if it is valid.</param>
-/// <param name="Token">The JWT.</param>
 /// <param name="Key">The public key as base64url.</param>
 /// <param name="Audience">The <c>aud</c> claim: the origin of the push service.</param>
 /// <param name="Expires">The <c>exp</c> claim.</param>
 /// <param name="Subject">The <c>sub</c> claim: the sender's contact address.</param>
 public sealed partial record VapidHeader(
     string? Problem,
-    string Token,
     string Key,
     string? Audience,
     DateTimeOffset? Expires,
@@ -35,12 +33,12 @@ public sealed partial record VapidHeader(
         var key = parts.Groups["k"].Value;
         if (!parts.Success || token.Split('.') is not [var head, var body, var signature])
         {
-            return new("no vapid credentials", token, key, Audience: null, Expires: null, Subject: null);
+            return new("no vapid credentials", key, Audience: null, Expires: null, Subject: null);
         }
 
         var claims = DecodeJson(body);
         var expires = DateTimeOffset.FromUnixTimeSeconds((long)claims["exp"]!);
-        var proof = new VapidHeader(Problem: null, token, key, (string?)claims["aud"], expires, (string?)claims["sub"]);
+        var proof = new VapidHeader(Problem: null, key, (string?)claims["aud"], expires, (string?)claims["sub"]);
         var header = DecodeJson(head);
         if ((string?)header["typ"] != "JWT" || (string?)header["alg"] != "ES256")
         {

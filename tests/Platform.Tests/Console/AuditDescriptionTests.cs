@@ -27,7 +27,7 @@ public sealed partial class AuditDescriptionTests
         var description = Describe(what, about);
 
         Assert.Equal("Zoé (desk)", description.Actor);
-        Assert.Equal(phrase, description.Action.English);
+        Assert.Equal(phrase, s_describer.GetPhrase(what).English);
         Assert.Equal(subject, description.Subject);
     }
 

@@ -22,7 +22,6 @@ public sealed class DataFolderTests : IDisposable
             SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas())
         );
 
-        Assert.Equal(Environment.ProcessId, exception.ProcessId);
         Assert.Contains(DataPath, exception.Message, StringComparison.Ordinal);
         Assert.Contains($"process {Environment.ProcessId}", exception.Message, StringComparison.Ordinal);
         server.Dispose();

@@ -12,8 +12,6 @@ internal partial class PrinterMailApi : IAsyncDisposable
 
     public HttpClient Client { get; private set; } = null!;
 
-    public IServiceProvider Services => _server!.Services;
-
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [GeneratedRegex("[0-9]{8}", RegexOptions.NonBacktracking)]

@@ -17,9 +17,6 @@ public static class SharedApi
         }
     }
 
-    /// <summary>Returns a unique campaign slug.</summary>
-    public static string NewCampaignSlug() => $"concert-{Guid.NewGuid():N}";
-
     private static async Task<ApiProcess> StartAsync()
     {
         var api = await ApiProcess.StartAsync(CancellationToken.None);

@@ -29,18 +29,6 @@ public sealed class TcpRelay : IDisposable
     /// <summary>The endpoint that clients connect to.</summary>
     public IPEndPoint Endpoint { get; }
 
-    /// <summary>The number of open connections.</summary>
-    public int ConnectionCount
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _connections.Count;
-            }
-        }
-    }
-
     /// <summary>The number of bytes forwarded so far, in both directions.</summary>
     public long BytesForwarded
     {

@@ -3,9 +3,6 @@ namespace Actors.TestKit;
 /// <summary>How a request to <see cref="FakePretix"/> fails.</summary>
 public sealed record FakePretixFault
 {
-    /// <summary>The connection is closed, and the request has no effect.</summary>
-    public static FakePretixFault Down { get; } = Status(503) with { DropsConnection = true };
-
     /// <summary>The request takes effect, and then the connection is closed.</summary>
     public static FakePretixFault LostAnswer { get; } = new() { DropsConnection = true };
 

@@ -20,7 +20,7 @@ internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules)
             subject = GetPathValues(pattern, segments);
         }
 
-        return new(GetActor(entry.Who), pattern?.Text ?? GetFallback(segments), RemoveIds(subject), repeats);
+        return new(GetActor(entry.Who), RemoveIds(subject), repeats);
     }
 
     public string TranslateSubject(string subject, Language language) =>
