@@ -67,7 +67,6 @@ public sealed class PermitsGrainModule : IGrainModule
             .AddSingleton<IPersonalDataHandler, DossierHandler>()
             .AddSingleton<IPersonalDataHandler, DeletedDossierHandler>()
             .AddSingleton(PermitRetention.DecidedDossiers)
-            .AddSingleton(PermitRetention.IntroductionPermits)
             .AddSingleton(PermitRetention.OpenDossiers)
             .AddSingleton(PermitRetention.Lookups)
             .AddSingleton(PermitRetention.Runs);

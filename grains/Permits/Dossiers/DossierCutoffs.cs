@@ -4,10 +4,4 @@ namespace Actors.Permits;
 /// <param name="Saved">Any dossier must have last changed before this time.</param>
 /// <param name="Open">An undecided dossier must have last changed before this time.</param>
 /// <param name="Decided">The decision, and the end of an accepted dossier's permit, must be before this time.</param>
-/// <param name="Introduction">An introduction permit, which has no dates, must be granted before this time.</param>
-internal sealed record DossierCutoffs(
-    DateTimeOffset Saved,
-    DateTimeOffset Open,
-    DateTimeOffset Decided,
-    DateTimeOffset Introduction
-);
+internal sealed record DossierCutoffs(DateTimeOffset Saved, DateTimeOffset Open, DateTimeOffset Decided);

@@ -218,7 +218,7 @@ public sealed class DossierStore(Tables tables)
     )
     {
         // Each query covers one page of keys, so that it ends soon even if it finds nothing. States from 3 are
-        // decisions, and only an introduction permit has no end.
+        // decisions. A permit without dates ends only when it is withdrawn.
         await foreach (var keys in ReadKeyPagesAsync(cancellationToken))
         {
             yield return await tables.ListAsync<DossierVersion>(
@@ -227,7 +227,7 @@ public sealed class DossierStore(Tables tables)
                 WHERE c.key >= @first AND c.key <= @last AND c.saved_at < @Saved AND CASE
                   WHEN c.state < 3 THEN c.saved_at < @Open
                   WHEN c.ends IS NULL AND EXISTS (SELECT 1 FROM permit p WHERE p.key = c.key AND p.ends IS NULL)
-                    THEN coalesce(c.processed_at, c.saved_at) < @Introduction
+                    THEN c.withdrawn AND c.saved_at < @Decided
                   ELSE coalesce(c.processed_at, c.saved_at) < @Decided
                     AND (c.state <> 3 OR coalesce(c.ends, 0) < @ended) END
                 ORDER BY c.key
@@ -238,7 +238,6 @@ public sealed class DossierStore(Tables tables)
                     last = keys[^1],
                     cutoffs.Saved,
                     cutoffs.Open,
-                    cutoffs.Introduction,
                     cutoffs.Decided,
                     ended = DateOnly.FromDateTime(cutoffs.Decided.UtcDateTime).DayNumber,
                 },

@@ -19,11 +19,21 @@ public sealed record DossierMapping
             Ends = new(FieldSection.Annotations, EndsLabel),
             PublicFields =
             [
-                new(FieldSection.Form, "Lieu de naissance"),
-                new(FieldSection.Form, "Nationalité"),
                 new(FieldSection.Form, "Type de contrat"),
                 new(FieldSection.Form, "Emploi occupé"),
                 new(FieldSection.Form, "Nombre d'heures"),
+            ],
+        };
+
+    /// <summary>Also publishes the holder's origin, as the clients of work-in-france expect.</summary>
+    public static DossierMapping WorkInFrance { get; } =
+        Default with
+        {
+            PublicFields =
+            [
+                new(FieldSection.Form, "Lieu de naissance"),
+                new(FieldSection.Form, "Nationalité"),
+                .. Default.PublicFields,
             ],
         };
 

@@ -46,8 +46,7 @@ internal sealed class PermitCleanUp(
         var cutoffs = new DossierCutoffs(
             Time.GetUtcNow() - s_gracePeriod,
             await periods.GetCutoffAsync(PermitRetention.OpenDossiers, cancellationToken),
-            await periods.GetCutoffAsync(PermitRetention.DecidedDossiers, cancellationToken),
-            await periods.GetCutoffAsync(PermitRetention.IntroductionPermits, cancellationToken)
+            await periods.GetCutoffAsync(PermitRetention.DecidedDossiers, cancellationToken)
         );
         await KeysetPaging.FanOutAsync(
             dossiers.ReadExpiredPagesAsync(cutoffs, cancellationToken),

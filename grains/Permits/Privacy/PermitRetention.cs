@@ -18,19 +18,6 @@ public static class PermitRetention
             Minimum = TimeSpan.FromDays(30),
         };
 
-    public static RetentionRule IntroductionPermits { get; } =
-        new(
-            "introduction-permits",
-            Translatable("Introduction permits"),
-            Translatable(
-                "These permits have no end date. Once the dossier is deleted, the permit is unknown to the public check, which reports it as invalid. The period starts at the decision."
-            ),
-            TimeSpan.FromDays(730)
-        )
-        {
-            Minimum = TimeSpan.FromDays(30),
-        };
-
     public static RetentionRule OpenDossiers { get; } =
         new(
             "open-dossiers",

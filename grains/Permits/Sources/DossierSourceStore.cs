@@ -1,7 +1,8 @@
 namespace Actors.Permits;
 
 /// <summary>Stores the source and the mapping that were entered in the console, and the source's cursor.</summary>
-public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
+/// <param name="options">Null in a host that has only the stores.</param>
+public sealed class DossierSourceStore(Tables tables, SecretCipher cipher, IOptions<PermitOptions>? options = null)
 {
     public static SecretColumn TokenColumn { get; } = new("permit_source", "name", "token", "dossier-source-token");
 
@@ -22,7 +23,7 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
         return new DemarcheConnection(new Uri(row.Address), row.ProcedureNumber, token);
     }
 
-    /// <summary>Returns the saved mapping, or the default one.</summary>
+    /// <summary>Returns the saved mapping, or the default one. With Kinto, that is work-in-france's.</summary>
     public async Task<DossierMapping> ReadMappingAsync(CancellationToken cancellationToken)
     {
         var json = await tables.FindAsync<string>(
@@ -30,9 +31,8 @@ public sealed class DossierSourceStore(Tables tables, SecretCipher cipher)
             parameters: null,
             cancellationToken
         );
-        return json is null
-            ? DossierMapping.Default
-            : DossierCodec.Decode<DossierMapping>(Encoding.UTF8.GetBytes(json));
+        var fallback = options?.Value.Source is null ? DossierMapping.Default : DossierMapping.WorkInFrance;
+        return json is null ? fallback : DossierCodec.Decode<DossierMapping>(Encoding.UTF8.GetBytes(json));
     }
 
     /// <summary>Replaces the connection and the mapping together. A null connection removes the stored one.</summary>

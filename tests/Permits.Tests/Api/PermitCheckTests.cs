@@ -10,14 +10,18 @@ public sealed class PermitCheckTests(PermitApi api)
     public async Task Check_ValidPermit_ReturnsTheSpecifiedResponseBody()
     {
         var (first, last) = (api.Today.AddDays(-10), api.Today.AddDays(20));
-        await api.PutDossierAsync(
-            new SampleDossier().WithNumber(200_001).WithState("closed", s_decisionTime).WithDates(first, last)
-        );
+        var dossier = new SampleDossier()
+            .WithNumber(200_001)
+            .WithState("closed", s_decisionTime)
+            .WithDates(first, last);
+        var contract = JsonNode.Parse("""{"value":"CDD","type_de_champ":{"libelle":"Type de contrat"}}""");
+        dossier.Json["ds_data"]!["champs"]!.AsArray().Add(contract);
+        await api.PutDossierAsync(dossier);
 
         var response = await CheckPermitAsync("200001", "1990-12-10");
 
         Assert.Equal(
-            $$$"""{"status":"valid","data":[{"type":"autorisation","ds_id":200001,"siret":"12345678900011","prenom":"*d*","nom":"*o******","date_de_naissance":"1990-12-10","has_expired":false,"date_de_debut_apt":"{{{first:yyyy-MM-dd}}}","date_de_fin_apt":"{{{last:yyyy-MM-dd}}}","champs":[{"value":"Britannique","type_de_champ":{"libelle":"Nationalité"}}]}]}""",
+            $$$"""{"status":"valid","data":[{"type":"autorisation","ds_id":200001,"siret":"12345678900011","prenom":"*d*","nom":"*o******","date_de_naissance":"1990-12-10","has_expired":false,"date_de_debut_apt":"{{{first:yyyy-MM-dd}}}","date_de_fin_apt":"{{{last:yyyy-MM-dd}}}","champs":[{"value":"CDD","type_de_champ":{"libelle":"Type de contrat"}}]}]}""",
             response
         );
     }

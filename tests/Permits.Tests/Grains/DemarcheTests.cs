@@ -79,6 +79,22 @@ public sealed class DemarcheTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sync_DossiersAtTheEndOfTheSourcesRetention_KeepOnlyGrantedPermits()
+    {
+        var dossiers = AddDossiers(3);
+        await SyncAsync();
+
+        _source.Delete(dossiers[0], "expired");
+        _source.MoveToBin(dossiers[1], "expired");
+        _source.Delete(dossiers[2].WithState("refuse"), "expired");
+
+        Assert.Equal((1, null), await SyncAsync());
+        Assert.NotNull(await _world.FindPermitAsync(dossiers[0].Number));
+        Assert.NotNull(await _world.FindPermitAsync(dossiers[1].Number));
+        Assert.Null(await _world.FindPermitAsync(dossiers[2].Number));
+    }
+
+    [Fact]
     public async Task Sync_MessagesAfterTheDecision_AlertOnlyForAnUnansweredApplicant()
     {
         DemarcheDossier[] dossiers =

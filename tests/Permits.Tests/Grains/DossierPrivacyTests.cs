@@ -68,7 +68,7 @@ public sealed class DossierPrivacyTests
         Assert.Equal([valid.Key, "", ""], await ReadReportedKeysAsync(world));
         Assert.Equal(1, (await ComputeReportAsync(world)).Revision);
         Assert.NotNull(await world.FindPermitAsync(100_003));
-        Assert.Null(await world.FindPermitAsync(100_005));
+        Assert.NotNull(await world.FindPermitAsync(100_005));
         Assert.Equal(SaveDossierStatus.Expired, await world.SaveDossierAsync(expiring));
         var reopened = expiring.WithState("received", world.Now.AddSeconds(1));
         Assert.Equal(SaveDossierStatus.Saved, await world.SaveDossierAsync(reopened));

@@ -36,6 +36,8 @@ public sealed class KintoTests : IAsyncLifetime
         AddDossiersToKinto(12);
         Assert.Equal((12, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
         Assert.Equal(2, _kinto.ReceivedQueryStrings.Count);
+        var imported = await _world.GetDossierGrain(new SampleDossier().WithNumber(100_000)).GetAsync();
+        Assert.Equal([new DossierField("Nationalité", "Britannique")], imported!.Record.Fields);
 
         _kinto.Put(new SampleDossier().WithNumber(100_005).WithState("refused", _world.Now.AddDays(2)), _world.Now);
         _kinto.Delete(new SampleDossier().WithNumber(100_006), _world.Now);

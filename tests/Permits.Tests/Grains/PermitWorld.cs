@@ -42,6 +42,9 @@ internal sealed class PermitWorld : IAsyncDisposable
             {
                 services.AddSingleton(Options.Create(settings));
                 services.AddSingleton<IPermitMailer>(mails);
+
+                // The cluster's shared stores do not see these settings.
+                services.AddSingleton<DossierSourceStore>();
                 storage?.Install(services);
                 if (language is not null)
                 {

@@ -20,7 +20,7 @@ public sealed class DossierReaderTests
             (record.Starts, record.Ends, record.BirthDate)
         );
         Assert.Equal(("Ada", "Lovelace", "Britannique"), (record.FirstName, record.LastName, record.Nationality));
-        Assert.Equal([new DossierField("Nationalité", "Britannique")], record.Fields);
+        Assert.Empty(record.Fields);
         Assert.Equal(DateTimeOffset.FromUnixTimeMilliseconds(1_767_693_600_000), record.ProcessedAt);
         Assert.Empty(record.Faults);
     }

@@ -66,9 +66,11 @@ public sealed class DemarcheDouble : IAsyncDisposable
         Move(dossier, Dossiers, node);
     }
 
-    public void MoveToBin(DemarcheDossier dossier) => Move(dossier, PendingDeletions, CreateDeletion(dossier));
+    public void MoveToBin(DemarcheDossier dossier, string reason = "user_request") =>
+        Move(dossier, PendingDeletions, CreateDeletion(dossier, reason));
 
-    public void Delete(DemarcheDossier dossier) => Move(dossier, Deletions, CreateDeletion(dossier));
+    public void Delete(DemarcheDossier dossier, string reason = "user_request") =>
+        Move(dossier, Deletions, CreateDeletion(dossier, reason));
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
@@ -88,8 +90,14 @@ public sealed class DemarcheDouble : IAsyncDisposable
     private string FormatNow() =>
         Now.ToOffset(TimeSpan.FromHours(1)).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture);
 
-    private JsonObject CreateDeletion(DemarcheDossier dossier) =>
-        new() { ["number"] = dossier.Number, ["dateSupression"] = FormatNow() };
+    private JsonObject CreateDeletion(DemarcheDossier dossier, string reason) =>
+        new()
+        {
+            ["number"] = dossier.Number,
+            ["state"] = (string?)dossier.Json["state"],
+            ["reason"] = reason,
+            ["dateSupression"] = FormatNow(),
+        };
 
     private void Move(DemarcheDossier dossier, string list, JsonNode node)
     {

@@ -25,7 +25,7 @@ internal static class DemarcheQueries
           demarche(number: $demarcheNumber) {
             pendingDeletedDossiers(first: $first, after: $after, deletedSince: $deletedSince) {
               pageInfo { hasNextPage endCursor }
-              nodes { number dateSupression }
+              nodes { number state reason dateSupression }
             }
           }
         }
@@ -36,7 +36,7 @@ internal static class DemarcheQueries
           demarche(number: $demarcheNumber) {
             deletedDossiers(first: $first, after: $after, deletedSince: $deletedSince) {
               pageInfo { hasNextPage endCursor }
-              nodes { number dateSupression }
+              nodes { number state reason dateSupression }
             }
           }
         }

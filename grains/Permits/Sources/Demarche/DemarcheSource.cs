@@ -52,7 +52,7 @@ internal sealed class DemarcheSource(
             writer.SaveAsync(items.Select(ToRecord), mapping, origin, requestedAt, cancellationToken);
 
         Task<long> DeleteAsync(IEnumerable<LenientJsonValue> items, DateTimeOffset _) =>
-            writer.DeleteAsync([.. items.Select(GetKey)], cancellationToken);
+            writer.DeleteAsync([.. items.Where(item => !OutlivesDeletion(item)).Select(GetKey)], cancellationToken);
     }
 
     public async Task<SourceSample> ReadSampleAsync(CancellationToken cancellationToken)
@@ -75,6 +75,10 @@ internal sealed class DemarcheSource(
             .GetItems()
             .Where(item => !s_fieldTypesWithoutText.Contains(item["__typename"].GetText() ?? ""))
             .Select(item => new FieldReference(section, item["label"].GetText() ?? "", item["id"].GetText()));
+
+    /// <summary>The end of the source's retention period is no decision about a permit, so ours applies.</summary>
+    private static bool OutlivesDeletion(LenientJsonValue deletion) =>
+        deletion["state"].GetText() is "accepte" && deletion["reason"].GetText() is "expired" or "user_expired";
 
     private JsonElement ToRecord(LenientJsonValue dossier) => DemarcheRecords.Convert(dossier, connection);
 

@@ -26,6 +26,11 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
             {
                 Permit = PermitSample.CreatePermit("1-introduction", 1),
             },
+            CreateDecided("1-withdrawn", DossierState.Closed) with
+            {
+                Permit = PermitSample.CreatePermit("1-withdrawn", 2),
+                WithdrawnAt = PermitSample.Noon,
+            },
         ];
         foreach (var dossier in all)
         {
@@ -35,10 +40,9 @@ public abstract class DossierRemovalConformance<THarness> : StorageConformance<T
         var never = DateTimeOffset.MinValue;
         var later = PermitSample.Noon.AddYears(1);
 
-        Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never, never)));
-        Assert.Equal("1-refused", await ListExpiredAsync(new(later, never, later, never)));
-        Assert.Equal("1-introduction", await ListExpiredAsync(new(later, never, never, later)));
-        Assert.Equal("", await ListExpiredAsync(new(PermitSample.Noon, later, later, later)));
+        Assert.Equal("1-open", await ListExpiredAsync(new(later, later, never)));
+        Assert.Equal("1-refused 1-withdrawn", await ListExpiredAsync(new(later, never, later)));
+        Assert.Equal("", await ListExpiredAsync(new(PermitSample.Noon, later, later)));
         Assert.Equal(all.Length, await Dossiers.ReadAllAsync(Cancellation).CountAsync(Cancellation));
     }
 

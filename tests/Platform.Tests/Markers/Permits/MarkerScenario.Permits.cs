@@ -30,12 +30,12 @@ internal sealed partial class MarkerScenario
         var form = data["champs"]!.AsArray();
         form[0]!["value"] = person.Mark("workerfirstname");
         form[1]!["value"] = person.Mark("workersurname");
-        JsonNode birthplace = new JsonObject
+        JsonNode occupation = new JsonObject
         {
-            ["value"] = person.Mark("birthplace"),
-            ["type_de_champ"] = new JsonObject { ["libelle"] = "Lieu de naissance" },
+            ["value"] = person.Mark("occupation"),
+            ["type_de_champ"] = new JsonObject { ["libelle"] = "Emploi occupé" },
         };
-        form.Add(birthplace);
+        form.Add(occupation);
 
         await PutAsync($"/api/dossiers/{dossier.Key}", dossier.Json);
         await PostAsync($"/api/dossiers/{dossier.Key}/certificate", new { campaignId = Concert });
