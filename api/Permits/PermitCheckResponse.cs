@@ -42,6 +42,7 @@ internal sealed record PermitCheckResponse(
 /// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
 /// <param name="FirstName">The holder's first name, masked.</param>
 /// <param name="LastName">The holder's last name, masked.</param>
+/// <param name="BirthDate">Empty if the permit was checked with its check code.</param>
 /// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
 /// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>
 /// <param name="Ends">The last valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>

@@ -71,6 +71,11 @@ internal static class PermitProblems
         409,
         Translatable("Another permit has this number. Use another number, or leave it empty.")
     );
+    public static readonly Problem PermitWithdrawn = new(
+        "permit_withdrawn",
+        409,
+        Translatable("A permit with this holder or reference was withdrawn. Reinstate it, or confirm the new one.")
+    );
     public static readonly Problem NumberRetired = new(
         "permit_number_retired",
         409,

@@ -18,7 +18,8 @@ internal static class ValidityCheckEndpoint
             .WithName("checkPermit")
             .WithSummary(
                 "Checks whether a permit is valid today, given its dossier number (`ds_id`) and the holder's birth "
-                    + "date (`date`). Returns 200 whether or not it is valid, or 429 after too many failed lookups."
+                    + "date or the check code (`date`). Returns 200 whether or not it is valid, or 429 after too "
+                    + "many failed lookups."
             )
             .Produces<PermitCheckResponse>()
             .ProducesProblem(StatusCodes.Status429TooManyRequests);
@@ -34,16 +35,7 @@ internal static class ValidityCheckEndpoint
         string date
     )
     {
-        if (
-            ParseIdentifier(ds_id) is not var (number, key)
-            || !DateOnly.TryParseExact(
-                date,
-                "yyyy-MM-dd",
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.None,
-                out var birthDate
-            )
-        )
+        if (ParseIdentifier(ds_id) is not var (number, key) || PermitSecret.Parse(date) is not { } secret)
         {
             return Results.Ok(PermitCheckResponse.Invalid);
         }
@@ -58,7 +50,7 @@ internal static class ValidityCheckEndpoint
             PermitGuesses.Permits,
             client,
             target: key,
-            async () => await FindAsync(permits, number, key, birthDate, today, http.RequestAborted),
+            async () => await FindAsync(permits, number, key, secret, today, http.RequestAborted),
             static permit => permit is null,
             http.RequestAborted
         );
@@ -94,22 +86,23 @@ internal static class ValidityCheckEndpoint
         PermitStore permits,
         long? number,
         string key,
-        DateOnly birthDate,
+        PermitSecret secret,
         DateOnly today,
         CancellationToken cancellationToken
     )
     {
-        if (number is { } given && await ChooseAsync(given) is { } numbered)
+        var numbered = number is { } given ? await ChooseAsync(given) : null;
+        if (numbered?.Covers(today) == true)
         {
             return numbered;
         }
 
-        // A reference such as 000042 looks like a permit number, so those are tried as references too.
-        var candidates = await permits.ListNumbersAsync(key, cancellationToken);
+        // A number can also be a reference: 000042, or that of the permit which another one renews.
+        var candidates = await permits.ListNumbersAsync(key, today, cancellationToken);
         var matches = await Task.WhenAll(candidates.Select(ChooseAsync));
-        return matches.OfType<Permit>().MaxBy(permit => permit.IsValidOn(today));
+        return matches.OfType<Permit>().MaxBy(permit => permit.IsValidOn(today)) ?? numbered;
 
         async Task<Permit?> ChooseAsync(long candidate) =>
-            PermitRules.Choose(await permits.ListAsync(candidate, cancellationToken), birthDate, today);
+            PermitRules.Choose(await permits.ListAsync(candidate, cancellationToken), secret, today);
     }
 }

@@ -127,4 +127,8 @@ public sealed record Dossier
     /// <summary>The office's own identifier of a permit that staff have entered, or null.</summary>
     [Id(26)]
     public string? Reference { get; init; }
+
+    /// <summary>The secret that the public check accepts for a permit entered without a birth date, or null.</summary>
+    [Id(27)]
+    public string? CheckCode { get; init; }
 }

@@ -11,7 +11,7 @@ namespace Actors.Permits;
 public sealed record PermitEntry(
     string FirstName,
     string LastName,
-    DateOnly BirthDate,
+    DateOnly? BirthDate,
     DateOnly Starts,
     DateOnly Ends,
     string? Purpose = null,

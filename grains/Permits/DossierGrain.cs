@@ -71,14 +71,20 @@ internal sealed partial class DossierGrain(
 
     public async Task<SaveDossierStatus> EnterAsync(EnterPermit command)
     {
-        var record = ManualPermits.ToDossier(Key, command.Entry);
+        var values = ManualPermits.ToDossier(Key, command.Entry);
         var status = SaveDossierStatus.Unchanged;
         await StoreAsync(async old =>
         {
+            var now = time.GetUtcNow();
+            var record = ManualPermits.Complete(values, old?.Record, now);
+
+            // Entering an expired permit again is not a new decision.
             status = old is null
-                ? await persistence.GetCreateStatusAsync(Key, record)
+                ? await persistence.GetCreateStatusAsync(Key, record with { ProcessedAt = null })
                 : DossierUpdateRules.GetStatus(old, command);
-            var entered = StoredDossier.From(old, record, time.GetUtcNow()).WithImport(command.ImportId, old?.Record);
+            var entered = StoredDossier
+                .From(old, record, now)
+                .WithImport(command.ImportId, command.ImportSize, old?.Record);
             return status is SaveDossierStatus.Saved ? ApplyAlertRules(entered) : old;
         });
         await SyncCertificateAsync();
@@ -113,7 +119,8 @@ internal sealed partial class DossierGrain(
             return await DeleteVersionAsync(stored.Version);
         }
 
-        var record = ManualPermits.ToDossier(Key, last.Replaced);
+        var values = ManualPermits.ToDossier(Key, last.Replaced);
+        var record = ManualPermits.Complete(values, stored.Record, time.GetUtcNow());
         var restored = StoredDossier.From(stored with { Imports = earlier }, record, time.GetUtcNow());
         await ChangeAsync(old => old.Version == stored.Version ? ApplyAlertRules(restored) : old);
         await SyncCertificateAsync();

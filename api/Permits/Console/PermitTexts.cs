@@ -5,9 +5,9 @@ internal static class PermitTexts
 {
     public static string GetDepartmentName(this ConsoleState state, DossierGroup group)
     {
-        if (group.Label.Length > 0)
+        if (group.GetLabel(state.PageLanguage) is { Length: > 0 } label)
         {
-            return group.Label;
+            return label;
         }
 
         return group.Id.Length > 0 ? group.Id : state.L("No department");

@@ -10,7 +10,9 @@ internal static class PermitColumns
         Translatable("Surname"),
         "surname, last name, family name, nom de famille, nom, nom d’usage, nom de naissance, nom du "
             + "titulaire, titulaire, bénéficiaire, nom complet, nom et prénom, nom prénom, holder, holder name, "
-            + "permit holder, full name, name"
+            + "permit holder, licence holder, license holder, licensee, full name, name, owner, owner name, "
+            + "propriétaire, applicant, demandeur, organisation, organization, company, company name, business name, "
+            + "raison sociale, organisme, entreprise, société, association"
     );
 
     public static readonly ImportField FirstName = new(
@@ -50,7 +52,7 @@ internal static class PermitColumns
         "number",
         Translatable("Permit number"),
         "permit number, n° d’autorisation, n° de permis, n° APT, dossier number, n° de dossier, ds_id, "
-            + "number, permit, autorisation, dossier"
+            + "licence number, license number, n° de licence, number, permit, autorisation, dossier"
     );
 
     public static readonly ImportField Purpose = new(
@@ -82,12 +84,16 @@ internal static class PermitColumns
     {
         var numberText = table.GetCell(row, Number);
         var number = PermitRequestRules.ParseNumber(numberText);
+
+        // An unreadable date must be refused, and not be taken for an empty cell.
+        var birthText = table.GetCell(row, BirthDate);
+        var birthDate = PermitDates.Parse(birthText, table.Dates, today.Year) ?? DateOnly.MinValue;
         return new PermitRequest
         {
             Number = number,
             FirstName = table.GetCell(row, FirstName),
             LastName = table.GetCell(row, LastName),
-            BirthDate = PermitDates.Parse(table.GetCell(row, BirthDate), table.Dates, today.Year),
+            BirthDate = birthText.Length == 0 ? null : birthDate,
             Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, today.Year + MaxYearsAhead),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),

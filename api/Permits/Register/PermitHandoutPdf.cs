@@ -42,7 +42,9 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
 
         var address = permit.CheckUrl.Split('#')[0];
         Draw(
-            language.L("Scan the code, or enter the permit number and the date of birth at {address}", address),
+            permit.BirthDate is null
+                ? language.L("Scan the code, or enter the permit number and the check code at {address}", address)
+                : language.L("Scan the code, or enter the permit number and the date of birth at {address}", address),
             plain,
             Gap
         );

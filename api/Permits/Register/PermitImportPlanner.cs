@@ -27,6 +27,14 @@ internal sealed class PermitImportPlanner(
         "not_withdrawn",
         Translatable("This permit is already in the list. To end it, withdraw it on its page.")
     );
+    private static readonly ImportProblem s_endsValidity = new(
+        "ends_validity",
+        Translatable("This permit is valid today. With these dates, it no longer is.")
+    );
+    private static readonly ImportProblem s_needsNewSheet = new(
+        "needs_new_sheet",
+        Translatable("The date of birth changes, so the holder needs a new sheet or link.")
+    );
     private static readonly ImportProblem s_dateOrderUnknown = new(
         "date_order_unknown",
         Translatable("Choose whether the day or the month comes first in the dates.")
@@ -42,12 +50,13 @@ internal sealed class PermitImportPlanner(
     }
 
     /// <summary>An empty cell or a missing column keeps the stored value.</summary>
-    private static PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry)
+    private PlannedPermit PlanUpdate(ImportRow row, KnownPermit known, PermitEntry entry)
     {
         var old = known.Entry;
         var merged = entry with
         {
             FirstName = entry.FirstName.Length == 0 && entry.LastName == old.LastName ? old.FirstName : entry.FirstName,
+            BirthDate = entry.BirthDate ?? old.BirthDate,
             Purpose = entry.Purpose ?? old.Purpose,
             Siret = entry.Siret ?? old.Siret,
             Reference = entry.Reference ?? old.Reference,
@@ -57,17 +66,63 @@ internal sealed class PermitImportPlanner(
             Outcome = merged == old ? ImportOutcome.Unchanged : ImportOutcome.Updated,
             Changes = PermitColumns.ListChanges(old, merged),
         };
-        return new(compared.WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null), known.Number, merged);
+        var warned = compared
+            .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
+            .WarnIfProblem(!known.IsWithdrawn && CoversToday(old) && !CoversToday(merged) ? s_endsValidity : null)
+            .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null);
+        return new(warned, known.Number, merged);
     }
+
+    private bool CoversToday(PermitEntry entry) => entry.Starts <= today && today <= entry.Ends;
+
+    /// <summary>A renewal is a permit of its own, so the number of the renewed one becomes its reference.</summary>
+    private PermitRequest ResolveRenewal(PermitRequest request)
+    {
+        if (request.Number is not { } number)
+        {
+            return request;
+        }
+
+        var entry = request.ToEntry();
+        var renewal = request with { Number = null, Reference = ImportRow.JoinDetails($"{number}", entry.Reference) };
+
+        // Retention deletes the renewed permit before its renewal.
+        var isRenewal = stored.Find(number, entry) is { } known
+            ? PermitMatcher.HasSameHolder(known.Entry, entry) && !known.HasSameTerm(entry)
+            : stored.Find(number: null, renewal.ToEntry())?.Entry.Reference == renewal.Reference;
+        return isRenewal ? renewal : request;
+    }
+
+    private ImportProblem? FindDuplicate(PermitEntry entry) =>
+        stored.ListRelated(entry).FirstOrDefault(permit => permit.IsWithdrawn || permit.Overlaps(entry)) switch
+        {
+            null => null,
+            { IsWithdrawn: true } permit => new(
+                "other_withdrawn",
+                Translatable(
+                    "Permit {number} has this holder or reference, and was withdrawn. This row adds a new one.",
+                    $"{permit.Number}"
+                )
+            ),
+            var permit => new(
+                "overlaps",
+                Translatable(
+                    "Permit {number} has this holder or reference on some of these days. Both will be valid.",
+                    $"{permit.Number}"
+                )
+            ),
+        };
 
     private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
     {
-        var request = PermitColumns.Read(table, source, today);
+        var read = PermitColumns.Read(table, source, today);
+        var request = ResolveRenewal(read);
         var entry = request.ToEntry();
         var known = stored.Find(request.Number, entry);
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
-        var details = ImportRow.JoinDetails($"{number}", entry.Reference, $"{request.BirthDate:O}", period);
+        var born = request.BirthDate > DateOnly.MinValue ? $"{request.BirthDate:O}" : null;
+        var details = ImportRow.JoinDetails($"{number}", entry.Reference, born, period);
         var row = new ImportRow(source, $"{entry.FirstName} {entry.LastName}".Trim(), details, ImportOutcome.New);
 
         var status = screening.GetStatus(source);
@@ -79,7 +134,7 @@ internal sealed class PermitImportPlanner(
             return new(row with { Outcome = outcome }, number, entry);
         }
 
-        if ((Validate(source, request) ?? Claim(source.Line, number, entry, known)) is { } problem)
+        if ((Validate(source, read) ?? Claim(source.Line, number, entry, known)) is { } problem)
         {
             return new(row.RejectIfProblem(problem), number, entry);
         }
@@ -90,7 +145,8 @@ internal sealed class PermitImportPlanner(
         }
 
         var hasOwnNumber = number is null && table.GetCell(source, PermitColumns.Number).Length > 0;
-        return new(row.WarnIfProblem(hasOwnNumber ? s_numberAssigned : null), number, entry);
+        row = row.WarnIfProblem(FindDuplicate(entry)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
+        return new(row, number, entry);
     }
 
     private ImportProblem? Validate(SheetRow source, PermitRequest request)

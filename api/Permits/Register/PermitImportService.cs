@@ -36,7 +36,8 @@ internal sealed class PermitImportService(
                 questions.ThrowIfOpen();
 
                 var id = Guid.NewGuid();
-                var rows = await RunInBatchesAsync(plan, permit => SaveAsync(permit, id), progress);
+                var size = plan.Count(permit => IsChange(permit.Row));
+                var rows = await RunInBatchesAsync(plan, permit => SaveAsync(permit, id, size), progress);
                 return new ImportResult(table, rows)
                 {
                     Id = rows.Exists(IsChange) ? id : null,
@@ -102,11 +103,7 @@ internal sealed class PermitImportService(
     {
         var stored = await register
             .ReadManualAsync(cancellationToken)
-            .Select(permit => new KnownPermit(
-                permit.Number,
-                ManualPermits.ToEntry(permit.Record),
-                permit.WithdrawnAt is not null
-            ))
+            .Select(KnownPermit.From)
             .ToListAsync(cancellationToken);
         var numbers = table.Rows.Select(row =>
             PermitRequestRules.ParseNumber(table.GetCell(row, PermitColumns.Number))
@@ -116,7 +113,7 @@ internal sealed class PermitImportService(
         return new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today).Plan(questions);
     }
 
-    private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId)
+    private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)
     {
         var row = permit.Row;
         if (!IsChange(row))
@@ -124,7 +121,12 @@ internal sealed class PermitImportService(
             return row;
         }
 
-        var command = new EnterPermit(permit.Entry, MayReplace: row.Outcome is ImportOutcome.Updated, importId);
+        var command = new EnterPermit(
+            permit.Entry,
+            MayReplace: row.Outcome is ImportOutcome.Updated,
+            importId,
+            importSize
+        );
         try
         {
             var number = permit.Number ?? await permitNumbers.AssignAsync(permit.Entry, CancellationToken.None);

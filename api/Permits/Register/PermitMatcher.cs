@@ -12,13 +12,17 @@ internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         permit => permit.Entry.Reference,
         StringComparer.OrdinalIgnoreCase
     );
-    private readonly ILookup<(string, DateOnly, DateOnly), KnownPermit> _byHolder = permits.ToLookup(permit =>
+    private readonly ILookup<(string, DateOnly?, DateOnly), KnownPermit> _byHolder = permits.ToLookup(permit =>
         GetHolderAndStart(permit.Entry)
+    );
+    private readonly ILookup<string, KnownPermit> _byName = permits.ToLookup(
+        permit => GetName(permit.Entry),
+        StringComparer.Ordinal
     );
 
     /// <summary>A correction changes the name or the date of birth. If both differ, it is another person.</summary>
     public static bool HasSameHolder(PermitEntry one, PermitEntry other) =>
-        one.BirthDate == other.BirthDate || GetName(one) == GetName(other);
+        (one.BirthDate is not null && one.BirthDate == other.BirthDate) || GetName(one) == GetName(other);
 
     public KnownPermit? Find(long? number, PermitEntry entry)
     {
@@ -27,25 +31,42 @@ internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
             return _byNumber.GetValueOrDefault(given);
         }
 
-        var withReference = entry.Reference is null ? [] : _byReference[entry.Reference].Take(MaxCandidates);
-        var withHolder = _byHolder[GetHolderAndStart(entry)].Take(MaxCandidates);
         return _byValues[entry].FirstOrDefault()
-            ?? withReference.FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
-            ?? withHolder.FirstOrDefault(permit =>
-                AreCompatible(permit.Entry.Purpose, entry.Purpose)
-                && AreCompatible(permit.Entry.Siret, entry.Siret)
-                && AreCompatible(permit.Entry.Reference, entry.Reference)
-            );
+            ?? ListWithReference(entry)
+                .Where(permit => permit.HasSameTerm(entry))
+                .OrderBy(permit => permit.Entry.Starts != entry.Starts)
+                .FirstOrDefault(permit => HasSameHolder(permit.Entry, entry))
+            ?? ListWithHolder(entry)
+                .FirstOrDefault(permit =>
+                    permit.Entry.Starts == entry.Starts
+                    && AreCompatible(permit.Entry.Purpose, entry.Purpose)
+                    && AreCompatible(permit.Entry.Siret, entry.Siret)
+                    && AreCompatible(permit.Entry.Reference, entry.Reference)
+                );
     }
+
+    /// <summary>Returns the permits with the same reference or holder, which a new one may duplicate.</summary>
+    public IEnumerable<KnownPermit> ListRelated(PermitEntry entry) =>
+        ListWithReference(entry)
+            .Concat(ListWithHolder(entry).Where(permit => AreCompatible(permit.Entry.Reference, entry.Reference)));
+
+    private IEnumerable<KnownPermit> ListWithReference(PermitEntry entry) =>
+        entry.Reference is null ? [] : _byReference[entry.Reference].Take(MaxCandidates);
+
+    /// <remarks>The likeliest permits come first, so that namesakes cannot crowd them out.</remarks>
+    private IEnumerable<KnownPermit> ListWithHolder(PermitEntry entry) =>
+        _byHolder[GetHolderAndStart(entry)]
+            .Concat(_byName[GetName(entry)])
+            .Take(MaxCandidates)
+            .Where(permit =>
+                permit.Entry.BirthDate is null || entry.BirthDate is null || permit.Entry.BirthDate == entry.BirthDate
+            );
 
     private static bool AreCompatible(string? one, string? other) =>
         one is null || other is null || NameKey.AreSame(one, other);
 
     private static string GetName(PermitEntry entry) => NameKey.From(entry.FirstName + entry.LastName);
 
-    private static (string, DateOnly, DateOnly) GetHolderAndStart(PermitEntry entry) =>
+    private static (string, DateOnly?, DateOnly) GetHolderAndStart(PermitEntry entry) =>
         (GetName(entry), entry.BirthDate, entry.Starts);
 }
-
-/// <summary>A stored permit that an import can change.</summary>
-internal sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdrawn);

@@ -16,8 +16,8 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("listPermits")
             .WithSummary(
-                "Searches permits by name, number or reference. `status` is `valid`, `upcoming`, `expired` or"
-                    + " `withdrawn`. Sort by `number`, `lastName` or `ends`."
+                "Searches permits by name, number, reference or purpose. `status` is `valid`, `upcoming`,"
+                    + " `expired` or `withdrawn`. Sort by `number`, `lastName` or `ends`."
             );
         app.MapPost("/api/permits", EnterAsync)
             .RequireScope(PermitScopes.Write)

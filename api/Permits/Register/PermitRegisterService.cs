@@ -55,6 +55,11 @@ internal sealed class PermitRegisterService(
                     throw new ProblemException(PermitProblems.NumberTaken);
                 }
 
+                if (!request.ReplacesWithdrawn && await OverlapsWithdrawnAsync(entry, cancellationToken))
+                {
+                    throw new ProblemException(PermitProblems.PermitWithdrawn);
+                }
+
                 var id = ManualPermits.GetKey(number);
                 var isNew = await SaveAsync(id, new EnterPermit(entry));
                 return (Permit: await ReadAsync(caller, id, cancellationToken), IsNew: isNew);
@@ -115,6 +120,21 @@ internal sealed class PermitRegisterService(
         request.FindError(Today) is { } error
             ? throw ProblemException.ForField(error.Field, error.Text)
             : request.ToEntry();
+
+    private async Task<bool> OverlapsWithdrawnAsync(PermitEntry entry, CancellationToken cancellationToken)
+    {
+        var withdrawn = new List<KnownPermit>();
+        string?[] searches = [$"{entry.LastName} {entry.FirstName}", entry.Reference];
+        foreach (var search in searches.OfType<string>())
+        {
+            var query = new ListQuery(ColumnText.Truncate(search), Limit: 1_000);
+            var page = await register.SearchAsync(PermitStatus.Withdrawn, Today, query, cancellationToken);
+            withdrawn.AddRange(page.Items.Select(KnownPermit.From));
+        }
+
+        var matcher = new PermitMatcher([.. withdrawn.DistinctBy(permit => permit.Number)]);
+        return matcher.ListRelated(entry).Any(permit => permit.Overlaps(entry));
+    }
 
     /// <remarks>A withdrawn permit does not count, because staff may be replacing it.</remarks>
     private async Task<long> FindOrCreateNumberAsync(PermitEntry entry, CancellationToken cancellationToken)

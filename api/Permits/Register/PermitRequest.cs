@@ -8,10 +8,10 @@ public sealed record PermitRequest
 
     public string? FirstName { get; set; }
 
-    /// <summary>The holder's surname. Required.</summary>
+    /// <summary>The holder's surname, or the name of an organisation. Required.</summary>
     public string? LastName { get; set; }
 
-    /// <summary>The holder's date of birth, which the public check asks for. Required.</summary>
+    /// <summary>The holder's date of birth, which the public check asks for. Omit it to get a check code.</summary>
     public DateOnly? BirthDate { get; set; }
 
     /// <summary>The first valid day. Required.</summary>
@@ -28,4 +28,7 @@ public sealed record PermitRequest
 
     /// <summary>The office's own identifier. The public check accepts it, but never shows it.</summary>
     public string? Reference { get; set; }
+
+    /// <summary>Confirms a new permit although one with its holder or reference is withdrawn for these days.</summary>
+    public bool ReplacesWithdrawn { get; set; }
 }

@@ -32,9 +32,9 @@ internal static class PermitRequestRules
         {
             _ when request.Number is < ManualPermits.MinNumber or > ManualPermits.MaxNumber => ("number", NumberRule),
             { LastName: "" } => ("lastName", Translatable("The surname is missing.")),
-            _ when entry.BirthDate.Year < MinYear || entry.BirthDate > today => (
+            _ when entry.BirthDate?.Year < MinYear || entry.BirthDate > today => (
                 "birthDate",
-                Translatable("The date of birth is missing, invalid or in the future.")
+                Translatable("The date of birth is invalid or in the future. Leave it empty if the holder has none.")
             ),
             { Starts.Year: < MinYear or > MaxYear } => (
                 "starts",
@@ -42,7 +42,9 @@ internal static class PermitRequestRules
             ),
             { Ends.Year: < MinYear or > MaxYear } => (
                 "ends",
-                Translatable("The last day of the permit is missing or invalid.")
+                Translatable(
+                    "The last day of the permit is missing or invalid. If it has no end, enter a distant date."
+                )
             ),
             _ when entry.Ends < entry.Starts => ("ends", Translatable("The permit ends before it starts.")),
             { Siret: { } siret } when siret.Length != SiretLength || !siret.All(char.IsAsciiDigit) => (
@@ -57,7 +59,7 @@ internal static class PermitRequestRules
         new(
             JoinWords(request.FirstName) ?? "",
             JoinWords(request.LastName) ?? "",
-            request.BirthDate.GetValueOrDefault(),
+            request.BirthDate,
             request.Starts.GetValueOrDefault(),
             request.Ends.GetValueOrDefault(),
             JoinWords(request.Purpose),

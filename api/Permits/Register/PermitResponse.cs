@@ -8,13 +8,14 @@ namespace Actors.Api.Permits;
 /// <param name="IsManual">Whether staff entered or imported the permit, and can therefore correct it.</param>
 /// <param name="IsSample">Whether it is sample data, which fails the public check whatever its status.</param>
 /// <param name="IsCertificateStale">Whether the latest change has yet to reach the permit's signed QR code.</param>
-/// <param name="CheckUrl">A link that runs the public check. It contains the number and the date of birth.</param>
+/// <param name="CheckCode">What the public check accepts instead of a date of birth, or null.</param>
+/// <param name="CheckUrl">A link that runs the public check. It contains all that the check asks for.</param>
 internal sealed record PermitResponse(
     string Id,
     long Number,
     string FirstName,
     string LastName,
-    DateOnly BirthDate,
+    DateOnly? BirthDate,
     DateOnly? Starts,
     DateOnly? Ends,
     string? Purpose,
@@ -26,6 +27,7 @@ internal sealed record PermitResponse(
     bool IsManual,
     bool IsSample,
     bool IsCertificateStale,
+    string? CheckCode,
     string CheckUrl
 )
 {
@@ -34,6 +36,7 @@ internal sealed record PermitResponse(
         var record = permit.Record;
         var entry = ManualPermits.ToEntry(record);
         var isManual = ManualPermits.IsKey(record.Key);
+        var secret = record.BirthDate is { } born ? $"{born:O}" : record.CheckCode;
         return new(
             record.Key,
             permit.Number,
@@ -51,7 +54,8 @@ internal sealed record PermitResponse(
             isManual,
             ManualPermits.IsSampleKey(record.Key),
             permit.Certificate is { IsStale: true },
-            $"{baseUrl.TrimEnd('/')}/permit#{permit.Number:D6}/{entry.BirthDate:yyyy-MM-dd}"
+            record.CheckCode,
+            $"{baseUrl.TrimEnd('/')}/permit#{permit.Number:D6}/{secret}"
         );
     }
 
@@ -64,7 +68,8 @@ internal sealed record PermitResponse(
         [
             new(language.L("Permit holder"), GetHolderName()),
             new(language.L("Permit number"), $"{Number:D6}"),
-            new(language.L("Date of birth"), language.FormatDate(BirthDate)),
+            new(language.L("Date of birth"), BirthDate is { } born ? language.FormatDate(born) : ""),
+            new(language.P("permit", "Check code"), BirthDate is null ? $"{CheckCode}" : ""),
             new(language.L("First day of the permit"), Starts is { } starts ? language.FormatDate(starts) : ""),
             new(language.L("Last day of the permit"), Ends is { } ends ? language.FormatDate(ends) : ""),
             new(language.L("Purpose of the permit"), Purpose ?? ""),

@@ -417,11 +417,16 @@ public sealed class DossierStore(Tables tables)
               (SELECT l.group_label FROM permit_case l WHERE l.group_id = c.group_id LIMIT 1) AS group_label
             FROM (
               SELECT group_id, state, count(*) AS cases FROM permit_case
-              WHERE group_id <> '' OR substr(key, 1, 7) NOT IN (@KeyPrefix, @SampleKeyPrefix)
+              WHERE group_id NOT IN ('', @manual) OR substr(key, 1, 7) NOT IN (@KeyPrefix, @SampleKeyPrefix)
               GROUP BY group_id, state) AS c
             ORDER BY c.group_id, c.state
             """,
-            new { ManualPermits.KeyPrefix, ManualPermits.SampleKeyPrefix },
+            new
+            {
+                ManualPermits.KeyPrefix,
+                ManualPermits.SampleKeyPrefix,
+                manual = ManualPermits.Group.Id,
+            },
             (CountRow row) => new DossierCount(new DossierGroup(row.GroupId, row.GroupLabel), row.State, row.Cases),
             cancellationToken
         );

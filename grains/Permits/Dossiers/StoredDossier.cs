@@ -46,7 +46,7 @@ internal sealed record StoredDossier(
     }
 
     /// <summary>Records the import that supplied the current values. Without one, no import can be undone.</summary>
-    public StoredDossier WithImport(Guid? importId, Dossier? replaced)
+    public StoredDossier WithImport(Guid? importId, int size, Dossier? replaced)
     {
         if (importId is not { } id)
         {
@@ -58,7 +58,7 @@ internal sealed record StoredDossier(
             return this;
         }
 
-        var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced));
+        var step = new PermitImportStep(id, SavedAt, replaced is null ? null : ManualPermits.ToEntry(replaced), size);
         return this with { Imports = [.. Imports.Add(step).TakeLast(MaxImportSteps)] };
     }
 }

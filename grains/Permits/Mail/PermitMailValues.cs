@@ -24,7 +24,7 @@ internal static class PermitMailValues
         new()
         {
             ["department"] = report.Group.Id,
-            ["department_name"] = report.Group.Label,
+            ["department_name"] = report.Group.GetLabel(language),
             ["month"] = report.Month.ToString("MMMM yyyy", language.Culture),
             ["accepted"] = report.AcceptedLong.Keys.Length + report.AcceptedShort.Keys.Length,
             ["refused"] = report.Refused.Keys.Length,

@@ -132,7 +132,10 @@ internal sealed class PermitMailer(
         }
 
         var mapping = await source.ReadMappingAsync(cancellationToken);
-        var content = templates.Render(template, values, MailLanguage, mapping.IsForWorkPermits());
+
+        // The mapping describes the source's procedure, to which manual permits do not belong.
+        var isManual = Equals(values.GetValueOrDefault("department"), ManualPermits.Group.Id);
+        var content = templates.Render(template, values, MailLanguage, !isManual && mapping.IsForWorkPermits());
         await mails.EnqueueAsync(
             complete(
                 new OutgoingMail(id, to, content.Subject, content.Text)

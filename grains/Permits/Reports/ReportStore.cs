@@ -176,16 +176,20 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
         ];
     }
 
-    /// <summary>Returns the departments that have dossiers, or counts of erased and expired ones.</summary>
+    /// <summary>Returns the departments that have dossiers, manual permits, or counts of removed ones.</summary>
     public async Task<IReadOnlyList<DossierGroup>> ListDepartmentsAsync(CancellationToken cancellationToken)
     {
         var counts = await dossiers.CountByGroupAndStateAsync(cancellationToken);
-        var removed = await tables.ListAsync<DossierGroup>(
-            "SELECT group_id AS id, max(group_label) AS label FROM permit_removed_count GROUP BY group_id",
-            parameters: null,
+        var others = await tables.ListAsync<DossierGroup>(
+            """
+            SELECT group_id AS id, max(group_label) AS label FROM permit_removed_count GROUP BY group_id
+            UNION ALL SELECT group_id, group_label
+            FROM (SELECT group_id, group_label FROM permit_case WHERE group_id = @Id LIMIT 1) AS entered
+            """,
+            new { ManualPermits.Group.Id },
             cancellationToken
         );
-        return [.. counts.Select(count => count.Group).Concat(removed).DistinctBy(group => group.Id)];
+        return [.. counts.Select(count => count.Group).Concat(others).DistinctBy(group => group.Id)];
     }
 
     /// <summary>Returns the earliest month in which an erased or expired dossier was decided, or null.</summary>

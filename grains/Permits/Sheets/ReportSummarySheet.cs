@@ -78,7 +78,7 @@ internal sealed class ReportSummarySheet(MonthlyReport report, Language language
             6,
             'B',
             language.P("permit workbook", "Department"),
-            Workbook.CreateTextCell(report.Group.Label, styles.Text)
+            Workbook.CreateTextCell(report.Group.GetLabel(language), styles.Text)
         );
         SetPairs(4, 'G', _decisionCounts);
         foreach (var block in _sections)

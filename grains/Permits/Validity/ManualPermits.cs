@@ -18,6 +18,13 @@ public static class ManualPermits
     /// <summary>The labels of fields are French in the protocol of the public check.</summary>
     private const string PurposeLabel = "Objet";
 
+    /// <summary>The department under which the monthly reports count these permits.</summary>
+    public static DossierGroup Group { get; } = new("manual", "");
+
+    /// <summary>Returns a department's label. Only that of <see cref="Group"/> depends on the language.</summary>
+    public static string GetLabel(this DossierGroup group, Language language) =>
+        group == Group ? language.L("Entered or imported permits") : group.Label;
+
     public static string GetKey(long number) => $"{KeyPrefix}{number}";
 
     /// <summary>Returns the key of a sample permit, which passes no check and gets no certificate.</summary>
@@ -32,7 +39,7 @@ public static class ManualPermits
         new(
             dossier.FirstName ?? "",
             dossier.LastName ?? "",
-            dossier.BirthDate.GetValueOrDefault(),
+            dossier.BirthDate,
             dossier.Starts.GetValueOrDefault(),
             dossier.Ends.GetValueOrDefault(),
             dossier.Fields.FirstOrDefault(field => field.Label == PurposeLabel)?.Value,
@@ -40,7 +47,14 @@ public static class ManualPermits
             dossier.Reference
         );
 
-    /// <remarks>The dossier has no time of decision, so the reports on applications do not count it.</remarks>
+    /// <summary>Adds what corrections must not change: the time for the reports, and the check code.</summary>
+    internal static Dossier Complete(Dossier entered, Dossier? old, DateTimeOffset now)
+    {
+        var code = old?.CheckCode ?? (entered.BirthDate is null ? PermitSecret.CreateCode() : null);
+        var record = entered with { CheckCode = code };
+        return IsSampleKey(record.Key) ? record : record with { Group = Group, ProcessedAt = old?.ProcessedAt ?? now };
+    }
+
     internal static Dossier ToDossier(string key, PermitEntry entry) =>
         new()
         {

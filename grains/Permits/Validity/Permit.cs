@@ -7,7 +7,7 @@ namespace Actors.Permits;
 public sealed record Permit(
     long Number,
     string Key,
-    DateOnly BirthDate,
+    DateOnly? BirthDate,
     bool IsIntroduction,
     DateOnly? Starts,
     DateOnly? Ends,
@@ -15,5 +15,6 @@ public sealed record Permit(
     string FirstName,
     string LastName,
     ImmutableArray<DossierField> Fields,
-    bool IsWithdrawn = false
+    bool IsWithdrawn = false,
+    string? CheckCode = null
 );

@@ -32,7 +32,7 @@ internal sealed class PermitCertificates(
         ];
         var command = new SaveCertificate(
             certificate.Campaign,
-            data,
+            permit.BirthDate is null ? data[..^1] : data,
             [new(MetadataKey, permit.Key)],
             permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null

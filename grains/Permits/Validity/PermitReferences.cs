@@ -3,7 +3,7 @@ namespace Actors.Permits;
 /// <summary>The rules for checking a permit by the office's own number, such as AOT-2026-3.</summary>
 public static class PermitReferences
 {
-    /// <summary>Allows for renewals. With more permits, one guess would test too many birth dates.</summary>
+    /// <summary>With more valid permits under one reference, one guess would test too many birth dates.</summary>
     internal const int MaxPermits = 3;
 
     private const int MaxKeyLength = 40;

@@ -8,7 +8,7 @@ public sealed class PermitRegister(Tables tables)
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
     private const int MaxSearchedLength = 100;
 
-    /// <summary>Searches by name, number or reference. The permit that changed last comes first.</summary>
+    /// <summary>Searches by name, number, reference or purpose. The permit that changed last comes first.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
         PermitStatus? status,
         DateOnly today,
@@ -97,11 +97,14 @@ public sealed class PermitRegister(Tables tables)
     public ValueTask<ImmutableArray<PermitImportSummary>> ListImportsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
-            SELECT import_id, min(imported_at) AS started_at, count(*) AS amount FROM permit_case
-            WHERE import_id IS NOT NULL GROUP BY import_id ORDER BY started_at DESC, import_id LIMIT @PageSize
+            SELECT i.import_id, i.started_at, i.amount, c.record FROM (
+              SELECT import_id, min(imported_at) AS started_at, count(*) AS amount, min(key) AS first_key
+              FROM permit_case WHERE import_id IS NOT NULL
+              GROUP BY import_id ORDER BY started_at DESC, import_id LIMIT @PageSize) AS i
+            JOIN permit_case c ON c.key = i.first_key ORDER BY i.started_at DESC, i.import_id
             """,
             new { PageSize },
-            (ImportCountRow row) => new PermitImportSummary(Guid.Parse(row.ImportId), row.StartedAt, row.Amount),
+            (ImportCountRow row) => row.ToSummary(),
             cancellationToken
         );
 
@@ -119,7 +122,8 @@ public sealed class PermitRegister(Tables tables)
     internal static string GetSearchText(Dossier dossier)
     {
         var identifier = ManualPermits.IsKey(dossier.Key) ? dossier.Reference : dossier.Key;
-        string?[] parts = [dossier.LastName, dossier.FirstName, $"{dossier.Number}", identifier];
+        var purpose = ManualPermits.ToEntry(dossier).Purpose;
+        string?[] parts = [dossier.LastName, dossier.FirstName, $"{dossier.Number}", identifier, purpose];
         return string.Join(' ', parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength)));
     }
 
@@ -130,5 +134,12 @@ public sealed class PermitRegister(Tables tables)
 
     private sealed record RecordRow(string Key, byte[] Record);
 
-    private sealed record ImportCountRow(string ImportId, DateTimeOffset StartedAt, long Amount);
+    private sealed record ImportCountRow(string ImportId, DateTimeOffset StartedAt, long Amount, byte[] Record)
+    {
+        public PermitImportSummary ToSummary()
+        {
+            var size = DossierCodec.DecodeOrNull<DossierStore.Document>(Record)?.Imports?[^1].Size ?? 0;
+            return new(Guid.Parse(ImportId), StartedAt, Amount, Math.Max(size - Amount, 0));
+        }
+    }
 }

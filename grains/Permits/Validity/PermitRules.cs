@@ -4,12 +4,15 @@ namespace Actors.Permits;
 public static class PermitRules
 {
     /// <summary>
-    /// Returns the dossier's permit. Returns null unless the dossier is accepted and has a number, a birth date and
-    /// valid permit dates.
+    /// Returns the dossier's permit. Returns null unless the dossier is accepted and has a number, a birth date or
+    /// check code, and valid permit dates.
     /// </summary>
     internal static Permit? CreatePermit(Dossier dossier)
     {
-        if (dossier is not { State: DossierState.Closed, Number: { } number, BirthDate: { } birthDate })
+        if (
+            dossier is not { State: DossierState.Closed, Number: { } number }
+            || dossier is { BirthDate: null, CheckCode: null }
+        )
         {
             return null;
         }
@@ -25,14 +28,15 @@ public static class PermitRules
         return new Permit(
             number,
             dossier.Key,
-            birthDate,
+            dossier.BirthDate,
             dossier.IsIntroduction,
             starts,
             ends,
             dossier.Siret,
             MaskName(dossier.FirstName ?? ""),
             MaskName(dossier.LastName ?? ""),
-            dossier.Fields
+            dossier.Fields,
+            CheckCode: dossier.CheckCode
         );
     }
 
@@ -40,19 +44,23 @@ public static class PermitRules
     /// Returns whether the permit is valid on a day. An introduction permit (for a worker recruited outside France) has
     /// no dates and is valid until it is withdrawn.
     /// </summary>
-    public static bool IsValidOn(this Permit permit, DateOnly day) =>
-        !permit.IsWithdrawn && (permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends));
+    public static bool IsValidOn(this Permit permit, DateOnly day) => !permit.IsWithdrawn && permit.Covers(day);
 
-    /// <summary>Chooses the permit that answers a public check, or null if the birth date matches none.</summary>
+    /// <summary>Returns whether a day is within the permit's term, even if the permit is withdrawn.</summary>
+    public static bool Covers(this Permit permit, DateOnly day) =>
+        permit.IsIntroduction || (permit.Starts <= day && day <= permit.Ends);
+
+    /// <summary>Chooses the permit that answers a public check, or null if the secret matches none.</summary>
     /// <param name="permits">The permits that have the requested number, highest key first.</param>
     /// <remarks>
     /// A source can reuse the number of a manual permit. If the birth date is also the same, both describe one permit,
     /// so withdrawing either must end it.
     /// </remarks>
-    public static Permit? Choose(IEnumerable<Permit> permits, DateOnly birthDate, DateOnly day) =>
+    public static Permit? Choose(IEnumerable<Permit> permits, PermitSecret secret, DateOnly day) =>
         permits
             .DistinctBy(permit => ManualPermits.IsKey(permit.Key))
-            .Where(permit => permit.BirthDate == birthDate)
+            .Select(secret.Open)
+            .OfType<Permit>()
             .MaxBy(permit => (permit.IsWithdrawn, permit.IsValidOn(day)));
 
     /// <summary>

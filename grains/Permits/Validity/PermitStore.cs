@@ -15,12 +15,24 @@ public sealed class PermitStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns the numbers of the permits with a reference, or none if too many share it.</summary>
-    public async Task<ImmutableArray<long>> ListNumbersAsync(string referenceKey, CancellationToken cancellationToken)
+    /// <summary>Returns the numbers of the valid permits with a reference, or none if too many share it.</summary>
+    public async Task<ImmutableArray<long>> ListNumbersAsync(
+        string referenceKey,
+        DateOnly today,
+        CancellationToken cancellationToken
+    )
     {
         var numbers = await tables.ListAsync<long>(
-            "SELECT permit_number FROM permit_case WHERE reference_key = @referenceKey LIMIT @limit",
-            new { referenceKey, limit = PermitReferences.MaxPermits + 1 },
+            """
+            SELECT permit_number FROM permit_case
+            WHERE reference_key = @referenceKey AND NOT withdrawn AND @today BETWEEN starts AND ends LIMIT @limit
+            """,
+            new
+            {
+                referenceKey,
+                today = today.DayNumber,
+                limit = PermitReferences.MaxPermits + 1,
+            },
             cancellationToken
         );
         return numbers.Length > PermitReferences.MaxPermits ? [] : numbers;

@@ -72,6 +72,8 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("permit_number_taken", (string?)stranger["refused"]![0]!["code"]);
         var second = await ImportAsync(Second);
         Assert.False(await IsValidAsync(720_011));
+        var imports = (await api.GetJsonAsync("/api/permits/imports"))["items"]!.AsArray();
+        Assert.Equal(1, (int)imports.Single(item => (Guid)item!["id"]! == (Guid)first["id"]!)!["keptCount"]!);
 
         await SendAsync($"/api/permits/imports/{second["id"]}/undo");
         Assert.True(await IsValidAsync(720_011));
@@ -107,10 +109,11 @@ public sealed class PermitRegisterTests(PermitApi api)
     [Fact]
     public async Task Enter_WithoutANumber_ReplacesAWithdrawnPermitOnce()
     {
-        var body = Describe("Wojcik");
+        var body = Describe("Wojcik", replacesWithdrawn: true);
         var old = await SendAsync("/api/permits", body);
         using var withdrawn = await api.SendAsync(HttpMethod.Post, $"/api/permits/{old["id"]}/withdraw");
 
+        Assert.Equal("permit_withdrawn", (string?)(await SendAsync("/api/permits", Describe("WOJCIK")))["code"]);
         var permits = await Task.WhenAll(SendAsync("/api/permits", body), SendAsync("/api/permits", body));
 
         Assert.True(await IsValidAsync(Assert.Single(permits.Select(permit => (long)permit["number"]!).Distinct())));
@@ -156,7 +159,8 @@ public sealed class PermitRegisterTests(PermitApi api)
 
     [Theory]
     [InlineData("720046,Roux,1991-06-05,2026-01-01,")]
-    [InlineData("720046,Roux,,2026-01-01,2098-01-01")]
+    [InlineData("720046,Roux,unknown,2026-01-01,2098-01-01")]
+    [InlineData("720046,Roux,,,2098-01-01")]
     [InlineData("720046,Roux,1991-06-05,,")]
     public async Task Import_WithAnIncompleteLastRow_RefusesItInsteadOfTakingItForATotal(string last)
     {
@@ -167,12 +171,55 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("""{"new":5,"refused":1}""", result["counts"]!.ToJsonString());
     }
 
-    private static string Describe(string lastName, long? number = null) =>
+    [Fact]
+    public async Task Check_OfAPermitWithoutABirthDate_NeedsItsCode_WhichOutlastsCorrections()
+    {
+        await ImportAsync("Licence No,Owner,Start date,Expiry date\n720051,Sailing Club,2020-01-31,2098-01-31");
+        var permit = await api.GetJsonAsync($"/api/permits/{ManualPermits.GetKey(720_051)}");
+        var code = (string)permit["checkCode"]!;
+
+        Assert.EndsWith($"#720051/{code}", (string?)permit["checkUrl"], StringComparison.Ordinal);
+        Assert.True(await IsValidAsync(720_051, code));
+        Assert.False(await IsValidAsync(720_051, "0001-01-01"));
+        Assert.False(await IsValidAsync(720_051, "0000000000"));
+        var stranger = await ImportAsync(Header + "720051,Rowing Club,,2020-01-31,2098-01-31");
+        Assert.Equal("permit_number_taken", (string?)stranger["refused"]![0]!["code"]);
+
+        await ImportAsync(Header + "720051,Sailing Club,1965-02-03,2020-01-31,2098-01-31");
+        Assert.True(await IsValidAsync(720_051));
+        var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/720051/{code}");
+        Assert.Equal("", (string?)check["data"]![0]!["date_de_naissance"]);
+    }
+
+    [Theory]
+    [InlineData("M/061", "ref-M061", "2020-04-01,2097-03-31", "2097-04-01,2098-03-31")]
+    [InlineData("M/062", "ref-M062", "2020-04-01,2097-03-31", "2097-03-01,2098-03-31")]
+    [InlineData("M/063", "ref-M063", "2020-04-01,2097-03-31", "2019-04-01,2020-03-31")]
+    [InlineData("720064", "720064", "2020-04-01,2097-03-31", "2097-04-01,2098-03-31")]
+    [InlineData("720065", "720065", "2019-04-01,2020-03-31", "2020-04-01,2097-03-31")]
+    public async Task Import_OfAnotherTerm_AddsAPermitOnce_AndTheCurrentOneIsValid(
+        string own,
+        string asked,
+        string first,
+        string second
+    )
+    {
+        var start = $"{Header}{own},Trewin {own},1965-02-03,";
+        await ImportAsync(start + first);
+
+        Assert.Equal("""{"new":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
+        Assert.Equal("""{"unchanged":1}""", (await ImportAsync(start + second))["counts"]!.ToJsonString());
+        var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/{asked}/1965-02-03");
+        Assert.Equal("valid", (string?)check["status"]);
+    }
+
+    private static string Describe(string lastName, long? number = null, bool replacesWithdrawn = false) =>
         JsonSerializer.Serialize(
             new
             {
                 number,
                 lastName,
+                replacesWithdrawn,
                 birthDate = "1965-02-03",
                 starts = "2020-01-01",
                 ends = "2098-01-01",

@@ -46,6 +46,63 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Clerk_RetypesTheWithdrawnPermitOfAClub_AndMustConfirmIt()
+    {
+        var old = await host.PostAsync(
+            "/api/permits",
+            new
+            {
+                lastName = "Yacht Club",
+                starts = "2020-01-01",
+                ends = "2098-01-01",
+            }
+        );
+        await using var page = await host.OpenPageAsync($"/console/permits/{old["id"]}");
+        await page.ClickAndConfirmAsync("Withdraw the permit", "Yacht Club");
+        await page.ClickAsync("All permits");
+        await page.ClickAsync("New permit");
+        await page.FillAsync("Surname", "Yacht club");
+        await page.FillAsync("Last day of the permit", "2097-01-01");
+
+        await page.SubmitExpectingErrorAsync("was withdrawn");
+        await page.SetCheckboxAsync("Issue a new permit despite the withdrawal");
+        await page.SubmitAsync();
+
+        await page.WaitUntilAsync(() => page.ShowsText("Check code"));
+    }
+
+    [Fact]
+    public async Task Preview_OfRowsThatAffectValidPermits_NamesTheConsequences()
+    {
+        await host.PostAsync(
+            "/api/permits",
+            new
+            {
+                number = 730_021,
+                lastName = "Orr",
+                birthDate = "1970-01-01",
+                starts = "2020-01-01",
+                ends = "2098-01-01",
+                purpose = "Kayak",
+            }
+        );
+        await using var page = await host.OpenPageAsync("/console/permits/import");
+
+        await page.ChooseFileAsync(
+            "moorings.csv",
+            """
+            Licence No,Owner,DOB,Purpose,Start date,Expiry date
+            730021,Orr,1961-06-05,Kayak,2020-01-01,2021-01-01
+            ,Orr,1970-01-01,Canoe,2020-01-01,2098-01-01
+            """u8.ToArray()
+        );
+
+        page.ShouldShow("With these dates, it no longer is.");
+        page.ShouldShow("the holder needs a new sheet or link");
+        page.ShouldShow("Permit 730021 has this holder or reference");
+    }
+
+    [Fact]
     public async Task Clerk_ImportsAWorkbookWithDateCells_AndSeesWhichColumnsAreLeftOut()
     {
         XLCellValue[] headers = ["N°", "Nom", "Né(e) le", "Type", "Début", "Fin", "Quartier"];

@@ -27,7 +27,6 @@ function setUpMeetings(): void {
 }
 
 function setUpScanners(): void {
-  byId<HTMLDetailsElement>('scanner').open = location.hash === '#scanner';
   setUpLinkForm(byId('paste'), parseScannerLink, () => L('This is not a scanner link for this site.'));
   // Most visitors have no scanner, so the page does not wait for the database code.
   import('./scanners').then(({ showSavedScanners }) => showSavedScanners()).catch(console.error);

@@ -1,4 +1,4 @@
-/** The input of a check: the permit number and the holder's date of birth as `yyyy-mm-dd`. */
+/** The input of a check: the permit number, and the holder's date of birth (`yyyy-mm-dd`) or a check code. */
 export interface PermitQuery {
   readonly number: string;
   readonly born: string;
@@ -33,6 +33,14 @@ export function parseBirthDate(text: string, today: Date): string | null {
   return exists && Number(year) >= earliestYear && date <= today ? date.toISOString().slice(0, 10) : null;
 }
 
+/** A permit without a date of birth has a check code instead. */
+export const isCheckCode = (text: string): boolean => /^\d{10}$/.test(text);
+
+export function parseBirthDateOrCode(text: string, today: Date): string | null {
+  const code = text.replace(/\s/g, '');
+  return isCheckCode(code) ? code : parseBirthDate(text, today);
+}
+
 /** Formats an ISO date as `dd/mm/yyyy` for the input field. */
 export const formatInputDate = (born: string): string => born.split('-').reverse().join('/');
 
@@ -42,10 +50,10 @@ export const formatInputDate = (born: string): string => born.split('-').reverse
  */
 export function parseSharedLink(fragment: string, today: Date): PermitQuery | null {
   // The day needs both digits. Otherwise, a link that lost its last character would name another date.
-  const [, given, date] = /^#([^/]+)\/(\d{4}-\d{2}-\d{2})$/.exec(fragment) ?? [];
+  const [, given, date] = /^#([^/]+)\/(\d{4}-\d{2}-\d{2}|\d{10})$/.exec(fragment) ?? [];
   // Unlike decodeURIComponent, this decodes a damaged link without throwing.
   const number = parsePermitNumber(new URLSearchParams(`number=${given ?? ''}`).get('number') ?? '');
-  const born = parseBirthDate(date ?? '', today);
+  const born = parseBirthDateOrCode(date ?? '', today);
   return number !== null && born !== null ? { number, born } : null;
 }
 

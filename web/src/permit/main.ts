@@ -4,7 +4,7 @@ import { setUpLanguage } from '../i18n/page';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
 import { checkPermit, type CheckResult } from './permit-check';
 import {
-  parseBirthDate,
+  parseBirthDateOrCode,
   buildSharedLink,
   parsePermitNumber,
   parseSharedLink,
@@ -34,7 +34,7 @@ const getInput = (id: 'number' | 'born') => byId<HTMLInputElement>(id);
 function show(): void {
   const fieldErrors = {
     number: L('Enter the number on the document. If it has none, ask the issuing office.'),
-    born: L('Enter a valid date with a four-digit year, for example 31/12/1990.'),
+    born: L('Enter a valid date, for example 31/12/1990, or the ten digits of the check code.'),
   };
   const linkProblem = L('This link is incomplete, so the permit was not checked. Enter its details below.');
   setText(byId('link-problem'), isLinkIncomplete ? linkProblem : '');
@@ -92,7 +92,7 @@ async function runCheck(query: PermitQuery): Promise<void> {
 
 function submitForm(): void {
   const number = parsePermitNumber(getInput('number').value);
-  const born = parseBirthDate(getInput('born').value, new Date());
+  const born = parseBirthDateOrCode(getInput('born').value, new Date());
   lastCheck = null;
   invalidFields = [
     ...(number === null ? (['number'] as const) : []),

@@ -1,5 +1,5 @@
 import { formatCalendarDate, getLocale, L, P } from '../i18n';
-import type { PermitQuery } from './input';
+import { isCheckCode, type PermitQuery } from './input';
 import type { CheckResult, Permit } from './permit-check';
 
 /** The texts that show the result of a check. */
@@ -37,7 +37,7 @@ export function describeCheckResult(outcome: CheckResult, query: PermitQuery, at
           'To protect holders’ data, checks are paused after several unsuccessful searches. Try again at {time}.',
           { time },
         ),
-        L('In the meantime, check the number and date of birth on the document.'),
+        L('In the meantime, check the details on the document.'),
       ]);
     }
     case 'busy':
@@ -51,12 +51,9 @@ function describeValidPermit(permit: Permit): ResultTexts {
   const from = permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '';
   const to = permit.date_de_fin_apt ? formatCalendarDate(permit.date_de_fin_apt) : '';
   const steps = [
-    L(
-      'Compare the details with an identity document. For privacy, only the second letter of each name is shown.',
-    ),
+    L('Compare the details with an identity document. For privacy, asterisks hide most of the name.'),
   ];
   if (permit.siret) steps.push(L('Check the SIRET number: the permit is only valid for this establishment.'));
-  if (to) steps.push(L('The holder will need a new permit after {to}.', { to }));
   const meaning = to
     ? L('This permit is valid from {from} to {to} inclusive.', { from, to })
     : L('This permit is valid. It has no start or end date.');
@@ -83,13 +80,15 @@ const describeSample = (): ResultTexts => ({
 
 const describeInvalidPermit = ({ number, born }: PermitQuery): ResultTexts => ({
   verdict: P('permit', 'Not valid'),
-  explanation: L('No currently valid permit matches the number {number} and the date of birth {born}.', {
-    number,
-    born: formatCalendarDate(born),
-  }),
+  explanation: isCheckCode(born)
+    ? L('No currently valid permit matches the number {number} and this check code.', { number })
+    : L('No currently valid permit matches the number {number} and the date of birth {born}.', {
+        number,
+        born: formatCalendarDate(born),
+      }),
   details: [],
   nextSteps: [
-    L('Check the number and date of birth on the document, and correct them below.'),
+    L('Check the details on the document, and correct them below.'),
     L(
       'If they are correct, the permit has expired, is not valid yet, or has been withdrawn or amended. Ask the holder for an up-to-date document.',
     ),
@@ -107,7 +106,10 @@ const describeFailedCheck = (verdict: string, steps: readonly string[]): ResultT
 function listPermitDetails(permit: Permit): readonly PermitDetail[] {
   return [
     { name: L('Permit holder'), value: `${permit.prenom} ${permit.nom}`, isVerbatim: true },
-    { name: L('Date of birth'), value: formatCalendarDate(permit.date_de_naissance) },
+    {
+      name: L('Date of birth'),
+      value: permit.date_de_naissance && formatCalendarDate(permit.date_de_naissance),
+    },
     { name: L('Permit number'), value: String(permit.ds_id), isVerbatim: true },
     { name: L('SIRET number'), value: formatSiret(permit.siret ?? '') },
     ...permit.champs.map(({ value, type_de_champ: field }) => ({

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   parseBirthDate,
+  parseBirthDateOrCode,
   buildSharedLink,
   parsePermitNumber,
   parseSharedLink,
@@ -64,6 +65,24 @@ describe('the date of birth', () => {
 
   it('is shown as it is typed', () => {
     expect(parseBirthDate(formatInputDate('1990-12-31'), today)).toBe('1990-12-31');
+  });
+});
+
+describe('a check code', () => {
+  const query = { number: 'M-002', born: '0101199012' };
+
+  it('is read from the field and from a complete link', () => {
+    expect(parseBirthDateOrCode('01011 99012', today)).toBe(query.born);
+    expect(parseSharedLink('#M-002/0101199012', today)).toEqual(query);
+    expect(parseSharedLink('#M-002/01011990', today)).toBeNull();
+  });
+
+  it('is not shown as a date', () => {
+    useLanguage('en');
+    expect(describeCheckResult({ kind: 'invalid' }, query, today).explanation).toContain('check code');
+    const valid = { kind: 'valid', permit: { ...permit, date_de_naissance: '' } } as const;
+    const { details } = describeCheckResult(valid, query, today);
+    expect(details.map(({ name }) => name)).not.toContain('Date of birth');
   });
 });
 
@@ -151,7 +170,7 @@ describe('the displayed result', () => {
       ['Emploi occupé', 'Boulanger'],
       ['Nombre d’heures', '35'],
     ]);
-    expect(plain(answer.nextSteps.at(-1) ?? '')).toContain('après le 31 décembre 2026');
+    expect(answer.nextSteps.at(-1)).toContain('SIRET');
     useLanguage('en');
     expect(describeCheckResult({ kind: 'valid', permit }, question, today).details.at(-2)?.name).toBe(
       'Occupation',

@@ -99,17 +99,26 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
     {
         var day = new DateOnly(2026, 3, 1);
         var importId = Guid.NewGuid();
-        var entry = new PermitEntry("Zoé", "Lefèvre", new DateOnly(1965, 2, 3), day, day, Reference: "AT-26/7");
+        var entry = new PermitEntry(
+            "Zoé",
+            "Lefèvre",
+            new DateOnly(1965, 2, 3),
+            day,
+            day,
+            "A3 Puffin",
+            Reference: "AT-26/7"
+        );
         var manual = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry);
         var fetched = manual with { Key = "1-100002", Number = 100_002, LastName = "Roux" };
         var dossiers = Storage.GetService<DossierStore>();
-        await dossiers.WriteAsync(Create(manual).WithImport(importId, replaced: null), Cancellation);
+        await dossiers.WriteAsync(Create(manual).WithImport(importId, size: 3, replaced: null), Cancellation);
         await dossiers.WriteAsync(Create(fetched) with { WithdrawnAt = PermitSample.Noon }, Cancellation);
         await dossiers.WriteAsync(Create(fetched with { Key = "1-3", State = DossierState.Refused }), Cancellation);
         var register = Storage.GetService<PermitRegister>();
 
         Assert.Equal([manual.Key, fetched.Key], await SearchAsync("ZOE"));
         Assert.Equal([manual.Key], await SearchAsync("lefevre at-26/7"));
+        Assert.Equal([manual.Key], await SearchAsync("lefevre puffin"));
         Assert.Equal([fetched.Key], await SearchAsync("N° 100 002"));
         Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Valid));
         Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Expired, daysLater: 1));
@@ -118,7 +127,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal(PermitSample.Noon, (await register.FindAsync(fetched.Key, Cancellation))?.WithdrawnAt);
         Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
         Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
-        Assert.Equal(new(importId, PermitSample.Noon, 1), Assert.Single(await register.ListImportsAsync(Cancellation)));
+        Assert.Equal(
+            new(importId, PermitSample.Noon, 1, 2),
+            Assert.Single(await register.ListImportsAsync(Cancellation))
+        );
         Assert.Equal(manual.Key, Assert.Single(await register.ListImportedKeysAsync(importId, Cancellation)));
         Assert.Equal(2, (await dossiers.CountByGroupAndStateAsync(Cancellation)).Sum(count => count.Count));
 
@@ -133,6 +145,53 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             var page = await register.SearchAsync(status, day.AddDays(daysLater), new(text, "lastName"), Cancellation);
             return [.. page.Items.Select(permit => permit.Record.Key)];
         }
+    }
+
+    [Fact]
+    public async Task ListNumbers_ByReference_FindsTheValidPermitsUnlessTheyAreTooMany()
+    {
+        var day = new DateOnly(2026, 3, 1);
+        var key = PermitReferences.GetKey("m-007")!;
+        for (var i = 0; i < 5; i++)
+        {
+            var entry = new PermitEntry("", "Kay", BirthDate: null, day.AddDays(i), day.AddDays(9), Reference: "M/007");
+            await EnterAsync(ManualPermits.GetKey(100_000 + i), entry, i == 0 ? PermitSample.Noon : null);
+        }
+
+        Assert.Empty(await Permits.ListNumbersAsync(key, day, Cancellation));
+        Assert.Equal(100_001, Assert.Single(await Permits.ListNumbersAsync(key, day.AddDays(1), Cancellation)));
+        Assert.Empty(await Permits.ListNumbersAsync("M008", day.AddDays(1), Cancellation));
+        Assert.Equal(3, (await Permits.ListNumbersAsync(key, day.AddDays(3), Cancellation)).Length);
+        Assert.Empty(await Permits.ListNumbersAsync(key, day.AddDays(4), Cancellation));
+    }
+
+    [Fact]
+    public async Task Reports_CountManualPermitsButNoSamples()
+    {
+        var month = new DateOnly(2026, 3, 1);
+        var entry = new PermitEntry("", "Kay", BirthDate: null, month, month);
+        var reports = Storage.GetService<ReportStore>();
+        await EnterAsync(ManualPermits.GetSampleKey(100_001), entry);
+        Assert.Empty(await reports.ListDepartmentsAsync(Cancellation));
+
+        await EnterAsync(ManualPermits.GetKey(100_002), entry);
+
+        Assert.Equal(ManualPermits.Group, Assert.Single(await reports.ListDepartmentsAsync(Cancellation)));
+        var report = new ReportKey(ManualPermits.Group.Id, month);
+        var until = PermitSample.Noon.AddDays(1);
+        Assert.Single(await reports.ListDecisionsAsync(report, PermitSample.Noon, until, Cancellation));
+        Assert.Empty(await Storage.GetService<DossierStore>().CountByGroupAndStateAsync(Cancellation));
+    }
+
+    private async Task EnterAsync(string key, PermitEntry entry, DateTimeOffset? withdrawnAt = null)
+    {
+        var record = ManualPermits.Complete(ManualPermits.ToDossier(key, entry), old: null, PermitSample.Noon);
+        var stored = StoredDossier.From(old: null, record, PermitSample.Noon) with
+        {
+            Version = 1,
+            WithdrawnAt = withdrawnAt,
+        };
+        await Storage.GetService<DossierStore>().WriteAsync(stored, Cancellation);
     }
 
     private static PermitLookup CreateLookup(int i) =>
