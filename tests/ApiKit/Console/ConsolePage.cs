@@ -175,9 +175,9 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     }
 
     /// <summary>Submits a form and asserts that it stays open and shows the error.</summary>
-    public async Task SubmitExpectingErrorAsync(string error)
+    public async Task SubmitExpectingErrorAsync(string error, string? button = null)
     {
-        await SendFormAsync(button: null);
+        await SendFormAsync(button);
         Assert.Contains(error, Assert.Single(GetTexts("form [role=alert]")), StringComparison.Ordinal);
     }
 

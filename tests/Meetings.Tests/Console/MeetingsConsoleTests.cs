@@ -82,6 +82,27 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         Assert.NotNull(meeting["closed"]);
     }
 
+    [Theory]
+    [InlineData("Start", "2099-01-05T14:00")]
+    [InlineData("Place", "Room 2")]
+    public async Task Edit_AfterAColleagueChangedAnotherField_IsRefused(string label, string value)
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", $"Jury {label}");
+        await page.SubmitAsync();
+        await page.ClickAsync("Edit or reschedule");
+        await using var colleague = await host.OpenPageAsync("/console/meetings");
+        await colleague.ClickAsync($"Jury {label}");
+        await colleague.ClickAsync("Edit or reschedule");
+        await colleague.FillAsync(label, value);
+        await colleague.SubmitAsync();
+
+        await page.FillAsync("What to bring", "Diploma");
+
+        await page.SubmitExpectingErrorAsync("This was changed while you were editing it");
+    }
+
     [Fact]
     public async Task PastMeeting_CanBeClosedButNotCancelled()
     {

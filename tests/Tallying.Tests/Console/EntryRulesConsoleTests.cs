@@ -29,6 +29,21 @@ public sealed class EntryRulesConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Settings_AfterAColleaguesChange_AreRefusedButNotAfterOnesOwn()
+    {
+        await host.PutAsync("/api/campaigns/two-editors", new { name = "Fair" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/two-editors/settings");
+        await page.FillAsync("Place", "Hall");
+        await page.SubmitAsync("Save");
+        await page.FillAsync("Place", "Park");
+        await page.SubmitAsync("Save");
+
+        await host.PutAsync("/api/campaigns/two-editors", new { name = "Spring fair" });
+
+        await page.SubmitExpectingErrorAsync("This was changed while you were editing it", "Save");
+    }
+
+    [Fact]
     public async Task Zone_ClosedAndReopened_GetsItsOpeningTimesBack()
     {
         await host.PutAsync("/api/campaigns/rooftop", new { name = "Party" });
