@@ -151,7 +151,8 @@ internal static class JoinEndpoints
                     ? page.RenderForwarding(outcome.Url!)
                     : Results.Redirect(outcome.Url!);
             case MeetingStatus.NeedsConfirmation:
-                return page?.RenderConfirmation(result.Link?.Content) ?? MeetingProblems.NeedsConfirmation.ToResult();
+                return page?.RenderConfirmation(result.Link?.Content, result.Meeting)
+                    ?? MeetingProblems.NeedsConfirmation.ToResult();
             case MeetingStatus.Used:
                 return page?.RenderLinkUsed() ?? MeetingProblems.LinkAlreadyUsed.ToResult();
             case MeetingStatus.Revoked:

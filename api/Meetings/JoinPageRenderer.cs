@@ -68,7 +68,8 @@ internal sealed class JoinPageRenderer
     /// Renders the button that joins. Email security scanners and link previews open links, but do not submit forms.
     /// </summary>
     /// <param name="link">The personal link, or null for a shared one.</param>
-    public IResult RenderConfirmation(LinkDefinition? link)
+    /// <param name="meeting">The meeting to name, or null.</param>
+    public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting)
     {
         var label = link is null ? _language.L("Join the meeting") : _language.L("Join as {name}", link.Name);
         return CreatePage(
@@ -76,7 +77,8 @@ internal sealed class JoinPageRenderer
             link is { IsSingle: true }
                 ? _language.L("This link works only once. Join when you are ready.")
                 : _language.L("You can join now."),
-            extraHtml: $"<form method=\"post\"><button>{WebUtility.HtmlEncode(label)}</button></form>"
+            extraHtml: Describe(meeting)
+                + $"<form method=\"post\"><button>{WebUtility.HtmlEncode(label)}</button></form>"
         );
     }
 
@@ -119,6 +121,19 @@ internal sealed class JoinPageRenderer
             _language.L("Open your personal link, or ask the organiser for one."),
             StatusCodes.Status403Forbidden
         );
+
+    private string Describe(MeetingDefinition? meeting)
+    {
+        if (meeting is null)
+        {
+            return "";
+        }
+
+        var texts = new InvitationTexts(_language, _http.GetTimeZone());
+        var start = MeetingPlan.Parse(meeting.Metadata, texts.Zone).Start ?? meeting.NotBefore;
+        var time = start is { } known ? texts.FormatTime(known) : "";
+        return $"<p><strong>{WebUtility.HtmlEncode(meeting.Name)}</strong><br>{WebUtility.HtmlEncode(time)}</p>";
+    }
 
     private IResult CreatePage(
         string title,

@@ -120,7 +120,7 @@ internal static class LobbyEndpoints
             return s_revokedLink.ToResult();
         }
 
-        if (link.Content.IsSingle && link.FirstUsed is not null && !meeting.IsCancelled)
+        if (link.IsSpent() && meeting.Closed is null)
         {
             return s_usedLink.ToResult();
         }

@@ -54,6 +54,9 @@ public sealed record LobbyResponse(
     /// <summary>A guest who comes longer than this before the opening is only checking the link.</summary>
     private static readonly TimeSpan s_earliestArrival = TimeSpan.FromHours(1);
 
+    /// <summary>Whether the call has taken place and has no agent any more. An earlier trial does not count.</summary>
+    public bool AgentHasLeft { get; init; }
+
     /// <summary>The name under which staff see the visitor, or null.</summary>
     internal string? GuestName { get; private init; }
 
@@ -62,11 +65,13 @@ public sealed record LobbyResponse(
         get
         {
             var isOutsideHours = Over || Now > Closes || Now + s_earliestArrival < Opens;
-            return !IsAgent && !AgentPresent && !isOutsideHours;
+            return !IsAgent && !AgentPresent && !isOutsideHours && !(AgentHasLeft && HasAttended);
         }
     }
 
     private bool IsAgent { get; init; }
+
+    private bool HasAttended { get; init; }
 
     /// <summary>Creates the lobby data for one visitor.</summary>
     /// <param name="baseUrl">The public base URL of Actors, without a trailing slash.</param>
@@ -89,6 +94,7 @@ public sealed record LobbyResponse(
             closes = content.NotAfter;
         }
 
+        var earliestCall = (plan.Start ?? now) - s_defaultOpeningLeadTime;
         return new LobbyResponse(
             meeting.Id,
             content.Name,
@@ -112,6 +118,8 @@ public sealed record LobbyResponse(
             meeting.Revision
         )
         {
+            AgentHasLeft = content.WaitsForAgent && presence.Moderators == 0 && meeting.LastTimeRunning >= earliestCall,
+            HasAttended = link?.FirstUsed >= earliestCall,
             GuestName = link?.Content.Name ?? content.UserFullName,
             IsAgent = link?.Content.Role is MeetingRole.Agent,
         };

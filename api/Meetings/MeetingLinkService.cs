@@ -6,6 +6,7 @@ namespace Actors.Api.Meetings;
 internal sealed class MeetingLinkService(
     IGrainFactory grains,
     OrganisationProvider organisations,
+    StaffAccountStore accounts,
     AuditTrail audit,
     MeetingService meetings
 )
@@ -69,6 +70,33 @@ internal sealed class MeetingLinkService(
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return (meeting, links);
+    }
+
+    /// <summary>Returns the URL of an unrestricted host link for the caller's email address, or null.</summary>
+    public async Task<string?> FindOwnHostUrlAsync(
+        Caller caller,
+        MeetingReference reference,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !caller.HasScope(MeetingScopes.Read)
+            || await accounts.FindAsync(caller.Id, cancellationToken) is not { } account
+        )
+        {
+            return null;
+        }
+
+        var (meeting, links) = await ListLinksAsync(caller, reference);
+        var own = links.FirstOrDefault(link =>
+            link
+                is {
+                    Revoked: null,
+                    Content: { Role: MeetingRole.Agent, IsSingle: false, NotBefore: null, NotAfter: null }
+                }
+            && account.Email.Equals(link.Content.Email, StringComparison.OrdinalIgnoreCase)
+        );
+        return own is null ? null : meeting.GetLinkUrl(caller.BaseUrl, own);
     }
 
     /// <summary>Searches, sorts and pages a meeting's links.</summary>

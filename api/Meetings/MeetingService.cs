@@ -87,8 +87,9 @@ internal sealed class MeetingService(
         });
 
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
-    public Task CancelMeetingAsync(Caller caller, MeetingReference reference) =>
-        audit.DoAsync(caller, MeetingScopes.Write, "", async () =>
+    /// <param name="name">Names the meeting in the audit log, if the request's path does not.</param>
+    public Task CancelMeetingAsync(Caller caller, MeetingReference reference, string name = "") =>
+        audit.DoAsync(caller, MeetingScopes.Write, name, async () =>
         {
             var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
@@ -104,7 +105,7 @@ internal sealed class MeetingService(
     /// <summary>Ends the conference for all participants.</summary>
     /// <param name="close">
     /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
-    /// started.
+    /// started and no guest has attended.
     /// </param>
     public Task EndAsync(Caller caller, MeetingReference reference, bool close) =>
         audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>

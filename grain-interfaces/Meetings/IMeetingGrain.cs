@@ -46,6 +46,7 @@ public interface IMeetingGrain : IWatchedGrain
     Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
+    /// <remarks>A single-use link that has been used is always sent, and works once more.</remarks>
     /// <param name="id">The link's ID.</param>
     /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     [Alias("invite"), Idempotent]

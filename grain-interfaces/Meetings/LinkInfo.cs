@@ -14,4 +14,8 @@ public sealed record LinkInfo(
     DateTimeOffset? Revoked,
     DateTimeOffset? Invited,
     int Joined
-);
+)
+{
+    /// <summary>Returns whether this is a single-use link that has been used.</summary>
+    public bool IsSpent() => Content.IsSingle && FirstUsed is not null;
+}

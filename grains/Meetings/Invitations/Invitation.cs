@@ -18,5 +18,6 @@ internal sealed record Invitation(
     DateTimeOffset RequestedAt,
     string Url,
     bool IsUpdate = false,
-    bool IsOneOfMany = false
+    bool IsOneOfMany = false,
+    string HostNames = ""
 );

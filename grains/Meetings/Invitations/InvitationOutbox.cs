@@ -46,6 +46,11 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
     {
         var url =
             $"{meeting.Content.GetUrl(link.Address!, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
+        var hostNames = saved
+            .Links.Where(other => other is { Content.Role: MeetingRole.Agent, Invited: not null, Revoked: null })
+            .Where(host => host.Number != link.Number)
+            .Select(host => host.Content.Name)
+            .DefaultIfEmpty(meeting.Content.AgentFullName ?? "");
         var invitation = new Invitation(
             saved.Id,
             link.Number,
@@ -57,7 +62,8 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
             link.Revoked ?? link.Rescheduled ?? link.Invited!.Value,
             url,
             IsUpdate: link.Rescheduled is not null,
-            IsOneOfMany: saved.Links.Count(other => other.HasToNotify) > 1
+            IsOneOfMany: saved.Links.Count(other => other.HasToNotify) > 1,
+            HostNames: string.Join(", ", hostNames)
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }

@@ -101,6 +101,11 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             yield return language.L("When: {time}", FormatTime(time.Start));
         }
 
+        if (invitation.HostNames.Length > 0)
+        {
+            yield return language.L("With: {names}", invitation.HostNames);
+        }
+
         if (plan.Place is not null)
         {
             yield return language.L("Where: {place}", plan.Place);
@@ -110,6 +115,10 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         {
             yield return DescribeItemsToPrepare(plan);
         }
+
+        yield return language.L(
+            "This is a video call. Open your link on a computer or phone with a camera and a microphone."
+        );
     }
 
     private string DescribeItemsToPrepare(MeetingPlan plan) =>

@@ -29,7 +29,7 @@ internal static class JoinRules
             && link.UsedBy is { } browser
             && browser == visitor
             && now - first <= s_rejoinGracePeriod;
-        if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin)
+        if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin && meeting.Closed is null)
         {
             return new(MeetingStatus.Used);
         }

@@ -51,7 +51,7 @@ internal sealed class MeetingAdmission(
         }
 
         var info = link.ToInfo(await saved.Keys.DeriveLinkKeyAsync(link));
-        return new(await JoinWithLinkAsync(meeting, link, command), info);
+        return new(await JoinWithLinkAsync(meeting, link, command), info, meeting.Content);
     }
 
     public async Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly)

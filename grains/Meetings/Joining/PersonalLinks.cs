@@ -142,6 +142,12 @@ internal sealed class PersonalLinks(
             return new(LinkStatus.NotInvitable);
         }
 
+        if (link is { Content.IsSingle: true, FirstUsed: not null })
+        {
+            // The invitation must not contain a link that no longer works.
+            return await InviteAsync(meeting, link with { FirstUsed = null, UsedBy = null }, address);
+        }
+
         if (time.GetUtcNow() - link.Invited < s_minInvitationInterval)
         {
             return await outbox.SendPendingAsync(meeting, link);

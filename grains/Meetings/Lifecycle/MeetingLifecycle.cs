@@ -223,9 +223,7 @@ internal sealed partial class MeetingLifecycle(
             // leave it in the calendars.
             var now = time.GetUtcNow();
             var links = saved.Links.Select(link =>
-                link.Revoked is null && (cancel || meeting.GetStartTime(organisation.Value.Zone, link) > now)
-                    ? link.Revoke(now)
-                    : link
+                link.Revoked is null && (cancel || IsStillAhead(meeting, link, now)) ? link.Revoke(now) : link
             );
             var closed = meeting with { Closed = now, IsCancelled = cancel };
             await saved.StoreAsync(saved.State with { Meeting = closed, Links = [.. links] });
@@ -235,6 +233,16 @@ internal sealed partial class MeetingLifecycle(
         await tracker.NotifyWatchersAsync();
         await outbox.SendAllPendingAsync(meeting);
         await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.NotifyReminderName);
+    }
+
+    /// <summary>A meeting that a guest has attended has taken place, except for links that open later.</summary>
+    private bool IsStillAhead(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
+    {
+        var hasGuestAttended =
+            tracker.Presence?.Participants > tracker.Presence?.Moderators
+            || saved.Attendance.Any(entry => !entry.IsModerator);
+        var start = hasGuestAttended ? link.Content.NotBefore : meeting.GetStartTime(organisation.Value.Zone, link);
+        return start > now;
     }
 
     private async Task<MeetingInfo> ToInfoAsync(StoredMeeting meeting) =>

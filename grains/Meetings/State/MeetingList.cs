@@ -5,6 +5,15 @@ public sealed class MeetingList(Tables tables)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
 
+    private string ParticipantKeysSql =>
+        $"""
+            (SELECT coalesce(string_agg(' ' || replace(person.search_key, ' ', ''), ''), '')
+             FROM meeting_record person
+             WHERE person.meeting = {UuidSql} AND person.link <> {MeetingRecord.NoLink})
+            """;
+
+    private string UuidSql => tables.IsPostgres ? "CAST(meeting.id AS uuid)" : "unhex(meeting.id, '-')";
+
     /// <summary>Inserts a meeting. In an existing row, only the name, the start and the closing are updated.</summary>
     internal async Task SaveAsync(
         Guid id,
@@ -94,7 +103,7 @@ public sealed class MeetingList(Tables tables)
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
-            NameSearchSql = "search_key",
+            NameSearchSql = $"search_key || {ParticipantKeysSql}",
             Sorts =
             {
                 ["name"] = "search_key",

@@ -134,6 +134,7 @@ public sealed class LobbyPageTests
 
         await marie.Page.GotoAsync(link);
         await Expect(marie.Page.Locator("h1")).ToHaveTextAsync("Votre lien personnel");
+        await Expect(marie.Page.Locator("p > strong")).Not.ToBeEmptyAsync();
         await marie.SaveScreenshotAsync("link-confirm");
         await marie
             .Page.GetByRole(Microsoft.Playwright.AriaRole.Button, new() { Name = "Rejoindre sous le nom Marie Dupont" })

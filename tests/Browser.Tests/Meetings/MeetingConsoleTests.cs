@@ -47,8 +47,7 @@ public sealed class MeetingConsoleTests
 
         await desk.ClickAsync("Permit interview");
         await desk.ClickAsync("End conference");
-        await Expect(desk.Field("Also close the meeting")).ToBeCheckedAsync();
-        await desk.Field("Also close the meeting").UncheckAsync();
+        await Expect(desk.Field("Also close the meeting")).Not.ToBeCheckedAsync();
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Status")).ToHaveTextAsync("No participants");
         Assert.Empty(bbb.Conferences);

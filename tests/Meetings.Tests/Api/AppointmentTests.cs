@@ -139,5 +139,10 @@ public sealed class AppointmentTests(MeetingApi api)
             (bool)lobby["waitsForAgent"]! && (bool)lobby["agentPresent"]!
         );
         await api.JoinConferenceAsync(link["url"]!);
+
+        await api.PostAsync($"{meeting["url"]}end");
+        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
+            (bool)lobby["agentHasLeft"]!
+        );
     }
 }

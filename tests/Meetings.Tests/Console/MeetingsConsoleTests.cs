@@ -73,7 +73,11 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         conference.Participants.Enqueue(("Marie", "VIEWER"));
         await page.RefreshUntilAsync(() => page.ShowsText("Close meeting") && page.ShowsText("End conference"));
         await page.ClickAsync("End conference");
+        Assert.False(page.FindField("Also close the meeting").HasAttribute("checked"));
+        await page.SetCheckboxAsync("Also close the meeting");
         await page.SubmitAsync();
+        var links = await host.ListItemsAsync($"/api/meetings/{booked["id"]}/links?search=marie");
+        Assert.Null(Assert.Single(links)["revoked"]);
         await page.ClickAsync("All meetings");
         await page.RefreshUntilAsync(() => !page.ShowsText("1 participant"));
         page.ShouldHaveRow("Permit interview", "6 May 2099 10:00", "Closed");
@@ -101,6 +105,30 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.FillAsync("What to bring", "Diploma");
 
         await page.SubmitExpectingErrorAsync("This was changed while you were editing it");
+    }
+
+    [Fact]
+    public async Task Invite_AList_IsCheckedFirstAndMayShareAnAddress()
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Family");
+        await page.SubmitAsync();
+        await page.ClickAsync("Invite participants");
+        await page.FillAsync("Participants", "Léo Hoarau\t06 12 34\th@example.org\nAnne Hoarau h@example.org");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("Anne Hoarau", "h@example.org");
+
+        await page.ClickAsync("Invite participants");
+        await page.FillAsync("Participants", "Léo Hoarau H@example.org");
+        await page.SubmitExpectingErrorAsync("Léo Hoarau is already invited.");
+        await page.FillAsync("Participants", "Paul\nAnne Hoarau h@example.org");
+        await page.SetCheckboxAsync("Single-use link");
+        await page.SubmitExpectingErrorAsync("Anne Hoarau is already invited with other details.");
+
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=hoarau"));
+        var links = await host.ListItemsAsync($"/api/meetings/{meeting["id"]}/links?sort=name");
+        Assert.Equal(["Anne Hoarau", "Léo Hoarau"], links.Select(link => (string)link["name"]!));
     }
 
     [Fact]

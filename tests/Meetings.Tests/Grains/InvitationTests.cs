@@ -42,6 +42,21 @@ public sealed class InvitationTests
     }
 
     [Fact]
+    public async Task Resend_AUsedSingleUseLink_MakesItWorkOnceMore()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var link = await world.AddLinkAsync(s_linkWithEmail with { IsSingle = true }, invites: true);
+        await world.JoinAsync(link, "phone");
+
+        await world.ResendInvitationAsync();
+        await world.ResendInvitationAsync();
+
+        Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.DequeueInvitationMailsAsync());
+        Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "laptop")).Status);
+        Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "tablet")).Status);
+    }
+
+    [Fact]
     public async Task RevokeLink_NoInvitationWasSent_SendsNoMail()
     {
         await using var world = await MeetingWorld.StartAsync();

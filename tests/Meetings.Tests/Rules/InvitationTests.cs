@@ -34,7 +34,7 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public async Task Invitation_ContainsAValidCalendarEvent()
     {
-        var mail = await SendAsync(CreateInvitation(s_metadata));
+        var mail = await SendAsync(CreateInvitation(s_metadata) with { HostNames = "Karim" });
 
         Assert.Equal("Rendez-vous\u00a0: " + s_meetingName, (string)mail["subject"]!);
         var (text, html) = ((string)mail["text"]!, (string)mail["html"]!);
@@ -43,6 +43,8 @@ public sealed class InvitationTests : IDisposable
         );
         Assert.Contains("dimanche 28 mars 2027 à 03:30 (Europe/Paris)", text, StringComparison.Ordinal);
         Assert.Contains("pièce d'identité · RIB", text, StringComparison.Ordinal);
+        Assert.Contains("Avec\u00a0: Karim", text, StringComparison.Ordinal);
+        Assert.Contains("en visioconférence", text, StringComparison.Ordinal);
         Assert.Contains("Marie &lt;b&gt;", html, StringComparison.Ordinal);
         var appointments = mail["appointments"]!.AsArray();
         Assert.Equal(

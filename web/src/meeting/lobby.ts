@@ -24,6 +24,8 @@ export interface Lobby {
   /** Whether the visitor can join only while a host is in the conference. */
   readonly waitsForAgent: boolean;
   readonly agentPresent: boolean;
+  /** Whether a host had already come and gone when the lobby was loaded. */
+  readonly agentHasLeft: boolean;
   /** How many times the meeting has been rescheduled. */
   readonly revision: number;
 }
@@ -40,7 +42,7 @@ export type LobbyChange = Pick<
  * - `early`: the meeting is today, but visitors cannot join yet.
  * - `waiting`: visitors can join, but the conference has not started.
  * - `no-host`: the meeting is open, but visitors cannot join until a host has.
- * - `host-left`: like `no-host`, but the visitor has seen a host come and go.
+ * - `host-left`: like `no-host`, but a host has come and gone.
  */
 export type LobbyState =
   'other-day' | 'early' | 'waiting' | 'no-host' | 'host-left' | 'running' | 'over' | 'cancelled';
@@ -50,7 +52,7 @@ export function getLobbyState(lobby: Lobby, now: number, hasSeenHost = false): L
   if (lobby.cancelled) return 'cancelled';
   const state = getTimeState(lobby, now);
   if (!canJoin(state) || !lobby.waitsForAgent || lobby.agentPresent) return state;
-  return hasSeenHost ? 'host-left' : 'no-host';
+  return hasSeenHost || lobby.agentHasLeft ? 'host-left' : 'no-host';
 }
 
 function getTimeState(lobby: Lobby, now: number): LobbyState {

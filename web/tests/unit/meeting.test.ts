@@ -27,6 +27,7 @@ const lobby: Lobby = {
   running: false,
   participants: 0,
   asksName: true,
+  agentHasLeft: false,
   person: null,
   opensStrictly: false,
   joinUrl: 'https://counter.example.org/bbb/visio/meeting/1/join/user/2/',
@@ -74,6 +75,7 @@ describe('a meeting', () => {
     expect(getLobbyState({ ...waiting, running: true, agentPresent: true }, at(0))).toBe('running');
     expect(getLobbyState(waiting, at(0), true)).toBe('host-left');
     expect(getLobbyState({ ...waiting, running: true, agentPresent: true }, at(0), true)).toBe('running');
+    expect(getLobbyState({ ...waiting, agentHasLeft: true }, at(0))).toBe('host-left');
     expect(canJoin('no-host')).toBe(false);
   });
 

@@ -39,6 +39,10 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         Assert.Equal((id, 2099), (listed.Id, listed.Start!.Value.Year));
         Assert.Empty(await list.ListOldAsync(now, now.AddDays(-1), after: 0, Cancellation));
         Assert.Single(await list.ListOldAsync(now, now, after: 0, Cancellation));
+        var records = Storage.GetService<MeetingRecordIndex>();
+        await records.AddAsync([new(Guid.NewGuid(), id, 1, " ANNE LISE HOARAU ", null, null, null)], Cancellation);
+        Assert.Single((await list.ListAsync(new("hoarau Anne-Lise"), [id], now, Cancellation)).Items);
+        await records.ReplaceAsync(id, [], Cancellation);
         var renamed = meeting with { Content = content with { Name = "Cadastre" } };
         await list.SaveAsync(id, renamed, TimeZoneInfo.Utc, Cancellation);
         Assert.Equal(
