@@ -87,7 +87,7 @@ internal sealed partial class StatusColumn
         ImportChoice[] uses =
         [
             new(Use, Translatable("Yes, it is a status")),
-            new(Ignore, Translatable("No, ignore it")),
+            new(Ignore, Translatable("No, it is not a status")),
         ];
         var question = new ImportQuestion(QuestionId, topic, text, _rowCount, uses) { Column = _column };
         question = question with { Answer = _isRecognised ? Use : null, Suggestion = IsLikely ? null : Ignore };

@@ -7,9 +7,6 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class AttendeeMatcher
 {
-    private const string OtherPerson = "separate";
-    private const string SamePerson = "same";
-
     /// <summary>Bounds the search for a free UUID if many bookings have a name such as "Guest".</summary>
     private const int MaxIdsPerName = 10;
 
@@ -65,6 +62,7 @@ internal sealed class AttendeeMatcher
         HashSet<Guid> walkIns,
         ImportBaselines baselines,
         QuestionList questions,
+        PersonMatcher persons,
         CertificateSecret secret
     )
     {
@@ -73,11 +71,13 @@ internal sealed class AttendeeMatcher
         {
             matcher.RenumberByType(baselines);
             matcher.MatchByBarcode(allRows);
+            persons.MatchNamesakes(matcher.ListOpenRows(), matcher.ListOpenTickets(), matcher.Assign);
             matcher.MatchByLastImport(baselines);
             matcher.MatchByInterruptedImport(baselines);
             matcher.MatchByNumberAndName(baselines);
             matcher.SeparateNamesakes(baselines, questions);
             matcher.MatchByNameInLastImport(baselines);
+            persons.SeparateRenumbered(rows, matcher._known.Select(candidate => candidate.Key.Name));
         }
 
         if (known.Any(holder => holder is { Erased: true, Deleted: false }))
@@ -86,6 +86,7 @@ internal sealed class AttendeeMatcher
             matcher.MatchErasedAfterNaming();
         }
 
+        matcher.MatchChanged(persons);
         matcher.DeriveRemainingIds();
     }
 
@@ -101,6 +102,46 @@ internal sealed class AttendeeMatcher
 
     private static bool MayBeSameAttendee(PersonKey row, PersonKey known) =>
         row.Identity == known.Identity || row.Name == known.Name || row.Name.Length == 0 || known.Name.Length == 0;
+
+    /// <summary>Returns the unmatched rows with a name that no ticket number will match.</summary>
+    private IEnumerable<PersonRow> ListOpenRows()
+    {
+        var numbers = ListTicketNumbers(_known.Select(candidate => candidate.Key));
+        return _rows.Where(row =>
+            IsUnmatched(row) && row.Key.Name.Length > 0 && !numbers.Contains(row.Key.TicketNumber)
+        );
+    }
+
+    /// <summary>Returns the unmatched tickets with a name whose number and barcode are not in the file.</summary>
+    private IEnumerable<Holder> ListOpenTickets()
+    {
+        var numbers = ListTicketNumbers(_rows.Select(row => row.Key));
+        return _known
+            .Where(candidate => candidate.Key.Name.Length > 0 && !numbers.Contains(candidate.Key.TicketNumber))
+            .Select(candidate => candidate.Holder)
+            .Where(holder => !_rowsByCertificate.ContainsKey(holder.Id) && !_listedByBarcode.Contains(holder.Id))
+            .Where(holder => !holder.Erased && FindReplacement(holder) is null);
+    }
+
+    private static HashSet<string> ListTicketNumbers(IEnumerable<PersonKey> keys) =>
+        keys.Select(key => key.TicketNumber).Where(number => number.Length > 0).ToHashSet(StringComparer.Ordinal);
+
+    private void MatchChanged(PersonMatcher persons)
+    {
+        var tickets = ListOpenTickets().ToList();
+        if (tickets.Count == 0)
+        {
+            return;
+        }
+
+        // A row keeps the ticket that was created for it under this name, and a withdrawn one stays withdrawn.
+        var rows = ListOpenRows()
+            .Where(row =>
+                _holdersById.GetValueOrDefault(DeriveIds(row).First()) is not { } own
+                || (own is { Revoked: false, Erased: false } && PersonKey.From(own) != row.Key)
+            );
+        persons.MatchChanged([.. rows], tickets, Assign);
+    }
 
     private void RenumberByType(ImportBaselines baselines)
     {
@@ -432,10 +473,10 @@ internal sealed class AttendeeMatcher
             .Where(row => !row.IsMatchCertain && row.ExistingCertificate is { } known && MayBeNamesake(row, known))
             .OrderBy(row => row.Result.Source.Line)
             .ToLookup(row => baselines.FindIdentity(row.CertificateId) is not null);
-        AskAboutNamesakes(questions, "namesakes", [.. rows[false]], suggestion: OtherPerson);
+        AskAboutNamesakes(questions, "namesakes", [.. rows[false]], PersonMatcher.OtherPerson);
 
         // A later export of the same list often has more columns, or fewer.
-        AskAboutNamesakes(questions, "imported-namesakes", [.. rows[true]], suggestion: SamePerson);
+        AskAboutNamesakes(questions, "imported-namesakes", [.. rows[true]], PersonMatcher.SamePerson);
     }
 
     private static bool MayBeNamesake(PersonRow row, Holder known)
@@ -462,10 +503,7 @@ internal sealed class AttendeeMatcher
                 rows[0].Result.Name
             ),
             rows.Count,
-            [
-                new ImportChoice(OtherPerson, Translatable("Another person")),
-                new ImportChoice(SamePerson, Translatable("The same person")),
-            ]
+            PersonMatcher.Choices
         )
         {
             Suggestion = suggestion,
@@ -474,7 +512,7 @@ internal sealed class AttendeeMatcher
             question,
             rows.ConvertAll(row => ($"{row.CertificateId}", row.Result.Source.Line, Verbatim(row.Result.Name)))
         );
-        foreach (var (row, _) in rows.Zip(answers).Where(pair => pair.Second == OtherPerson))
+        foreach (var (row, _) in rows.Zip(answers).Where(pair => pair.Second == PersonMatcher.OtherPerson))
         {
             // The certificate stays reserved, so that no later step gives it to this row after all.
             row.ExistingCertificate = null;

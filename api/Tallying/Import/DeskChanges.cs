@@ -3,13 +3,7 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying;
 
 /// <summary>Keeps what staff have changed since the last import, unless the user prefers the file.</summary>
-/// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
-internal sealed class DeskChanges(
-    ImportBaselines baselines,
-    QuestionList questions,
-    TimeZoneInfo zone,
-    bool mayShowTickets
-)
+internal sealed class DeskChanges(ImportBaselines baselines, QuestionList questions, ImportDifferences texts)
 {
     private const string Keep = "keep";
     private const string UseFile = "file";
@@ -63,12 +57,12 @@ internal sealed class DeskChanges(
         var answers = questions.AskForEach(
             question,
             ordered.ConvertAll(item =>
-                ($"{item.Row.CertificateId}", item.Row.Result.Source.Line, Describe(item.Values))
+                ($"{item.Row.CertificateId}", item.Row.Result.Source.Line, Describe(item.Row, item.Values))
             )
         );
         foreach (var ((row, _, values), answer) in ordered.Zip(answers))
         {
-            var description = Describe(values);
+            var description = Describe(row, values);
             if (answer == UseFile)
             {
                 var replaced = Translatable("The file replaces what is here. {changes}", description);
@@ -83,16 +77,17 @@ internal sealed class DeskChanges(
         }
     }
 
-    private LocalizableText Describe(ImportedValue[] values) => JoinSentences(values.Select(DescribeValue));
+    private LocalizableText Describe(PersonRow row, ImportedValue[] values) =>
+        JoinSentences(values.Select(value => DescribeValue(row, value)));
 
-    private LocalizableText DescribeValue(ImportedValue value) =>
+    private LocalizableText DescribeValue(PersonRow row, ImportedValue value) =>
         value.Key == ImportedValue.BlockedKey
             ? Translatable("The ticket was unblocked here, but is not valid in the file.")
             : Translatable(
                 "{field}: “{current}” here, “{imported}” in the file.",
                 value.Label,
-                mayShowTickets ? ImportedValue.Format(value.Key, value.Current, zone) : "…",
-                ImportedValue.Format(value.Key, value.InFile, zone)
+                texts.FormatCurrent(row, value.Key, value.Current),
+                texts.Format(row, value.Key, value.InFile)
             );
 
     private sealed record Difference(PersonRow Row, ChangeOrigin Origin, ImportedValue[] Values);

@@ -20,7 +20,7 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
         {
             yield return new(
                 value.Label,
-                mayShowTickets ? Format(row, value.Key, value.Current) : "…",
+                FormatCurrent(row, value.Key, value.Current),
                 Format(row, value.Key, value.InFile)
             );
         }
@@ -35,9 +35,42 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
         }
     }
 
+    /// <summary>Warns if a ticket keeps a type that its row lacks, or loses a zone with its new type.</summary>
+    public ImportProblem? FindTypeWarning(PersonRow row)
+    {
+        if (
+            context.Table.Columns[AttendeeFields.Type] == 0
+            || row.ExistingCertificate?.Type is not { } current
+            || row.KeptValues.Contains(ImportedValue.TypeKey)
+        )
+        {
+            return null;
+        }
+
+        if (row.Type is not { } next)
+        {
+            var kept = Translatable(
+                "This row has no ticket type, so the ticket keeps “{type}”. To remove it, edit the attendee.",
+                FormatCurrent(row, ImportedValue.TypeKey, current)
+            );
+            return new("type_kept", kept);
+        }
+
+        var lost = rules
+            .Zones.Where(zone => zone.Types is { } types && types.Contains(current) && !types.Contains(next.Id))
+            .Select(zone =>
+                zone is { Id: Zone.MainId, Name: null } ? Translatable("Main entrance") : Verbatim(zone.Name ?? zone.Id)
+            )
+            .Select(name =>
+                Translatable("The ticket loses access to “{zone}”, whose entry rules do not admit the new type.", name)
+            )
+            .ToList();
+        return lost.Count == 0 ? null : new("access_lost", JoinSentences(lost));
+    }
+
     /// <summary>Returns the attendees whom the file does not mention, or null if the caller may not see them.</summary>
     /// <remarks>A row that is refused or left out still mentions its attendee, who must not be revoked.</remarks>
-    public List<ExistingRecord>? ListMissing(List<PersonRow> rows, IEnumerable<Holder> known)
+    public List<ExistingRecord>? ListMissing(List<PersonRow> rows, IEnumerable<Holder> known, PersonalNumbers numbers)
     {
         if (!mayShowTickets)
         {
@@ -58,7 +91,7 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
             .. missing.Select(holder => new ExistingRecord(
                 holder.Id,
                 Hide(holder.Name),
-                ImportRow.JoinDetails(Hide(holder.Recipient), Hide(holder.Reference))
+                ImportRow.JoinDetails(Hide(holder.Recipient), Hide(holder.Reference), Hide(numbers.Describe(holder)))
             )),
         ];
 
@@ -74,7 +107,10 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
     private string Hide(string text) =>
         context.Detector.ContainsBarcode(text, ownBarcode: "") ? "••••" : ColumnText.Truncate(text);
 
-    private string Format(PersonRow row, string key, string value) =>
+    public string FormatCurrent(PersonRow row, string key, string value) =>
+        mayShowTickets ? Format(row, key, value) : "…";
+
+    public string Format(PersonRow row, string key, string value) =>
         key switch
         {
             _ when value.Length == 0 => "",

@@ -55,16 +55,23 @@ internal sealed class ImportPlanner(
         var context = CreateContext(table, questions, history, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();
         BookingColumns.ShareBuyers(rows);
-        rows = new QuantityColumn(table, secret).Expand(rows, questions);
+        var quantities = new QuantityColumn(table, secret);
+        rows = quantities.Expand(rows, questions);
         var people = RepeatedRows.WithoutDuplicates(RepeatedRows.WithoutRepetitions(rows, questions, known, baselines));
         var walkIns = FindWalkIns(known, baselines, secret);
-        AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, secret);
-        var matched = people.FindAll(row => row.Result.Problem is null);
         var mayShowTickets = caller.HasScope(TallyScopes.Read, slug);
+        var numbers = PersonalNumbers.Find(table, people, known);
+        var persons = new PersonMatcher(numbers, questions, mayShowTickets);
+        AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, persons, secret);
+        var spares = quantities.CancelSpares(rows, known, baselines);
+        rows.AddRange(spares);
+        people.AddRange(spares);
+        var matched = people.FindAll(row => row.Result.Problem is null);
         var transfers = new Transfers(known, secret, baselines, questions, mayShowTickets);
         transfers.ResolveNewHolders(matched);
         matched.RemoveAll(IsSkipped);
-        new DeskChanges(baselines, questions, context.Zone, mayShowTickets).Resolve(matched);
+        var differences = new ImportDifferences(context, history.GetCurrent(), mayShowTickets);
+        new DeskChanges(baselines, questions, differences).Resolve(matched);
         transfers.ResolveRemaining(matched);
         matched.RemoveAll(IsSkipped);
 
@@ -72,7 +79,6 @@ internal sealed class ImportPlanner(
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
             .ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
-        var differences = new ImportDifferences(context, history.GetCurrent(), mayShowTickets);
         foreach (var row in matched)
         {
             row.Result = PersonRowOutcomes.DecideOutcome(row, table.RevokeCancelled);
@@ -89,11 +95,12 @@ internal sealed class ImportPlanner(
                     Warnings = row.Result.Warnings.AddRange(row.ListCellWarnings()),
                     Changes = [.. differences.ListChanges(row)],
                 };
+                row.Result = row.Result.WarnIfProblem(differences.FindTypeWarning(row));
                 BalanceColumn.Apply(row, table, history.GetCurrent());
             }
         }
 
-        var missing = differences.ListMissing(rows, known.Where(holder => !walkIns.Contains(holder.Id)));
+        var missing = differences.ListMissing(rows, known.Where(holder => !walkIns.Contains(holder.Id)), numbers);
         return new(rows, PlanTicketTypes(people, context.Types), questions, baselines, missing);
     }
 

@@ -162,6 +162,9 @@ internal sealed partial class PersonRow
     /// <summary>Whether the certificate was found by its barcode or by the last import, and not by a name.</summary>
     public bool IsMatchCertain { get; set; }
 
+    /// <summary>Whether the user has said that the row is the ticket's holder, despite another name.</summary>
+    public bool IsSamePerson { get; set; }
+
     /// <summary>Whether the row gives the ticket to another person, who gets a new certificate.</summary>
     public bool IsTransfer { get; set; }
 
@@ -200,7 +203,7 @@ internal sealed partial class PersonRow
     /// <summary>The difference between the balance of a new card and the allowance of its type.</summary>
     public int OpeningEntries { get; set; }
 
-    public RowStatus Status { get; }
+    public RowStatus Status { get; private set; }
 
     /// <summary>Whether the row stands for a ticket, valid or not.</summary>
     public bool TakesPart => Status is not (RowStatus.Skipped or RowStatus.Undecided) && Quantity is not 0;
@@ -233,6 +236,10 @@ internal sealed partial class PersonRow
     private bool KeepsPeriod =>
         _validityEnd is null && Type is { ValidFor: not null } && Type.Id == ExistingCertificate?.Type;
 
+    /// <summary>Returns the key under which a kept column is stored.</summary>
+    public static string GetMetadataKey(ImportTable table, int column) =>
+        string.Concat(table.Headers[column - 1].EnumerateRunes().Take(MaxHeaderLength));
+
     public static string AddOccurrence(string identity, int occurrence) =>
         occurrence == 0 ? identity : $"{identity}\n{occurrence}";
 
@@ -249,6 +256,19 @@ internal sealed partial class PersonRow
             copy.KeptValues = [];
             yield return copy;
         }
+    }
+
+    /// <summary>Returns a cancelled copy of this row for a ticket that its quantity no longer covers.</summary>
+    public PersonRow CancelSpare(Holder ticket, int occurrence)
+    {
+        var copy = (PersonRow)MemberwiseClone();
+        copy.KeptValues = [];
+        copy.Status = RowStatus.Cancelled;
+        copy.Occurrence = occurrence;
+        copy.ExistingCertificate = ticket;
+        copy.CertificateId = ticket.Id;
+        copy.Result = Result with { Warnings = [] };
+        return copy;
     }
 
     /// <summary>Returns the warnings about cells that are left out or may be damaged.</summary>
@@ -486,10 +506,7 @@ internal sealed partial class PersonRow
         [
             .. _table
                 .MetadataColumns.Except(usedColumns)
-                .Select(column => new TextPair(
-                    string.Concat(_table.Headers[column - 1].EnumerateRunes().Take(MaxHeaderLength)),
-                    ReadText(row, column)
-                )),
+                .Select(column => new TextPair(GetMetadataKey(_table, column), ReadText(row, column))),
         ];
     }
 

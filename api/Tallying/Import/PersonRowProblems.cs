@@ -23,7 +23,9 @@ internal static class PersonRowProblems
 
     public static readonly ImportProblem TicketRevoked = new(
         TallyProblems.CertificateRevoked.Code,
-        Translatable("This ticket was revoked. The import does not restore it.")
+        Translatable(
+            "This ticket was revoked. To admit the attendee again, open them in the list and select “Replace ticket”."
+        )
     );
 
     public static readonly ImportProblem TicketErased = new(

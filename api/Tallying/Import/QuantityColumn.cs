@@ -69,6 +69,44 @@ internal sealed class QuantityColumn(ImportTable table, CertificateSecret secret
         return [.. rows.SelectMany(row => row.ListTickets())];
     }
 
+    /// <summary>Returns a cancelled row for each ticket that a higher quantity created earlier.</summary>
+    /// <param name="rows">All rows of the file, after matching.</param>
+    public List<PersonRow> CancelSpares(List<PersonRow> rows, IReadOnlyList<Holder> known, ImportBaselines baselines)
+    {
+        if (_column == 0 || known.Count == 0)
+        {
+            return [];
+        }
+
+        var matched = rows.Select(row => row.CertificateId).ToHashSet();
+        var imported = known.ToLookup(ticket => baselines.FindIdentity(ticket.Id) ?? "", StringComparer.Ordinal);
+        return
+        [
+            .. rows.Where(row => !row.HasUniqueKey)
+                .GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal)
+                .Where(same => same.All(row => row.Quantity is 0 || row.CertificateId != Guid.Empty))
+                .SelectMany(same => FindSpares(same.Key, [.. same])),
+        ];
+
+        IEnumerable<PersonRow> FindSpares(string identity, List<PersonRow> same)
+        {
+            var earlier = Enumerable
+                .Range(0, MaxPerFile)
+                .Select(occurrence => imported[baselines.HashIdentity(PersonRow.AddOccurrence(identity, occurrence))])
+                .TakeWhile((tickets, occurrence) => occurrence <= same.Count || tickets.Any())
+                .SelectMany((tickets, occurrence) => tickets.Select(ticket => (Ticket: ticket, occurrence)))
+                .Where(pair => pair.Ticket is { Revoked: false, Erased: false } && !matched.Contains(pair.Ticket.Id));
+            foreach (var (ticket, occurrence) in earlier)
+            {
+                // The file says nothing about a type that it does not list.
+                if (same.Find(row => row.Type is null || row.Type.Id == ticket.Type) is { } source)
+                {
+                    yield return source.CancelSpare(ticket, occurrence);
+                }
+            }
+        }
+    }
+
     private static string GetOrder(PersonRow row) =>
         row switch
         {

@@ -144,7 +144,7 @@ internal sealed class Transfers(
 
     private static IEnumerable<PersonRow> FindChanges(IEnumerable<PersonRow> rows) =>
         rows.Where(row => row is { IsValidInShop: true, ExistingCertificate: { Revoked: false, Erased: false } })
-            .Where(row => Classify(row) is not HolderChange.None);
+            .Where(row => !row.IsSamePerson && Classify(row) is not HolderChange.None);
 
     private static HolderChange Classify(PersonRow row)
     {
@@ -215,7 +215,7 @@ internal sealed class Transfers(
             return;
         }
 
-        var fullText = Translatable("{kind}, such as {example}", text, DescribeChange(rows[0]));
+        var fullText = Translatable("{kind}, such as {example}", text, DescribeChange(rows[0], mayShowTickets));
         var question = new ImportQuestion(id, Translatable("Same person or another?"), fullText, rows.Count, s_choices)
         {
             Answer = isCertain ? suggestion : null,
@@ -223,7 +223,9 @@ internal sealed class Transfers(
         };
         var answers = questions.AskForEach(
             question,
-            rows.ConvertAll(row => ($"{row.CertificateId}", row.Result.Source.Line, DescribeChange(row)))
+            rows.ConvertAll(row =>
+                ($"{row.CertificateId}", row.Result.Source.Line, DescribeChange(row, mayShowTickets))
+            )
         );
         foreach (var (row, answer) in rows.Zip(answers))
         {
@@ -240,7 +242,7 @@ internal sealed class Transfers(
         }
     }
 
-    private LocalizableText DescribeChange(PersonRow row) =>
+    public static LocalizableText DescribeChange(PersonRow row, bool mayShowTickets) =>
         Translatable(
             "“{current}” here, “{imported}” in the file",
             mayShowTickets ? Describe(row.CurrentName, row.ExistingCertificate!.Recipient) : "…",

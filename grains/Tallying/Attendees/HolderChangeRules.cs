@@ -36,12 +36,18 @@ public static class HolderChangeRules
 
         if (isOtherEmail)
         {
-            var sharesWord = Array.Exists(oldWords, word => IsFoundIn(word, newWords));
-            return sharesWord ? HolderChange.LikelyTransfer : HolderChange.Transfer;
+            return ShareWord(oldName, newName) ? HolderChange.LikelyTransfer : HolderChange.Transfer;
         }
 
         // The first word is usually the given name, which a marriage does not change.
         return oldWords[0] == newWords[0] ? HolderChange.LikelyCorrection : HolderChange.LikelyTransfer;
+    }
+
+    /// <summary>Returns whether two names have a word in common, allowing for a typo.</summary>
+    public static bool ShareWord(string one, string other)
+    {
+        var words = SplitIntoWords(other);
+        return Array.Exists(SplitIntoWords(one), word => IsFoundIn(word, words));
     }
 
     private static string[] SplitIntoWords(string name) =>

@@ -199,7 +199,10 @@ public sealed partial class ImportTests
     {
         Assert.Equal("3 new", await ImportAsync($"{header}\nJo;2;Adult\nJo;1;Child"));
         Assert.Equal("2 new, 3 unchanged", await ImportAsync($"{header}\nJo;3;Adult\nJo;2;Child"));
-        Assert.Equal("3 unchanged", await ImportAsync($"{header}\nJo;2;Child\nJo;1;Adult"));
+        Assert.Equal(
+            "3 unchanged, 2 blocked, line 3 cancelled_blocked, line 3 cancelled_blocked",
+            await ImportAsync($"{header}\nJo;2;Child\nJo;1;Adult")
+        );
 
         Assert.NotNull(Assert.Single((await ListAttendeesAsync()).Select(ticket => ticket.Booking).Distinct()));
     }
