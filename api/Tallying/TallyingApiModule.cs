@@ -35,6 +35,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ImportPlanner>();
         services.AddSingleton<ImportWriter>();
         services.AddSingleton<ImportJournal>();
+        services.AddSingleton<ImportMemory>();
         services.AddSingleton<ImportUndoService>();
         services.AddSingleton<WithdrawalService>();
         services.AddSingleton<GuessableBarcodeService>();

@@ -28,6 +28,9 @@ public sealed partial record ImportTable(
     /// </summary>
     public ImmutableSortedSet<int> MetadataColumns { get; init; } = [];
 
+    /// <summary>The <see cref="Columns"/> before the user changed any.</summary>
+    public ImmutableDictionary<ImportField, int> DetectedColumns { get; } = Columns;
+
     public DateOrder Dates { get; init; }
 
     /// <summary>The user's answers, by <see cref="ImportQuestion.Id"/>.</summary>

@@ -11,6 +11,7 @@ internal sealed class PeopleImport(
     ImportWriter writer,
     ImportJournal journal,
     ImportProgressStore progressStore,
+    ImportMemory memory,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
     AuditTrail audit
@@ -98,6 +99,7 @@ internal sealed class PeopleImport(
                 }
 
                 await writer.SaveRowsAsync(caller, slug, id, plan, progress);
+                await memory.RememberAsync(slug, RememberedImport.Create(id, table, plan.Questions.Questions));
                 return CreateResult(table, plan, isOffline) with { Id = id };
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))

@@ -6,7 +6,9 @@ namespace Actors.Api.Tallying;
 /// <param name="hasBalances">Whether the file has balances. A new card type then gets the entries in its name.</param>
 internal sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalances = false)
 {
-    private const string Create = "create";
+    public const string QuestionPrefix = "type";
+    public const string Create = "create";
+
     private const string NoType = "none";
     private const string ExistingPrefix = "type.";
 
@@ -48,7 +50,7 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalan
             // Some shops list a waiting list as a product.
             var defaultAnswer = match is null ? Create : ExistingPrefix + match.Id;
             var isRefusal = match is null && StatusWords.ReadValue(label) > RowStatus.Valid;
-            var id = QuestionList.CreateId("type", label);
+            var id = QuestionList.CreateId(QuestionPrefix, label);
             var answer = questions.Ask(
                 new ImportQuestion(id, Translatable("Ticket types"), DescribeQuestion(shown, renamed), count, choices)
                 {

@@ -7,6 +7,7 @@ internal sealed class ImportUndoService(
     TicketUndoer undoer,
     TicketUsageStore usages,
     GuessableBarcodeService guessable,
+    ImportMemory memory,
     BulkLimiter limiter,
     PollCache cache,
     AuditTrail audit
@@ -109,6 +110,7 @@ internal sealed class ImportUndoService(
             await guessable.SetCheckedOfflineAsync(caller, slug, import.Settings.WasCheckedOffline is true);
         }
 
+        await memory.ForgetAsync(slug, id);
         await journal.SetStateAsync(id, ImportState.Undone, CancellationToken.None);
         return report;
     }

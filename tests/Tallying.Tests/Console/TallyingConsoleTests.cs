@@ -164,6 +164,24 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_OfALaterFile_StartsWithTheLastChoices()
+    {
+        const string Rows = "Invité;Email;Status\nAda;a@example.org;Approved\nBob;b@example.org;Shortlisted";
+        await host.PutAsync("/api/campaigns/second-list", new { name = "Second list" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/second-list/import");
+        await page.ChooseFileAsync("first.csv", Encoding.UTF8.GetBytes(Rows));
+        await page.SelectAsync("Full name", "A – Invité");
+        await page.SelectAsync("“Status” is “Shortlisted”", "No ticket");
+        await page.SubmitAsync();
+
+        await page.ClickAsync("Import another file");
+        await page.ChooseFileAsync("second.csv", Encoding.UTF8.GetBytes($"{Rows}\nCyril;c@example.org;Shortlisted"));
+
+        page.ShouldShow("an earlier import are preselected");
+        page.ShouldHaveRow("Cyril", "No ticket");
+    }
+
+    [Fact]
     public async Task Import_InterruptedByAnOutage_SaysWhatWasSavedAndContinues()
     {
         const string Path = "/console/campaigns/outage/import";

@@ -1,0 +1,5 @@
+-- The columns and answers of the latest imports, as JSON. Headers and cell values appear only as hashes.
+ALTER TABLE tally_import ADD COLUMN choices text;
+
+-- The certificate's change when its email was written. A waiting email is written again after a later change.
+ALTER TABLE tally_code_mail ADD COLUMN ticket_change bigint;
