@@ -47,10 +47,15 @@ internal sealed class CodeService(
             return message;
         });
 
-    public async Task<MailingPlan> PlanMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    public async Task<MailingPlan> PlanMailingAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken,
+        bool skipShopTickets = false
+    )
     {
         var context = await AuthorizeAndGetContextAsync(caller, slug);
-        return await counter.PlanAsync(slug, context.Rules, cancellationToken);
+        return await counter.PlanAsync(slug, context.Rules, cancellationToken, skipShopTickets);
     }
 
     /// <param name="failed">Whether to list only emails with an error, including those that will be retried.</param>
@@ -95,7 +100,9 @@ internal sealed class CodeService(
                 return MailCountResponse.From(
                     await mails.RequestEmailsAsync(
                         slug,
-                        people.Where(holder => holder.ValidityEnd is null || holder.ValidityEnd > now),
+                        people
+                            .Where(holder => holder.ValidityEnd is null || holder.ValidityEnd > now)
+                            .Where(holder => !request.SkipShopTickets || holder.Barcodes is null),
                         request.RetryFailed ? [MailState.Failed] : [],
                         CancellationToken.None
                     )

@@ -11,6 +11,7 @@ namespace Actors.Api.Tallying;
 /// <param name="Language">
 /// The language of the rest of the email and of the PDF, such as <c>de</c>, or null for the installation's language.
 /// </param>
+/// <param name="SkipShopTickets">Whether to leave out the tickets that have a shop's barcode.</param>
 public sealed record SendCodes(
     [property:
         Required,
@@ -25,5 +26,6 @@ public sealed record SendCodes(
     ]
         string Text,
     bool RetryFailed = false,
-    [property: StringLength(20)] string? Language = null
+    [property: StringLength(20)] string? Language = null,
+    bool SkipShopTickets = false
 );

@@ -136,7 +136,7 @@ internal sealed class WithdrawalService(
             report = new(
                 report.Count + done.Count,
                 report.Scanned + done.Count(id => found[id].Passages > 0),
-                report.Mailed + done.Count(id => found[id].MailId is not null),
+                report.Mailed + done.Count(id => found[id].WasSent),
                 report.Skipped + batch.Length - done.Count
             );
         }

@@ -44,7 +44,10 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
         }
 
         var groups = await tables.ListAsync<CountRow>(
-            $"SELECT {StateSql} AS state, {TimesColumns}, count(*) AS count {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5",
+            $"""
+            SELECT {StateSql} AS state, {TimesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
+            {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
+            """,
             new { campaign },
             cancellationToken
         );
@@ -61,6 +64,9 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
         )
         {
             Expired = expired,
+            FromShop = groups
+                .Where(group => group.State == Unsent && (group.ValidityEnd is null || group.ValidityEnd > now))
+                .Sum(group => group.FromShop),
             Outdated = SelectOutdated(written, rules).Sum(group => group.Count),
         };
         var nextExpiry = groups.Where(group => group.ValidityEnd > now).Min(group => group.ValidityEnd);
@@ -71,10 +77,15 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
     }
 
     /// <summary>Counts what would be sent. It parses every address, so do not poll it.</summary>
-    public async Task<MailingPlan> PlanAsync(string campaign, EntryRules rules, CancellationToken cancellationToken)
+    public async Task<MailingPlan> PlanAsync(
+        string campaign,
+        EntryRules rules,
+        CancellationToken cancellationToken,
+        bool skipShopTickets = false
+    )
     {
-        var unsent = await ListRecipientsAsync(campaign, Unsent, cancellationToken);
-        var failed = await ListRecipientsAsync(campaign, (int)MailState.Failed, cancellationToken);
+        var unsent = await ListRecipientsAsync(campaign, Unsent, skipShopTickets, cancellationToken);
+        var failed = await ListRecipientsAsync(campaign, (int)MailState.Failed, skipShopTickets, cancellationToken);
         var outdated = await ListOutdatedAsync(campaign, rules, cancellationToken);
         return new(
             Recipients.Measure(unsent),
@@ -111,12 +122,13 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
     private ValueTask<ImmutableArray<string>> ListRecipientsAsync(
         string campaign,
         int state,
+        bool skipShopTickets,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
             $"""
             SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state
-              AND (c.validity_end IS NULL OR c.validity_end > @now)
+              AND (c.validity_end IS NULL OR c.validity_end > @now) {(skipShopTickets ? "AND c.barcodes IS NULL" : "")}
             """,
             new
             {
@@ -151,7 +163,7 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
             Times is not null && Times != TicketTimes.For(rules, TicketType, ValidityStart, ValidityEnd).Fingerprint;
     }
 
-    private sealed record CountRow(int State, int Count) : TimesRow;
+    private sealed record CountRow(int State, int Count, int FromShop) : TimesRow;
 
     private sealed record WrittenRow(Guid Certificate, string Mail, string Recipient) : TimesRow;
 }

@@ -9,6 +9,9 @@ public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, 
     /// <summary>The number of tickets that expired unsent. A mailing leaves them out.</summary>
     public int Expired { get; init; }
 
+    /// <summary>How many of the unsent tickets have a shop's barcode, so that they need no email.</summary>
+    public int FromShop { get; init; }
+
     /// <summary>How many of the sent and queued tickets now have another time or place than their email.</summary>
     public int Outdated { get; init; }
 }

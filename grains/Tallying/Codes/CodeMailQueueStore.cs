@@ -122,7 +122,8 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
               SELECT 1 FROM {rowSource} WHERE NOT EXISTS (
                 SELECT 1 FROM {MailWithCertificateSql}
                 WHERE m.certificate = item.certificate AND m.state = 0 AND c.change = item.change));
-            UPDATE tally_code_mail AS m SET state = 1, mail = @Id, times = item.times FROM {rowSource}
+            UPDATE tally_code_mail AS m SET state = 1, mail = @Id, times = item.times, ticket_change = item.change
+            FROM {rowSource}
             WHERE m.certificate = item.certificate AND EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)
             """,
             new
@@ -157,15 +158,15 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
         );
 
     /// <summary>
-    /// Takes back the waiting emails with a ticket that was revoked, blocked or given another address. Their other
-    /// tickets get a new email.
+    /// Takes back the waiting emails with a ticket that was revoked, blocked or changed. The tickets that are still
+    /// valid for that address get a new email.
     /// </summary>
     public Task RecallWithdrawnAsync(CancellationToken cancellationToken) =>
         UpdateQueuedAsync(
             $"""
             SELECT DISTINCT m.mail FROM {MailWithCertificateSql} CROSS JOIN mail q
             WHERE q.id = m.mail AND m.state = 1 AND {OutboxSql.IsWaiting}
-              AND NOT ({HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress})
+              AND (c.change <> m.ticket_change OR NOT ({HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}))
             """,
             RecallSql,
             cancellationToken

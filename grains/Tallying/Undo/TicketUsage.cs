@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="Baseline">See <see cref="ImportBaselineStore"/>.</param>
 /// <param name="BeforeImport">What it was before the last import that changed it, until that expires.</param>
 /// <param name="FollowsShop">Whether a connected shop keeps it up to date.</param>
+/// <param name="WasSent">Whether the mail server has accepted any email with it.</param>
 public sealed record TicketUsage(
     CertificateInfo Ticket,
     int Passages = 0,
@@ -13,5 +14,6 @@ public sealed record TicketUsage(
     bool IsReplaced = false,
     string? Baseline = null,
     TicketBeforeImport? BeforeImport = null,
-    bool FollowsShop = false
+    bool FollowsShop = false,
+    bool WasSent = false
 );

@@ -19,6 +19,8 @@ public sealed class TicketUsageStore(Tables tables)
               (SELECT m.mail FROM tally_code_mail m WHERE m.certificate = wanted
                 AND (m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})
                   OR m.sent_times IS NOT NULL)) AS mail_id,
+              EXISTS (SELECT 1 FROM tally_code_mail m WHERE m.certificate = wanted
+                AND (m.state = {(int)MailState.Sent} OR m.sent_times IS NOT NULL)) AS was_sent,
               EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced,
               EXISTS (SELECT 1 FROM tally_shop_ticket t WHERE t.certificate = wanted
                 AND t.source = (SELECT s.source FROM tally_shop s WHERE s.campaign = t.campaign)) AS follows_shop
@@ -97,6 +99,8 @@ public sealed class TicketUsageStore(Tables tables)
 
         public required string? MailId { get; init; }
 
+        public required bool WasSent { get; init; }
+
         public required bool FollowsShop { get; init; }
 
         public required bool IsReplaced { get; init; }
@@ -113,7 +117,8 @@ public sealed class TicketUsageStore(Tables tables)
                 IsReplaced,
                 ImportBaseline,
                 ColumnTypes.FromJsonOrNull<TicketBeforeImport>(BeforeImport),
-                FollowsShop
+                FollowsShop,
+                WasSent
             );
     }
 }

@@ -237,6 +237,25 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Tickets_WithAShopsBarcode_AreNeitherUnsentNorSentByDefault()
+    {
+        const string Rows = "Name;Email;Barcode\nAda;a@example.org;rs8a3p67jepqtbt9evz766bf\nBob;b@example.org;";
+        await host.PutAsync("/api/campaigns/mixed-list", new { name = "Mixed list" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/mixed-list/import");
+        await page.ChooseFileAsync("list.csv", Encoding.UTF8.GetBytes(Rows));
+        await page.SubmitAsync();
+        await page.ClickAsync("Send the tickets");
+        Assert.Equal("1", page.GetDefinitionValue("Not sent yet"));
+
+        await page.ClickAsync("Send tickets");
+        await page.SubmitAsync("Send 1 email");
+
+        var mail = Assert.Single(await host.ListItemsAsync("/api/campaigns/mixed-list/mails"));
+        Assert.Equal("b@example.org", (string?)mail["email"]);
+        await page.ClickAsync("Stop sending");
+    }
+
+    [Fact]
     public async Task NextSteps_OfAnEventWithDates_MarksOnlyThoseAsDone()
     {
         await host.PutAsync("/api/campaigns/first-steps", new { name = "First steps", startDate = "2037-01-05" });

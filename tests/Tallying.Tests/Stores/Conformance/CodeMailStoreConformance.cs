@@ -286,6 +286,22 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
         var usages = await Storage.GetService<TicketUsageStore>().ReadAsync("expo", [id], Cancellation);
 
         Assert.NotNull(usages[id].MailId);
+        Assert.True(usages[id].WasSent);
+    }
+
+    [Fact]
+    public async Task QueuedEmail_ItsTicketChanges_IsNotSentButWrittenAgain()
+    {
+        var id = await SaveCertificateAsync("Zoé", "zoe@example.org");
+        await QueueAllAsync();
+        var usages = await Storage.GetService<TicketUsageStore>().ReadAsync("expo", [id], Cancellation);
+
+        await SaveCertificateAsync("Zoé Roy", "zoe@example.org", id);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
+
+        Assert.False(usages[id].WasSent);
+        var next = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        Assert.Equal("Zoé Roy", next.Tickets[0].Holder.Name);
     }
 
     private static EntryRules CreateRules(DateOnly day) =>
