@@ -68,7 +68,7 @@ internal static class EntryRulesEndpoints
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("deleteTicketType")
             .WithSummary("Deletes a ticket type that no zone lists.")
-            .WithDescription("Certificates keep the type's ID, and are no longer limited to its `windows`.")
+            .WithDescription("A type with `windows` or a `policy` is refused while an unrevoked certificate has it.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
             .MapGet("presets", ListPresetsAsync)

@@ -12,7 +12,7 @@ internal static class EntryRulesProblems
     public static readonly Problem TicketTypeInUse = new(
         "ticket_type_in_use",
         409,
-        Translatable("A zone admits this ticket type.")
+        Translatable("This ticket type is in use.")
     );
     public static readonly Problem PresetUnknown = new(
         "preset_unknown",

@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
-internal sealed class EntryRulesService(IGrainFactory grains, SignUpStore signUps, AuditTrail audit)
+internal sealed class EntryRulesService(
+    IGrainFactory grains,
+    SignUpStore signUps,
+    TicketUsageStore usages,
+    AuditTrail audit
+)
 {
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
@@ -61,7 +66,7 @@ internal sealed class EntryRulesService(IGrainFactory grains, SignUpStore signUp
         });
 
     /// <summary>
-    /// Deletes a ticket type, if it exists. Certificates keep the type's ID, and are no longer limited to its days.
+    /// Deletes a ticket type, if it exists. Certificates keep the type's ID, so it must not limit any of them.
     /// </summary>
     public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
@@ -85,6 +90,17 @@ internal sealed class EntryRulesService(IGrainFactory grains, SignUpStore signUp
                 throw new ProblemException(
                     EntryRulesProblems.TicketTypeInUse,
                     Translatable("The sign-up page offers this ticket type. Remove it from that page first.")
+                );
+            }
+
+            var hasLimits = rules.FindType(id) is { Windows: not null } or { Policy: not null };
+            if (hasLimits && (await usages.CountByTypeAsync(slug, CancellationToken.None)).ContainsKey(id))
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable(
+                        "Tickets of this type would lose its limits. First change their type, or remove the limits."
+                    )
                 );
             }
 

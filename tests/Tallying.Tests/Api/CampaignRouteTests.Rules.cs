@@ -118,6 +118,20 @@ public sealed partial class CampaignRouteTests
         await missing.ShouldBeProblemAsync(HttpStatusCode.NotFound, "ticket_type_unknown");
     }
 
+    [Theory]
+    [InlineData("""{"policy":"once"}""")]
+    [InlineData("""{"windows":[["2036-04-03T08:00:00Z","2036-04-03T18:00:00Z"]]}""")]
+    public async Task DeleteTicketType_ThatLimitsATicket_IsRefused(string limits)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await PutRulesAsync(campaign, "ticket-types/day", limits);
+        await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, type = "day" });
+
+        using var refused = await SendRulesAsync(campaign, HttpMethod.Delete, "ticket-types/day");
+
+        await refused.ShouldBeProblemAsync(HttpStatusCode.Conflict, "ticket_type_in_use");
+    }
+
     [Fact]
     public async Task ApplyPreset_SeveralDays_NeedsDatesAndCreatesDayTickets()
     {
