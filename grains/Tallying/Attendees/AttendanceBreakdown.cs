@@ -71,6 +71,8 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             },
             cancellationToken
         );
+        var usedUp = await ListUsedUpAsync(zone, period, cancellationToken);
+        var notAwaited = came.Concat(usedUp).ToLookup(group => group.TicketType, StringComparer.Ordinal);
         var cameByType = came.ToLookup(group => group.TicketType, StringComparer.Ordinal);
         var counts = new List<AttendanceCount>();
         foreach (var type in attendeesByType.Select(groups => groups.Key).Order(StringComparer.Ordinal))
@@ -89,10 +91,43 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         {
             var windows = Entitlements.GetWindows(filter.Rules, zone, type, during).ToList();
 
-            // The two queries do not share a snapshot, so an attendee who was just added can make this negative.
-            var absent = CountEntitled(attendeesByType[type], windows) - CountEntitled(cameByType[type], windows);
+            // The queries do not share a snapshot, so an attendee who was just added can make this negative.
+            var absent = CountEntitled(attendeesByType[type], windows) - CountEntitled(notAwaited[type], windows);
             return Math.Max(0, absent);
         }
+    }
+
+    /// <summary>Returns the attendees who did not come in a period, and had no entries left for it.</summary>
+    private async Task<ImmutableArray<Group>> ListUsedUpAsync(
+        Zone zone,
+        TimeWindow period,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!AllowanceSql.IsLimited(filter.Rules, zone))
+        {
+            return [];
+        }
+
+        var parameters = new Dictionary<string, object>(StringComparer.Ordinal)
+        {
+            ["campaign"] = campaign,
+            ["zone"] = zone.Id,
+            ["from"] = ColumnTypes.ToTicks(period.From),
+            ["until"] = ColumnTypes.ToTicks(period.Until),
+        };
+        var allowance = AllowanceSql.Create(filter.Rules, zone, parameters);
+        return await tables.ListAsync<Group>(
+            $"""
+            SELECT {GroupColumns}, count(*) AS count FROM (
+              SELECT certificate, {GroupColumns}, count(*) AS entries FROM tally_entry
+              WHERE campaign = @campaign AND zone = @zone AND time < @until
+              GROUP BY {GroupColumns}, certificate HAVING max(time) < @from) AS a
+            WHERE entries >= {allowance} GROUP BY {GroupColumns}
+            """,
+            parameters,
+            cancellationToken
+        );
     }
 
     private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>

@@ -156,6 +156,36 @@ internal sealed class AttendeeFilterSql
     /// <param name="name">The prefix of the condition's parameters.</param>
     private string CreateEntitlementCondition(Tables tables, string name, Func<Zone, TimeWindow> getPeriod)
     {
+        var limited = _filter
+            .Zones.Where(zone => _filter.Day is not null && AllowanceSql.IsLimited(_filter.Rules, zone))
+            .ToList();
+        var others = _filter.Zones.Except(limited).ToList();
+        List<string> alternatives =
+            others.Count == 0 && limited.Count > 0 ? [] : [CreateWindowCondition(tables, name, others, getPeriod)];
+        foreach (var (index, zone) in limited.Index())
+        {
+            var isOpen = CreateWindowCondition(tables, $"{name}{index}", [zone], getPeriod);
+            alternatives.Add($"({isOpen} AND {CreateEntriesLeftCondition($"limited{index}", zone)})");
+        }
+
+        return $"({string.Join(" OR ", alternatives)})";
+    }
+
+    /// <summary>Creates the condition that earlier days have not used up the ticket's entries to a zone.</summary>
+    private string CreateEntriesLeftCondition(string name, Zone zone)
+    {
+        Parameters[$"{name}Zone"] = zone.Id;
+        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_filter.GetPeriod(zone).From);
+        return $"""
+            (a.first_entry IS NULL OR a.first_entry >= @{name}From OR (
+              SELECT count(*) FROM tally_entry used
+              WHERE used.certificate = a.certificate AND used.zone = @{name}Zone AND used.time < @{name}From
+            ) < {AllowanceSql.Create(_filter.Rules, zone, Parameters)})
+            """;
+    }
+
+    private string CreateWindowCondition(Tables tables, string name, List<Zone> zones, Func<Zone, TimeWindow> getPeriod)
+    {
         var rules = _filter.Rules;
         var namedTypes = rules
             .Types.Where(type => type.Windows is not null)
@@ -197,8 +227,6 @@ internal sealed class AttendeeFilterSql
             """;
 
         List<TimeWindow> GetWindows(string type) =>
-            Entitlements.Merge(
-                _filter.Zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, getPeriod(zone)))
-            );
+            Entitlements.Merge(zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, getPeriod(zone))));
     }
 }

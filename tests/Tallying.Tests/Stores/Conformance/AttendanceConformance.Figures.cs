@@ -56,6 +56,34 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal((2, noShows), (attendance.NotArrived, attendance.NoShows));
     }
 
+    [Theory]
+    [InlineData(EntryPolicy.Once, null, null, 1)]
+    [InlineData(EntryPolicy.Once, null, EntryPolicy.Daily, 2)]
+    [InlineData(EntryPolicy.Daily, null, EntryPolicy.Once, 2)]
+    [InlineData(EntryPolicy.Limited, 1, null, 1)]
+    [InlineData(EntryPolicy.Limited, 2, null, 3)]
+    public async Task Figures_OnTheSecondDay_OmitUsedUpTickets(
+        EntryPolicy policy,
+        int? max,
+        EntryPolicy? vipPolicy,
+        long expected
+    )
+    {
+        await CreateConferenceAsync();
+        var rules = Scans.Rules with
+        {
+            Zones = [Scans.Rules.Zones[0] with { Policy = policy, Max = max }],
+            Types = [Scans.Rules.Types[0], new("vip", Policy: vipPolicy)],
+        };
+        var filter = new AttendeeFilter(rules, AtParis(Saturday, 12), Day: Saturday);
+
+        var live = await Store.GetAttendanceAsync("expo", filter, Cancellation);
+        var lines = await Store.GetBreakdownAsync("expo", filter, Cancellation);
+
+        Assert.Equal((expected, expected), (live.People, live.NoShows));
+        Assert.Equal((expected, expected), (lines.Sum(line => line.Expected), lines.Sum(line => line.NoShows)));
+    }
+
     [Fact]
     public async Task Visits_OverSeveralMonths_CountEachVisitorOnceAndOmitUndoneEntries()
     {
