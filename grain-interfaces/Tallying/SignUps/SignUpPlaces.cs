@@ -7,7 +7,7 @@ public sealed record SignUpPlaces(SignUpPhase Phase, PlaceCount Total, Immutable
 
 /// <summary>The places of an event or of a ticket type. All numbers count places, not sign-ups.</summary>
 /// <param name="Type">The ID of the ticket type, or null for the whole event.</param>
-/// <param name="Tickets">The unrevoked tickets from all sources.</param>
+/// <param name="Tickets">The unrevoked tickets from all sources, and revoked ones that turned out to be used.</param>
 /// <param name="Free">What a newcomer can get, or null if there is no limit.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.place-count")]
 public sealed record PlaceCount(string? Type, int? Limit, int Tickets, int Held, int Offered, int Waiting, int? Free);

@@ -10,7 +10,7 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
     /// <summary>The mailboxes of unconfirmed sign-ups that already have tickets from another one.</summary>
     public ImmutableArray<string> BookedMailboxes { get; init; } = [];
 
-    /// <summary>The unrevoked tickets, except those of sign-ups that are still being issued.</summary>
+    /// <summary>The tickets that take a place, except those of sign-ups that are still being issued.</summary>
     public TicketCensus Tickets { get; init; } = new(new PlaceTally(), Change: null);
 }
 
@@ -18,5 +18,5 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
 internal sealed record SignUpSetup(SignUpSettings Settings, string Site = "", DateTimeOffset? EventStart = null);
 
 /// <summary>A count of tickets.</summary>
-/// <param name="Change">The latest certificate change that it includes, or null if it cannot be reused.</param>
+/// <param name="Change">A number that rises with each edit and scan, or null if the count cannot be reused.</param>
 internal sealed record TicketCensus(PlaceTally Places, long? Change);

@@ -13,8 +13,21 @@ internal sealed class PlaceStore(Tables tables)
     private const string SelectOwnVersionSql =
         "SELECT 1 FROM tally_sign_up_page p WHERE p.campaign = @campaign AND p.version = @next";
 
+    /// <summary>
+    /// The condition that an offline reader reported an entry only after the ticket <c>c</c> was revoked. Its place
+    /// was given back in the belief that it was unused.
+    /// </summary>
+    private static readonly string s_wasUsedUnnoticedSql = $"""
+        NOT EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = c.certificate)
+        AND EXISTS (SELECT 1 FROM tally_event e
+          WHERE e.certificate = c.certificate AND e.passage = {PassageSql.Entry} AND {PassageSql.IsNotUndone("e")}
+            AND NOT EXISTS (SELECT 1 FROM tally_event later
+              WHERE later.certificate = e.certificate AND later.id > e.id AND later.type = {(int)
+            TallyEventType.Revoked}))
+        """;
+
     /// <summary>Reads the version first. If another writer changes the rest meanwhile, the next write fails.</summary>
-    /// <param name="known">An earlier count, which is reused if no ticket has changed.</param>
+    /// <param name="known">An earlier count, which is reused if no ticket has changed or been scanned.</param>
     public async Task<PlaceSnapshot> ReadAsync(
         string campaign,
         TicketCensus? known,
@@ -24,7 +37,8 @@ internal sealed class PlaceStore(Tables tables)
         var page = await tables.FindAsync<PageRow>(
             $"""
             SELECT p.version, p.settings, p.site, p.event_start, {SignUpStore.IsActiveSql} AS is_active,
-              (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign) AS change
+              (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign)
+                + (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS change
             FROM tally_sign_up_page p WHERE p.campaign = @campaign
             """,
             new { campaign },
@@ -152,13 +166,14 @@ internal sealed class PlaceStore(Tables tables)
             SELECT c.ticket_type, count(*) AS count FROM tally_certificate c
             WHERE c.campaign = @campaign
               AND (NOT c.revoked OR EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = c.certificate
-                AND NOT EXISTS (SELECT 1 FROM tally_certificate n WHERE n.certificate = r.replacement)))
+                AND NOT EXISTS (SELECT 1 FROM tally_certificate n WHERE n.certificate = r.replacement))
+                OR ({s_wasUsedUnnoticedSql}))
               AND (c.booking IS NULL OR c.booking NOT IN (
                 SELECT s.booking FROM tally_sign_up s
                 WHERE s.campaign = @campaign AND s.state = {(int)SignUpState.Issuing}))
             GROUP BY c.ticket_type
             """,
-            new { campaign },
+            new { campaign, staff = Guid.Empty },
             cancellationToken
         );
         var tickets = new PlaceTally();

@@ -13,6 +13,23 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     private SignUpStore SignUps => Storage.GetService<SignUpStore>();
 
     [Fact]
+    public async Task Read_EntryUploadedAfterTheCancellation_TakesThePlaceUntilItIsUndone()
+    {
+        await PublishAsync();
+        var scans = new SampleScans(Storage) { Campaign = Campaign };
+        var ticket = await SaveTicketAsync(isRevoked: true);
+        var cancelled = await ReadAsync();
+
+        var entry = await scans.EnterAsync(ticket);
+        var used = await Store.ReadAsync(Campaign, cancelled.Tickets, Cancellation);
+        await scans.UndoAsync(entry);
+        var undone = await Store.ReadAsync(Campaign, used.Tickets, Cancellation);
+
+        Assert.Equal(1, used.Tickets.Places.Get(type: null));
+        Assert.Equal(0, undone.Tickets.Places.Get(type: null));
+    }
+
+    [Fact]
     public async Task Write_ByDuplicateActivations_GivesTheLastPlaceOnce()
     {
         await PublishAsync();
