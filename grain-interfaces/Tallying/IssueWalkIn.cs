@@ -5,6 +5,7 @@ namespace Actors.Tallying;
 /// <param name="Email">A valid email address, or null.</param>
 /// <param name="Type">The ID of the ticket type, or null. The type does not have to exist.</param>
 /// <param name="SendsMail">Whether to email the ticket. The campaign must then have a mail template.</param>
+/// <param name="IsCancelled">Whether the reader has taken the walk-in back, which revokes its certificate.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.issue-walk-in")]
 public sealed record IssueWalkIn(
     string Campaign,
@@ -12,5 +13,6 @@ public sealed record IssueWalkIn(
     string Name,
     string? Email = null,
     string? Type = null,
-    bool SendsMail = false
+    bool SendsMail = false,
+    bool IsCancelled = false
 );

@@ -249,6 +249,11 @@ internal sealed partial class BulkScanGrain(
             var row = rows[index];
             try
             {
+                if (index == 0 && await KeepsScansAsync(intent.Command, row.Certificate))
+                {
+                    break;
+                }
+
                 if (CreateEvent(intent, row.Scan) is { } staffEvent)
                 {
                     await WriteAsync(row.Certificate, staffEvent);
@@ -263,6 +268,19 @@ internal sealed partial class BulkScanGrain(
         }
 
         return (written, 0);
+    }
+
+    /// <summary>Voiding the scans from before a season must not refill its cards.</summary>
+    private async Task<bool> KeepsScansAsync(BulkScanCommand command, Guid certificate)
+    {
+        if (command.Before is null)
+        {
+            return false;
+        }
+
+        CampaignHint.Set(certificate, command.Campaign);
+        var ticket = await CallAsync(() => GrainFactory.GetCertificateGrain(certificate).GetAsync());
+        return EarlyEntry.CarriesBalanceOver(ticket?.Type, (await rules.GetAsync(command.Campaign)).GetCurrent());
     }
 
     /// <summary>Returns the undo or exit for a passage, or null if it needs none.</summary>

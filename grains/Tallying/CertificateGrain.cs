@@ -283,7 +283,15 @@ internal sealed partial class CertificateGrain(
     {
         // Another activation may have created the certificate, which must not be overwritten.
         _cached = await store.FindAsync(Id);
-        return await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
+        var status = await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
+
+        // Only the reader that added the walk-in gets this status. A ticket with a shop's barcode is a purchase.
+        if (command.IsCancelled && status == IssueWalkInStatus.Issued && _cached.Content is { Barcodes: null })
+        {
+            await RevokeAsync(command.Campaign);
+        }
+
+        return status;
     }
 
     /// <remarks>

@@ -84,7 +84,8 @@ internal sealed partial class SignUpGrain(
 
     public async Task<ConfirmSignUpStatus> ConfirmAsync(Guid id)
     {
-        var status = await _places.DecideAsync(ledger => ledger.Confirm(id));
+        var hasTicket = await tickets.HasOtherTicketAsync(Slug, id, CancellationToken.None);
+        var status = await _places.DecideAsync(ledger => ledger.Confirm(id, hasTicket));
 
         // The row has the last word, because the ledger does not load old bookings.
         return await FollowUpAsync(id) switch

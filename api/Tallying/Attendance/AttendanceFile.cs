@@ -84,6 +84,7 @@ internal sealed class AttendanceFile(
             attendees = await store.TakeSnapshotAsync(slug, filter, cancellationToken);
             var fields = ListFields(attendees, cancellationToken);
             var questions = attendees.HasBookings ? ListQuestions(attendees, cancellationToken) : [];
+            questions.RemoveAll(question => fields.Exists(column => IsColumnFor(question, column)));
             return new AttendanceFile(attendees, lease, filter.Rules, language, fields, questions);
         }
         catch
@@ -191,12 +192,19 @@ internal sealed class AttendanceFile(
             .Take(MaxFields)
             .ToList();
 
+    /// <summary>A question shares the column of the event's own field of that name, whose value comes first.</summary>
+    private static bool IsColumnFor(string question, (bool IsData, string Key) column) =>
+        column is (false, not (Attendee.EmailField or Attendee.ReferenceField))
+        && question.Equals(column.Key, StringComparison.OrdinalIgnoreCase)
+        && !s_nameKeys.Contains(column.Key);
+
     private IEnumerable<object?[]> ReadRows(CancellationToken cancellationToken)
     {
         foreach (var line in attendees.Read(cancellationToken))
         {
             var values = _otherFields.Select(column =>
                 (column.IsData ? line.Data : line.Metadata).FirstOrDefault(pair => pair.Key == column.Key)?.Value
+                ?? line.Answers.FirstOrDefault(pair => IsColumnFor(pair.Key, column))?.Value
             );
             object?[] row =
             [

@@ -28,7 +28,8 @@ public sealed class AttendeeDraft
     private readonly Booking? _booking;
 
     /// <param name="stored">The ticket to edit, or null for a new attendee.</param>
-    public AttendeeDraft(CertificateInfo? stored)
+    /// <param name="eventKeys">The metadata keys to offer even if this ticket has no value for them.</param>
+    public AttendeeDraft(CertificateInfo? stored, IEnumerable<string>? eventKeys = null)
     {
         _data = stored?.Data ?? [];
         _metadata = stored?.Metadata ?? [];
@@ -45,7 +46,14 @@ public sealed class AttendeeDraft
 
         string[] nameParts = HasNameFields ? [Attendee.GivenNameField, Attendee.SurnameField] : [];
         var otherKeys = _metadata.Select(pair => pair.Key).Except(nameParts);
-        var metadataKeys = s_usualKeys.Append(Attendee.LatinNameField).Union(otherKeys);
+        var ownKeys = s_usualKeys.Append(Attendee.LatinNameField).Union(otherKeys).ToList();
+        var missingKeys = (eventKeys ?? [])
+            .Except(
+                [.. ownKeys, .. s_personalKeys, Attendee.NameField, .. _data.Select(pair => pair.Key)],
+                StringComparer.OrdinalIgnoreCase
+            )
+            .Where(key => key.Length <= CertificateLimits.MaxKeyLength);
+        var metadataKeys = ownKeys.Concat(missingKeys);
         var dataFields = _data
             .Where(pair => !HasNameFields || pair.Key != Attendee.NameField)
             .Select(pair => new DraftField(IsData: true, pair.Key, pair.Value));

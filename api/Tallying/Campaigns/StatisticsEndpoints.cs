@@ -24,7 +24,8 @@ internal static class StatisticsEndpoints
                 "The columns are `start` (UTC), `seen` (entry scans, whatever their answer), `entries` "
                     + "(check-ins), `exits` (check-outs), `refused` (rejected scans) and `inside` (occupancy at the "
                     + "end of the interval). Entries, exits and occupancy are those of the main zone. The file has at "
-                    + "most 672 rows, which is one week of intervals."
+                    + "most 672 rows, which is one week of intervals. With `language`, the headers and the delimiter "
+                    + "are those of that language, and times are in the event's time zone."
             )
             .ProducesFile("text/csv");
     }
@@ -35,8 +36,56 @@ internal static class StatisticsEndpoints
         string slug
     ) => ToResponse(await tally.GetStatisticsAsync(caller, slug));
 
-    private static async Task<IResult> ExportCsvAsync(Caller caller, CampaignService tally, string slug) =>
-        Results.Text(FormatCsv(await tally.GetStatisticsAsync(caller, slug)), "text/csv", Encoding.UTF8);
+    private static async Task<IResult> ExportCsvAsync(
+        Caller caller,
+        CampaignService tally,
+        EntryRulesLookup rules,
+        string slug,
+        string? language
+    )
+    {
+        var counts = await tally.GetStatisticsAsync(caller, slug);
+        if (language is null)
+        {
+            return Results.Text(FormatCsv(counts), "text/csv", Encoding.UTF8);
+        }
+
+        var timeZone = TimeZones.Find((await rules.GetCurrentAsync(slug)).Event.TimeZone);
+        var csv = FormatForExcel(counts, AttendanceEndpoints.ParseLanguage(language), timeZone);
+        byte[] content = [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(csv)];
+        return Results.File(content, "text/csv; charset=utf-8", $"{slug}-statistics.csv");
+    }
+
+    private static string FormatForExcel(CampaignStatistics counts, Language language, TimeZoneInfo timeZone)
+    {
+        var delimiter = AttendanceFile.GetCsvDelimiter(language);
+        string[] header =
+        [
+            language.L("Start ({timeZone})", timeZone.Id),
+            language.L("Entry scans"),
+            language.L("Check-ins"),
+            language.L("Check-outs"),
+            language.L("Refused scans"),
+            language.L("Inside at the end"),
+        ];
+        var csv = new StringBuilder().AppendJoin(delimiter, header).Append("\r\n");
+        foreach (var quarter in counts.Quarters)
+        {
+            var start = timeZone.ToLocalTime(quarter.Start).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+            csv.AppendJoin(
+                    delimiter,
+                    start,
+                    quarter.Seen,
+                    quarter.Entries,
+                    quarter.Exits,
+                    quarter.Refused,
+                    quarter.Inside
+                )
+                .Append("\r\n");
+        }
+
+        return csv.ToString();
+    }
 
     /// <summary>
     /// Formats the statistics as CSV (RFC 4180), with one row per 15 minutes. The "inside" column is the main zone's

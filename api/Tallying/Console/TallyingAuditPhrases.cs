@@ -149,7 +149,7 @@ internal static class TallyingAuditPhrases
             "CheckOutEverybody",
             "POST /api/campaigns/*/check-out"
         ),
-        new(Translatable("Added a walk-in"), "POST /pointage/walk-ins"),
+        new(Translatable("Added or cancelled a walk-in"), "POST /pointage/walk-ins"),
         new(
             Translatable("Viewed scans"),
             "ListLatestScans",

@@ -96,9 +96,13 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalan
             ? Translatable("Type for “{value}”", label)
             : Translatable("Type for “{value}”, the former name of “{type}”", label, renamed.Name ?? renamed.Id);
 
-    /// <summary>Ignores case and accents, but not signs, because "VIP+" is not "VIP".</summary>
+    /// <summary>Ignores case, accents and spaces, but not signs, because "VIP+" is not "VIP".</summary>
     private static string Fold(string label) =>
-        string.Concat(label.Select(sign => char.IsLetter(sign) ? NameKey.From($"{sign}") : $"{sign}"));
+        string.Concat(
+            label
+                .Where(sign => !char.IsWhiteSpace(sign))
+                .Select(sign => char.IsLetter(sign) ? NameKey.From($"{sign}") : $"{sign}")
+        );
 
     private TicketType? FindSimilar(string label) => _typesByFoldedName[Fold(label)].FirstOrDefault();
 

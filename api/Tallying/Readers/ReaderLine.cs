@@ -43,4 +43,14 @@ public sealed record ReaderLine(
     bool OfflineRoster,
     DateTimeOffset? SpeedWarningAt = null,
     string NameSearch = "none"
-);
+)
+{
+    /// <summary>Returns whether the phone may have scans of an event that it has yet to upload.</summary>
+    internal bool MayHoldScans(TimeWindow eventSpan, DateTimeOffset now) =>
+        Status switch
+        {
+            "online" => Unsent > 0,
+            "offline" => Unsent > 0 || (now >= eventSpan.From && !(LastSeen >= eventSpan.Until)),
+            _ => false,
+        };
+}

@@ -30,7 +30,9 @@ internal static class BulkScanEndpoints
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("voidEarlyScans")
             .WithSummary("Undoes all entries and exits from before the event, such as those of a rehearsal.")
-            .WithDescription(BackgroundDescription);
+            .WithDescription(
+                "At an event of more than a month, multi-entry cards keep their scans. " + BackgroundDescription
+            );
         campaign
             .MapGet("early-scans/void", async (Caller caller, BulkScanService bulk, string slug) =>
                 VoidProgress.From(await bulk.GetEarlyVoidProgressAsync(caller, slug))

@@ -15,7 +15,8 @@ internal static class WalkInEndpoints
             .WithSummary("Issues certificates for up to 50 visitors who were added on a reader.")
             .WithDescription(
                 "The reader chooses a random version 4 UUID for each certificate. Repeat an `unconfirmed` item, and "
-                    + "upload its scans only once it is `issued` or `rejected`. Existing certificates never change."
+                    + "upload its scans only once it is `issued` or `rejected`. Existing certificates never change, "
+                    + "except that repeating an item with `cancelled: true` revokes the reader's own walk-in."
             );
 
     private static async Task<IResult> IssueAsync(

@@ -7,13 +7,15 @@ namespace Actors.Api.Tallying;
 /// <param name="Email">The email address, or null if it is missing or not valid.</param>
 /// <param name="Type">The ID of the ticket type, or null if it is missing or not a valid ID.</param>
 /// <param name="Warning">The code for an address or type that was dropped, or null.</param>
+/// <param name="IsCancelled">Whether the reader has taken the walk-in back.</param>
 internal sealed record WalkInItem(
     string Key,
     Guid? Certificate,
     string? Name,
     string? Email,
     string? Type,
-    string? Warning
+    string? Warning,
+    bool IsCancelled
 )
 {
     private const int MaxKeyLength = 64;
@@ -52,7 +54,8 @@ internal sealed record WalkInItem(
             warning = "type_invalid";
         }
 
-        return new WalkInItem(key, isRandom ? id : null, ReadName(item), email, type, warning);
+        var isCancelled = item.TryGetProperty("cancelled", out var flag) && flag.ValueKind == JsonValueKind.True;
+        return new WalkInItem(key, isRandom ? id : null, ReadName(item), email, type, warning, isCancelled);
     }
 
     private static string? ParseEmail(string? text) =>

@@ -60,8 +60,16 @@ internal sealed partial class WalkInService(
             return WalkInOutcome.Reject("name_invalid");
         }
 
-        var isMailed = sendsMail && item.Email is not null;
-        var command = new IssueWalkIn(reader.Campaign, reader.Id, name, item.Email, item.Type, isMailed);
+        var isMailed = sendsMail && item.Email is not null && !item.IsCancelled;
+        var command = new IssueWalkIn(
+            reader.Campaign,
+            reader.Id,
+            name,
+            item.Email,
+            item.Type,
+            isMailed,
+            item.IsCancelled
+        );
         try
         {
             CampaignHint.Set(id, reader.Campaign);
@@ -72,7 +80,8 @@ internal sealed partial class WalkInService(
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
             {
                 // Repeats are only counted, so that a reader cannot flood the audit log.
-                await audit.AddAccessAsync(caller, reader.Campaign, $"walk-in {id}");
+                var subject = item.IsCancelled ? $"walk-in {id} cancelled" : $"walk-in {id}";
+                await audit.AddAccessAsync(caller, reader.Campaign, subject);
             }
 
             return WalkInOutcome.FromStatus(status, item.Warning);

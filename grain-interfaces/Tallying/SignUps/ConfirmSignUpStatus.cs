@@ -17,4 +17,7 @@ public enum ConfirmSignUpStatus
 
     /// <summary>The sign-up or its offer has expired, or it was withdrawn.</summary>
     Expired,
+
+    /// <summary>The address has a ticket from another source, such as an import.</summary>
+    HasTicket,
 }

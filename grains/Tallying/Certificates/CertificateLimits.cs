@@ -10,7 +10,7 @@ public static class CertificateLimits
     public const int MaxDataBytes = 1_400;
 
     private const int MaxFieldCount = 64;
-    private const int MaxKeyLength = 100;
+    public const int MaxKeyLength = 100;
     private const int MaxMetadataBytes = 32_768;
 
     /// <summary>

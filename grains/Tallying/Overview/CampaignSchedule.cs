@@ -12,7 +12,7 @@ public sealed record CampaignSchedule(
     DateTimeOffset? LastScanAt
 )
 {
-    /// <summary>How long a campaign counts as running after a scan, whatever its dates.</summary>
+    /// <summary>How long a campaign counts as running after a scan, unless that was a rehearsal.</summary>
     public static TimeSpan ActivityWindow { get; } = TimeSpan.FromHours(4);
 
     public CampaignPhase GetPhase(DateTimeOffset now)
@@ -27,7 +27,8 @@ public sealed record CampaignSchedule(
             return CampaignPhase.Finished;
         }
 
-        if (now - LastScanAt < ActivityWindow)
+        var hours = new EventHours(Details, dayEnds: TimeOnly.MinValue);
+        if (now - LastScanAt < ActivityWindow && !(LastScanAt < EarlyEntry.GetCutoff(hours)))
         {
             return CampaignPhase.Running;
         }
@@ -43,7 +44,7 @@ public sealed record CampaignSchedule(
             return CampaignPhase.Upcoming;
         }
 
-        var end = new EventHours(Details, dayEnds: TimeOnly.MinValue).GetPeriod()?.End;
+        var end = hours.GetPeriod()?.End;
         return today <= (Details.EndDate ?? first) || now < end ? CampaignPhase.Running : CampaignPhase.Finished;
     }
 }

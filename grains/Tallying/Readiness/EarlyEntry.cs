@@ -14,13 +14,15 @@ public sealed record EarlyEntry(
     private static readonly TimeSpan s_longestArrival = TimeSpan.FromHours(6);
 
     /// <summary>Returns the time before which a scan is not part of the event, or null if it has no dates.</summary>
-    public static DateTimeOffset? GetCutoff(EntryRules rules)
-    {
-        var hours = new EventHours(rules);
-        return hours.GetPeriod() is { } period
-            ? (period.Start - s_longestArrival) ?? hours.GetWindow(period).From
-            : null;
-    }
+    public static DateTimeOffset? GetCutoff(EntryRules rules) => GetCutoff(new EventHours(rules));
+
+    internal static DateTimeOffset? GetCutoff(EventHours hours) =>
+        hours.GetPeriod() is { } period ? (period.Start - s_longestArrival) ?? hours.GetWindow(period).From : null;
+
+    /// <summary>Returns whether tickets are cards of a season, whose earlier entries are real and stay used.</summary>
+    internal static bool CarriesBalanceOver(string? type, EntryRules rules) =>
+        (rules.FindType(type)?.Policy ?? rules.Zones[0].Policy) == EntryPolicy.Limited
+        && new EventCalendar(rules).IsOngoing;
 
     /// <summary>Returns whether this entry costs the ticket an admission from a given time on.</summary>
     internal bool CountsAt(DateTimeOffset arrival, EntryRules rules)
@@ -29,6 +31,7 @@ public sealed record EarlyEntry(
         var zone = rules.GetZoneFor(Zone, ticket);
         return zone.Policy switch
         {
+            _ when CarriesBalanceOver(TicketType, rules) => false,
             EntryPolicy.Once or EntryPolicy.Limited => true,
             EntryPolicy.AfterExit => arrival < InsideUntil,
             EntryPolicy.Daily => arrival < DayEnds.GetNext(Time, TimeZones.Find(rules.Event.TimeZone), zone.DayEnds),

@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
-/// <summary>Lists a few names in a finding.</summary>
-internal static class NameList
+/// <summary>Lists a few names in a warning.</summary>
+public static class NameList
 {
     private const int MaxNames = 5;
 

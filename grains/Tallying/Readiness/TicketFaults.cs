@@ -87,6 +87,12 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
             return TicketFault.TypeNamedLikeDay;
         }
 
+        // Without day tickets, the event may be for one visit on any day. Staff who open with that rule mean it.
+        if (!_hasDayTickets && forecast.Now >= _calendar.Span.From)
+        {
+            return TicketFault.None;
+        }
+
         // A type's own allowance is deliberate, as for a ticket for any one day.
         var isForEachDay = type?.Policy is null && (hasChosenDays || _calendar.Days.Length <= MaxFestivalDays);
         return isForEachDay && GetMaxEntries(tickets) < openDays.Length ? TicketFault.TooFewEntries : TicketFault.None;

@@ -84,7 +84,9 @@ internal sealed class TicketReadiness(AdmissionForecast forecast, Language langu
                 types
             ),
             TicketFault.TypeMissing => language.L("The limits of your ticket types do not apply to them."),
-            TicketFault.TooFewEntries => language.L("“{zone}”: {rule}", zone, sentences.DescribePolicy(entrance)),
+            TicketFault.TooFewEntries => language.L("“{zone}”: {rule}", zone, sentences.DescribePolicy(entrance))
+                + " "
+                + language.L("If these tickets are not meant for every day, change nothing."),
             _ => language.L("“{zone}”: {rule}", zone, sentences.DescribeOpeningTimes(entrance)),
         };
     }

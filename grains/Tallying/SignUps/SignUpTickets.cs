@@ -53,6 +53,27 @@ internal sealed class SignUpTickets(
             : throw new InvalidOperationException($"The tickets of a sign-up were rejected: {outcome}.");
     }
 
+    /// <summary>Returns whether an unbooked sign-up's address has a valid ticket that no sign-up created.</summary>
+    public async Task<bool> HasOtherTicketAsync(string campaign, Guid id, CancellationToken cancellationToken)
+    {
+        if (await signUps.FindAsync(campaign, id, cancellationToken) is not { State: < SignUpState.Issuing } signUp)
+        {
+            return false;
+        }
+
+        var found = await holders.ListByRecipientAsync(campaign, signUp.Email, cancellationToken);
+        var valid = found.Where(ticket => ticket.ValidityEnd is null || ticket.ValidityEnd > time.GetUtcNow());
+        foreach (var booking in valid.Select(ticket => ticket.Booking?.Id).Distinct())
+        {
+            if (booking is null || await signUps.FindByBookingAsync(campaign, booking.Value, cancellationToken) is null)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     public async Task<CancelTicketStatus> CancelAsync(
         string campaign,
         Guid certificate,

@@ -53,6 +53,14 @@ internal sealed class WalkInIssuer(
             return IssueWalkInStatus.UuidInUse;
         }
 
+        if (
+            command.IsCancelled
+            && CheckCanAddWalkIns(await grains.GetReaderGrain(command.Reader).GetAsync()) is { } lostRight
+        )
+        {
+            return lostRight;
+        }
+
         return await CompleteAsync(id, certificate, walkIn, command, save);
     }
 

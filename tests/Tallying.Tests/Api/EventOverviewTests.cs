@@ -12,6 +12,7 @@ public sealed class EventOverviewTests
     [InlineData(16, null, CampaignPhase.Finished)]
     [InlineData(16, 1, CampaignPhase.Running)]
     [InlineData(18, null, CampaignPhase.Upcoming)]
+    [InlineData(18, 1, CampaignPhase.Upcoming)]
     [InlineData(18, 5, CampaignPhase.Upcoming)]
     [InlineData(null, null, CampaignPhase.Upcoming)]
     [InlineData(null, 1, CampaignPhase.Running)]
@@ -37,6 +38,28 @@ public sealed class EventOverviewTests
         var details = new EventDetails("UTC", first, first.AddDays(extraDays));
 
         Assert.Equal(expected, EventDateTexts.FormatRange(Language.English, details));
+    }
+
+    [Theory]
+    [InlineData("offline", 0, 3, true)]
+    [InlineData("offline", 0, 1, false)]
+    [InlineData("online", 5, 0, true)]
+    [InlineData("online", 0, 0, false)]
+    public void MayHoldScans_TwoHoursAfterTheEvent_FollowsTheLastSync(
+        string status,
+        int unsent,
+        int hoursAgo,
+        bool expected
+    )
+    {
+        var scanner = JsonSerializer.Deserialize<ReaderLine>("{}")! with
+        {
+            Status = status,
+            Unsent = unsent,
+            LastSeen = s_now.AddHours(-hoursAgo),
+        };
+
+        Assert.Equal(expected, scanner.MayHoldScans(new(s_now.AddDays(-1), s_now.AddHours(-2)), s_now));
     }
 
     [Fact]

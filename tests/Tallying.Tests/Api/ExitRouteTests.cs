@@ -161,6 +161,13 @@ public sealed class ExitRouteTests(SharedApiFactory api)
             "^start,seen,entries,exits,refused,inside\r\n[0-9T:Z-]+,1,1,0,0,1\r\n$",
             await csv.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)
         );
+        Assert.Matches(
+            "^Début .+;Entrées;.+\r\n[0-9 :-]+;1;1;0;0;1\r\n$",
+            await campaign.StaffClient.GetStringAsync(
+                $"/api/campaigns/{campaign.Slug}/statistics.csv?language=fr".ToUri(),
+                TestContext.Current.CancellationToken
+            )
+        );
 
         // Renaming the campaign keeps its capacity limit. Setting the capacity to 0 removes the limit.
         using var renamed = await campaign.StaffClient.PutAsJsonAsync(

@@ -49,6 +49,48 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
         await updated.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Issue_Cancelled_RevokesTheTicket(bool wasIssued)
+    {
+        if (wasIssued)
+        {
+            await IssueAsync(CreateItem(_id));
+        }
+
+        Assert.Equal(
+            "issued",
+            await IssueAsync(
+                new
+                {
+                    certificate = _id,
+                    surname = "Erreur",
+                    cancelled = true,
+                }
+            )
+        );
+        Assert.True((await Grains.GetCertificateGrain(Guid.Parse(_id)).GetAsync())!.Revoked);
+    }
+
+    [Fact]
+    public async Task Issue_CancelledByAnotherReader_ChangesNothing()
+    {
+        await IssueAsync(CreateItem(_id));
+        _desk = await CreateDeskAsync();
+
+        await IssueAsync(
+            new
+            {
+                certificate = _id,
+                surname = "Erreur",
+                cancelled = true,
+            }
+        );
+
+        Assert.False((await Grains.GetCertificateGrain(Guid.Parse(_id)).GetAsync())!.Revoked);
+    }
+
     [Fact]
     public async Task Issue_RepeatedConcurrently_CreatesOneTicketAndOneMail()
     {

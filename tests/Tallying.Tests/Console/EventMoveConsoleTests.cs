@@ -40,6 +40,30 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
         Assert.Equal(admitted, await campaign.ScanAsync());
     }
 
+    [Theory]
+    [InlineData("2037-01-07", 1)]
+    [InlineData("2037-12-31", 0)]
+    public async Task VoidEarlyScans_OfACard_RefillsItUnlessTheEventIsASeason(string endDate, int voided)
+    {
+        var route = $"/api/campaigns/cards-{endDate}";
+        var campaign = await SampleCampaign.CreateAsync(host, $"cards-{endDate}");
+        await host.PutAsync($"{route}/zones/main", new { policy = "limited", max = 10 });
+        await campaign.ScanAsync();
+        await host.PutAsync(
+            route,
+            new
+            {
+                name = "Pool",
+                startDate = "2037-01-06",
+                endDate,
+            }
+        );
+
+        var progress = await host.PostAsync($"{route}/early-scans/void", new { });
+
+        Assert.Equal(voided, (int)progress["voided"]!);
+    }
+
     [Fact]
     public async Task MovePage_AfterAPlainPut_MovesWhatWasLeftBehind()
     {

@@ -94,6 +94,37 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task Answer_CorrectedByStaff_SharesItsColumnWithTheOthers()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        await SignUpAsync("Ada");
+        await SignUpAsync("Grace");
+        await using var page = await OpenAsync("people");
+        await page.ClickAsync("Ada");
+        await page.WaitUntilAsync(() => page.ShowsText("=Vegan"));
+
+        await page.ClickAsync("Edit");
+        await page.FillAsync("Diet", "Halal");
+        await page.SubmitAsync("Save");
+
+        var csv = await host.AdminClient.GetStringAsync($"{Route}/attendance.csv?status=all", Cancellation);
+        Assert.Matches("Diet.+\n.+Halal.+\n.+=Vegan", csv);
+        Assert.DoesNotContain("Answer: Diet", csv, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task LivePage_MoreTicketsThanPlaces_SaysSo()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        await SignUpAsync("Ada");
+        await host.PutAsync($"{Route}/sign-up", new { isPublished = true, limit = 0 });
+
+        await using var page = await OpenAsync("");
+
+        await page.WaitUntilAsync(() => page.ShowsText("Overbooked: All tickets, 1 taken out of 0."));
+    }
+
+    [Fact]
     public async Task Answers_AfterTheQuestionIsRemoved_StayInThePanelAndTheExport()
     {
         await CreateAsync(new { isPublished = true, questions = s_questions });

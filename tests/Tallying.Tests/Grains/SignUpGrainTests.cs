@@ -24,6 +24,26 @@ public sealed class SignUpGrainTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
+    public async Task Confirm_AddressWithATicketFromStaff_GetsNoSecondOneUntilThatIsRevoked()
+    {
+        var id = Guid.NewGuid();
+        var added = _world.GetCertificateGrain(id);
+        await added.SaveAsync(
+            new(Slug, [new("name", "Luc")], [new(Attendee.EmailField, "luc@example.org")], null, null)
+        );
+        await _world.ScanAsync(await _world.CreateReaderAsync(), _world.CreateScan(id));
+        var form = SignUpForms.Create(email: "Luc@example.org");
+        await Grain.SubmitAsync(form);
+
+        Assert.Equal(ConfirmSignUpStatus.HasTicket, await Grain.ConfirmAsync(form.Id));
+        Assert.Equal(2, (await Grain.RefreshAsync()).Total.Free);
+
+        await added.RevokeAsync(Slug);
+        Assert.Equal(ConfirmSignUpStatus.Booked, await Grain.ConfirmAsync(form.Id));
+        Assert.Equal(2, (await Grain.RefreshAsync()).Total.Free);
+    }
+
+    [Fact]
     public async Task Confirm_CrashAfterTheFirstTicket_IsCompletedByTheReminder()
     {
         var form = SignUpForms.Create(places: 3);

@@ -55,6 +55,19 @@ public sealed class ReadinessCheckTests
         Assert.Equal("Move their days", finding.Remedy.Label);
     }
 
+    [Theory]
+    [InlineData(2, "too_few_entries 12")]
+    [InlineData(16, null)]
+    public void Run_OneVisitOnAnyDay_IsQuestionedOnlyBeforeTheEvent(int today, string? expected)
+    {
+        _now = At(today, 12);
+        _main = _main with { Policy = EntryPolicy.Once };
+        _types = [new("bin")];
+        _tickets = [Tickets("bin", 12)];
+
+        Assert.Equal(expected, Summarise().SingleOrDefault());
+    }
+
     [Fact]
     public void Run_WrongDatesWithoutAMove_OffersToCorrectThem()
     {

@@ -31,8 +31,9 @@ public sealed class TicketTypeMatcherTests
     [Theory]
     [InlineData("10 séances", "10 Seances", true)]
     [InlineData("Étudiant", "etudiant", true)]
+    [InlineData("400 L", "400l", true)]
     [InlineData("VIP", "VIP+", false)]
-    public void Match_OtherSpelling_IgnoresOnlyCaseAndAccents(string one, string other, bool isSame)
+    public void Match_OtherSpelling_IgnoresOnlyCaseAccentsAndSpaces(string one, string other, bool isSame)
     {
         var rules = EntryRules.CreateDefault("UTC") with { Types = [new("student", "Étudiant")] };
         var types = new TicketTypeMatcher(new(Revision: 1, [rules], HighestLimit: 1));

@@ -323,7 +323,23 @@ export class ReaderController {
     notices.hide('undo-limit');
     notices.show('undone', { text: () => L('Scan undone.') });
     self.setTimeout(() => notices.hide('undone'), undoNoticeMs);
+    await this.offerToCancelWalkIn(event);
     await this.refresh();
+  }
+
+  private async offerToCancelWalkIn(event: string): Promise<void> {
+    const walkIn = await this.session.findWalkIn(event);
+    if (!walkIn) return;
+    const name = `${walkIn.firstName} ${walkIn.surname}`.trim();
+    const close = () => notices.hide('walk-in');
+    const cancel = () => void this.session.cancelWalkIn(walkIn).then(close, showDatabaseErrorNotice);
+    notices.show('walk-in', {
+      text: () => L('{name} still has a ticket.', { name }),
+      actions: [
+        [() => L('Cancel it'), cancel],
+        [() => L('Keep it'), close],
+      ],
+    });
   }
 }
 

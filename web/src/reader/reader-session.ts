@@ -43,7 +43,12 @@ import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
 import { applyPush } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
 import { exceedsUndoLimit } from '../shared/tally/undo-limit';
-import { recordWalkIn, uploadWalkIns, type WalkInDetails } from '../shared/tally/walk-ins';
+import {
+  recordCancellation,
+  recordWalkIn,
+  uploadWalkIns,
+  type WalkInDetails,
+} from '../shared/tally/walk-ins';
 import { AttendeeSearch } from './attendee-search';
 import { ConnectivityTracker } from './connectivity-tracker';
 import { ScanEvaluator } from './scan-evaluator';
@@ -73,6 +78,8 @@ export class ReaderSession {
   readonly search = new AttendeeSearch(this);
   readonly connectivity: ConnectivityTracker;
   readonly syncLoop: SyncLoop;
+  /** The walk-ins that were added since the page was opened, by certificate. */
+  private readonly addedWalkIns = new Map<string, WalkInDetails>();
   /** Downloads new tickets ahead of the regular sync, so that the search finds another door's walk-in. */
   readonly requestNewTickets = throttle(newTicketsIntervalMs, () => {
     // Leave a failing API to the sync loop's backoff.
@@ -252,6 +259,7 @@ export class ReaderSession {
   async addWalkIn(details: WalkInDetails): Promise<StoredCertificate> {
     const db = await openDatabase();
     const certificate = await recordWalkIn(db, this.reader, details);
+    this.addedWalkIns.set(details.certificate, details);
     // The walk-in is stored. An error from here on must not make the operator add the attendee again.
     try {
       if (!this.isApiDown) await withTimeout(httpTimeoutMs, uploadWalkIns(db, this.reader.uuid));
@@ -269,6 +277,20 @@ export class ReaderSession {
     this.syncLoop.requestSync();
     this.notifyDatabaseChanged();
     return true;
+  }
+
+  /** Returns the walk-in that a scan checked in, if this page added it or has yet to upload it. */
+  async findWalkIn(event: string): Promise<WalkInDetails | undefined> {
+    const db = await openDatabase();
+    const scan = await db.get('pointage', event);
+    if (scan?.decision !== 'admitted' || scan.returning) return undefined;
+    return this.addedWalkIns.get(scan.certificate_uuid) ?? db.get('walkIns', scan.certificate_uuid);
+  }
+
+  async cancelWalkIn(details: WalkInDetails): Promise<void> {
+    await runWithDatabase((db) => recordCancellation(db, { ...details, reader: this.reader.uuid }));
+    this.syncLoop.requestSync();
+    this.notifyDatabaseChanged();
   }
 
   /** Marks a scan in the review list as resolved, which removes it from every reader's list. */

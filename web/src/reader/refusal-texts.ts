@@ -83,7 +83,7 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
     case 'malformed':
       return L('This code is not a ticket.');
     case 'offline-code':
-      return L('Typed codes need an internet connection. Scan the QR code or try again.');
+      return L('Typed codes need an internet connection. Scan the QR code or search by name.');
     case 'limited-code':
       return L('Too many attempts. Wait a moment and try again.');
     case 'too-large':

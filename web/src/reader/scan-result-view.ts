@@ -288,7 +288,8 @@ export function getTitle(
       return P('scan result', 'Read the note');
     case 'refused':
       if (result.reason === 'absent') return P('scan result', 'No check-in found');
-      if (result.reason === 'unsynced-barcode') return L('Cannot be checked offline');
+      if (result.reason === 'unsynced-barcode' || result.reason === 'offline-code')
+        return L('Cannot be checked offline');
       return P('scan result', 'Refused');
     case 'unconfirmed':
       return P('scan result', 'Not confirmed');

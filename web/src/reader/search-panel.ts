@@ -298,7 +298,7 @@ function describeCodeProblem(problem: ShortCodeProblem): string {
     case 'not-found':
       return L('No ticket has this code. Check it and try again.');
     case 'offline':
-      return L('Typed codes need an internet connection. Scan the QR code or try again.');
+      return L('Typed codes need an internet connection. Scan the QR code or search by name.');
     case 'limited':
       return L('Too many attempts. Wait a moment and try again.');
   }

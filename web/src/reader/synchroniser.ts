@@ -61,6 +61,8 @@ export class Synchroniser {
 
   private async follow(db: ActorsDb, reader: StoredReader, maxPages: number): Promise<SyncResult> {
     const result = await this.syncScans(db, reader, maxPages);
+    // The next connection may be brief, so it must bring the new tickets too.
+    if (result.kind !== 'synced') this.requestCertificates();
     const isDue = performance.now() - this.certificatesSyncedAt >= certificateSyncIntervalMs;
     if (result.kind !== 'synced' || !isDue) return result;
     // Set the time first, so that a request during the download is not lost.

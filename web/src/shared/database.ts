@@ -292,6 +292,8 @@ export interface PendingWalkIn {
   readonly surname: string;
   readonly email: string | null;
   readonly type: string | null;
+  /** Whether the operator has taken the walk-in back, so that the API revokes its ticket. */
+  readonly cancelled?: boolean;
 }
 
 interface ActorsSchema extends DBSchema {

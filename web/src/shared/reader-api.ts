@@ -224,12 +224,13 @@ export const postWalkIns = (
   pending: readonly PendingWalkIn[],
   timeoutMs?: number,
 ): Promise<ApiReply<Map<string, WalkInOutcome>>> => {
-  const walkIns = pending.map(({ certificate, firstName, surname, email, type }) => ({
+  const walkIns = pending.map(({ certificate, firstName, surname, email, type, cancelled }) => ({
     certificate,
     firstName,
     surname,
     email: email || undefined,
     type: type || undefined,
+    cancelled,
   }));
   return request(
     `/pointage/walk-ins?uuid=${reader}`,

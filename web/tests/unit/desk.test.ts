@@ -9,7 +9,7 @@ import { listRecentScans } from '../../src/shared/tally/recent-scans';
 import { recordReplies } from '../../src/shared/tally/scan-log';
 import { loadReviewItems } from '../../src/shared/tally/review-items';
 import { previewEntries, recordUndo } from '../../src/shared/tally/scans';
-import { recordWalkIn } from '../../src/shared/tally/walk-ins';
+import { recordCancellation, recordWalkIn } from '../../src/shared/tally/walk-ins';
 import { scanOf, south } from '../kit/readers';
 import { createScanner, lookupKey, type Scanner } from '../kit/scanner';
 import type { SnapshotTicket } from '../kit/snapshot';
@@ -339,6 +339,24 @@ describe('a walk-in', () => {
     expect(await sync()).toEqual({ kind: 'synced', unconfirmedCount: 0 });
     expect(door.log.map(({ certificate }) => certificate)).toEqual([south, walkIn]);
     expect(await db.count('walkIns')).toBe(0);
+  });
+
+  it('is sent again if it is cancelled during its upload', async () => {
+    const { db } = scanner;
+    const walkIn = (await db.get('walkIns', await addAndCheckIn()))!;
+    const send = fetch;
+    const spy = vi.spyOn(globalThis, 'fetch').mockImplementationOnce(async (...request) => {
+      await recordCancellation(db, walkIn);
+      return send(...request);
+    });
+
+    await sync();
+    spy.mockClear();
+    await sync();
+
+    expect(spy.mock.calls[0]?.[1]?.body).toContain('"cancelled":true');
+    expect(await db.count('walkIns')).toBe(0);
+    expect(await db.get('certificates', walkIn.certificate)).toMatchObject({ revoked: true });
   });
 
   it('is requested again under the same UUID if the reply was lost', async () => {

@@ -5,6 +5,7 @@ import { parseRules } from '../../src/shared/admission/parsing';
 import { defaultRules } from '../../src/shared/admission/rules';
 
 it.each([
+  [{ tone: 'refused', reason: 'offline-code' }, 'Cannot be checked offline'],
   [{ tone: 'refused', reason: 'unsynced-barcode' }, 'Cannot be checked offline'],
   [{ tone: 'refused', reason: 'unknown-barcode' }, 'Refused'],
 ])('gives %j the title "%s"', (result, title) => {

@@ -96,6 +96,10 @@ internal sealed class SignUpLinkPages(EventVisit visit)
                 Language.L("You have already signed up"),
                 Language.L("Your earlier sign-up still applies. To replace it, cancel it with the link in its email.")
             ),
+            ConfirmSignUpStatus.HasTicket => (
+                Language.L("This address already has a ticket"),
+                Language.L("You can request it on the event’s page. If you need another one, contact the organiser.")
+            ),
             ConfirmSignUpStatus.Full => (
                 Language.L("This event is full"),
                 Language.L("Places can become free again, so come back later.")

@@ -97,12 +97,14 @@ internal sealed class PlaceLedger
         return SubmitSignUpStatus.Accepted;
     }
 
-    public ConfirmSignUpStatus Confirm(Guid id) =>
+    /// <param name="hasTicket">Whether the address has a ticket from another source.</param>
+    public ConfirmSignUpStatus Confirm(Guid id, bool hasTicket = false) =>
         _claims.GetValueOrDefault(id) switch
         {
             null => ConfirmSignUpStatus.Expired,
             { State: >= SignUpState.Issuing } => ConfirmSignUpStatus.Booked,
             _ when !IsServing => ConfirmSignUpStatus.Closed,
+            var claim when hasTicket => RefuseSecondTicket(claim),
             { State: SignUpState.Waiting } => ConfirmSignUpStatus.Waiting,
             { State: SignUpState.Offered } offer => Book(offer),
             var unconfirmed => ConfirmAddress(unconfirmed),
@@ -188,6 +190,13 @@ internal sealed class PlaceLedger
         claim.State == SignUpState.Held
             ? claim.TicketType is null || _rules.FindType(claim.TicketType) is not null
             : SignUpRules.IsOffered(claim.TicketType, Settings, _rules);
+
+    private ConfirmSignUpStatus RefuseSecondTicket(PlaceClaim claim)
+    {
+        Save(claim.MoveTo(SignUpState.Unconfirmed) with { QueueNumber = 0 });
+        ServeWaitingList();
+        return ConfirmSignUpStatus.HasTicket;
+    }
 
     private ConfirmSignUpStatus Book(PlaceClaim claim)
     {

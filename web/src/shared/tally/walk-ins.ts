@@ -40,6 +40,17 @@ export async function recordWalkIn(
   return certificate;
 }
 
+/** Queues the revocation of a walk-in's ticket, whether or not the API has issued it. */
+export async function recordCancellation(db: ActorsDb, walkIn: PendingWalkIn): Promise<void> {
+  const tx = db.transaction(['walkIns', 'certificates'], 'readwrite', durable);
+  const stored = await tx.objectStore('certificates').get(walkIn.certificate);
+  await Promise.all([
+    tx.objectStore('walkIns').put({ ...walkIn, email: null, cancelled: true }),
+    stored && tx.objectStore('certificates').put({ ...stored, revoked: true }),
+    tx.done,
+  ]);
+}
+
 /** Returns the UUIDs of the certificates that the API has yet to issue. */
 export const listUnissuedCertificates = async (db: ActorsDb): Promise<ReadonlySet<string>> =>
   new Set(await db.getAllKeys('walkIns'));
@@ -55,18 +66,26 @@ export async function uploadWalkIns(
 ): Promise<ApiReply<null>> {
   const pending = await db.getAllFromIndex('walkIns', 'reader', reader);
   for (let start = 0; start < pending.length; start += walkInsPerRequest) {
-    const reply = await postWalkIns(reader, pending.slice(start, start + walkInsPerRequest), timeoutMs);
+    const sent = pending.slice(start, start + walkInsPerRequest);
+    const reply = await postWalkIns(reader, sent, timeoutMs);
     if (reply.kind !== 'ok') return reply;
-    await storeOutcomes(db, reply.value);
+    await storeOutcomes(db, sent, reply.value);
   }
   return { kind: 'ok', value: null };
 }
 
-async function storeOutcomes(db: ActorsDb, outcomes: ReadonlyMap<string, WalkInOutcome>): Promise<void> {
+async function storeOutcomes(
+  db: ActorsDb,
+  sent: readonly PendingWalkIn[],
+  outcomes: ReadonlyMap<string, WalkInOutcome>,
+): Promise<void> {
   const tx = db.transaction(['walkIns', 'certificates'], 'readwrite');
   const certificates = tx.objectStore('certificates');
   for (const [id, { outcome, code }] of outcomes) {
     if (outcome !== 'issued' && outcome !== 'rejected') continue;
+    // A cancellation that was made during the request has yet to be sent.
+    const queued = await tx.objectStore('walkIns').get(id);
+    if (queued?.cancelled && !sent.some((item) => item.certificate === id && item.cancelled)) continue;
     await tx.objectStore('walkIns').delete(id);
     const certificate = await certificates.get(id);
     if (!certificate?.isAwaitingIssue) continue;
