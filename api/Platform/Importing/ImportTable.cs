@@ -51,6 +51,9 @@ public sealed partial record ImportTable(
     /// <summary>The number of rows above the header that are not empty. They are not imported.</summary>
     internal int TitleRowCount { get; init; }
 
+    /// <summary>Whether the rows were exported from here. A column is then no status for its shape alone.</summary>
+    public bool IsOwnExport { get; init; }
+
     /// <summary>Whether to revoke the certificates of cancelled tickets instead of blocking them.</summary>
     public bool RevokeCancelled { get; init; }
 

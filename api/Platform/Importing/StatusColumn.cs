@@ -62,6 +62,7 @@ internal sealed partial class StatusColumn
             .Where(column => mapped.Contains(column) || !StatusWords.IsPlaceHeader(table.Headers[column - 1]))
             .Where(column => table.Rows.Any(row => row[column].Length > 0))
             .Select(column => new StatusColumn(table, column, isChosen: mapped.Contains(column)))
+            .Where(column => !table.IsOwnExport || column._isRecognised || column.ListRefusals().Any())
             .Where(column => column.IsLikely || column.MightBeStatus() || column.ListRefusals().Any());
     }
 

@@ -25,7 +25,7 @@ public static partial class StatusWords
 
     private static readonly string[] s_cancelledPrefixes = ToKeys(
         "cancel, refunded, expire, deleted, not attending, void, declined, rejected, withdrawn, revoked, "
-            + "annul, remboursé, supprimé, refusé, révoqué, "
+            + "ticket revoked, annul, remboursé, supprimé, refusé, révoqué, billet révoqué, "
             + "storn, erstattet, zurückerstattet, abgelaufen, gelöscht, abgelehnt, abgemeldet"
     );
 
@@ -133,8 +133,9 @@ public static partial class StatusWords
     /// <summary>Returns the meaning of a value that needs no header to be understood, or null.</summary>
     public static RowStatus? ReadValue(string value)
     {
+        // The words of the French export count only as written, because "Sortie" also heads a column about an outing.
         var key = NameKey.From(value);
-        if (s_validWords.Contains(key))
+        if (s_validWords.Contains(key) || value is "Attendu(e)" or "À l’intérieur" or "Sorti(e)")
         {
             return RowStatus.Valid;
         }

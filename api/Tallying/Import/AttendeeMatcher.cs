@@ -52,8 +52,8 @@ internal sealed class AttendeeMatcher
     /// <param name="rows">One row per ticket, valid tickets first.</param>
     /// <param name="allRows">All rows of the file, including rejected ones.</param>
     /// <param name="walkIns">
-    /// The certificates that no row may take. A reader chose their names and addresses, they are usually used already,
-    /// and voiding the reader revokes them.
+    /// The certificates that a row may take only by UUID. A reader chose their names and addresses, they are usually
+    /// used already, and voiding the reader revokes them.
     /// </param>
     public static void Match(
         List<PersonRow> rows,
@@ -71,6 +71,7 @@ internal sealed class AttendeeMatcher
         {
             matcher.RenumberByType(baselines);
             matcher.MatchByBarcode(allRows);
+            matcher.MatchByUuid();
             persons.MatchNamesakes(matcher.ListOpenRows(), matcher.ListOpenTickets(), matcher.Assign);
             matcher.MatchByLastImport(baselines);
             matcher.MatchByInterruptedImport(baselines);
@@ -151,6 +152,19 @@ internal sealed class AttendeeMatcher
         foreach (var (row, number) in groups.SelectMany(same => Occurrences.Number(same, baselines)))
         {
             row.Occurrence = number;
+        }
+    }
+
+    private void MatchByUuid()
+    {
+        foreach (var row in _rows.Where(row => row.ExportedTicket is not null && IsUnmatched(row)))
+        {
+            var current = FindCurrent(row.ExportedTicket!);
+            if (!_rowsByCertificate.ContainsKey(current.Id))
+            {
+                Assign(row, current);
+                row.IsMatchCertain = true;
+            }
         }
     }
 

@@ -83,10 +83,11 @@ internal sealed class ImportBaselines
     }
 
     /// <summary>Returns the baselines to store after rows have been imported, where they have changed.</summary>
+    /// <remarks>An edited export is a change by staff, so the original list keeps its baseline.</remarks>
     public Dictionary<Guid, string> GetChanges(IEnumerable<PersonRow> rows)
     {
         var changes = new Dictionary<Guid, string>();
-        foreach (var row in rows)
+        foreach (var row in rows.Where(row => row.ExportedTicket is null))
         {
             var baseline = Read(row.CertificateId);
             baseline[IdentityKey] = HashIdentity(row);

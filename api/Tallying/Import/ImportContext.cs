@@ -13,4 +13,6 @@ internal sealed record ImportContext(
 )
 {
     public required NameColumns Names { get; init; }
+
+    public required ExportedTickets Exported { get; init; }
 }

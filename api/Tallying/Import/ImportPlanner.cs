@@ -141,6 +141,8 @@ internal sealed class ImportPlanner(
         CertificateSecret secret
     )
     {
+        var exported = new ExportedTickets(table, known);
+        table = table with { IsOwnExport = table.Rows.Any(row => exported.Find(row) is not null) };
         var barcodeColumn = table.Columns[AttendeeFields.Barcode];
         var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known, secret);
         var screening = new RowScreening(table, questions, StatusChoices.ForTickets, (row, text) =>
@@ -157,6 +159,7 @@ internal sealed class ImportPlanner(
         return new(table, TimeZones.Find(history.GetCurrent().Event.TimeZone), screening, types, detector, secret)
         {
             Names = new NameColumns(table, questions, known),
+            Exported = exported,
         };
     }
 

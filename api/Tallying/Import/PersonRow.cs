@@ -39,6 +39,7 @@ internal sealed partial class PersonRow
         _table = table;
         _detector = context.Detector;
         _secret = context.Secret;
+        ExportedTicket = context.Exported.Find(row);
         _barcodeText = table.GetCell(row, AttendeeFields.Barcode);
         BarcodeCell = row[table.Columns[AttendeeFields.Barcode]];
         Barcode = Barcodes.IsValid(_barcodeText) ? context.Secret.HashBarcode(_barcodeText) : null;
@@ -110,6 +111,9 @@ internal sealed partial class PersonRow
 
     public PersonKey Key { get; }
 
+    /// <summary>The ticket from which the row was exported, or null.</summary>
+    public Holder? ExportedTicket { get; }
+
     /// <summary>The booking as the file has it, or null.</summary>
     public Booking? Booking { get; set; }
 
@@ -133,8 +137,8 @@ internal sealed partial class PersonRow
     /// <summary>The barcode with collapsed white space, as it would appear in another cell. It is a secret.</summary>
     public string BarcodeCell { get; }
 
-    /// <summary>Whether the row has a barcode or a ticket number, which no other ticket can have.</summary>
-    public bool HasUniqueKey => Barcode is not null || Key.TicketNumber.Length > 0;
+    /// <summary>Whether the row has a barcode, ticket number or UUID, which no other ticket can have.</summary>
+    public bool HasUniqueKey => Barcode is not null || Key.TicketNumber.Length > 0 || ExportedTicket is not null;
 
     /// <summary>Tells apart the rows that have this <see cref="IdentityWithoutNumber"/> and no unique key.</summary>
     public int Occurrence { get; set; }
@@ -147,6 +151,11 @@ internal sealed partial class PersonRow
             if (Barcode is not null)
             {
                 return $"barcode\n\n{Barcode.Value}";
+            }
+
+            if (ExportedTicket is not null && Key.TicketNumber.Length == 0)
+            {
+                return $"uuid\n\n{ExportedTicket.Id}";
             }
 
             return HasUniqueKey ? Key.Identity : AddOccurrence(IdentityWithoutNumber, Occurrence);

@@ -152,6 +152,8 @@ internal static class RepeatedRows
             return new("duplicate", Translatable("Same barcode as on line {line}.", line));
         }
 
-        return new("duplicate", Translatable("Same ticket number as on line {line}.", line));
+        return first.Key.TicketNumber.Length == 0
+            ? new("duplicate", Translatable("Same ticket as on line {line}.", line))
+            : new("duplicate", Translatable("Same ticket number as on line {line}.", line));
     }
 }

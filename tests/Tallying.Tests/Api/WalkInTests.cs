@@ -347,6 +347,30 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
         Assert.Null((await FindCertificateAsync(_id))!.Barcodes);
     }
 
+    [Theory]
+    [InlineData("en")]
+    [InlineData("fr")]
+    public async Task Import_OfTheOwnExportWithNamesakes_ChangesNothing(string language)
+    {
+        await IssueAsync(CreateItem(_id));
+        await IssueAsync(CreateItem(NewId()));
+        var route = $"/api/campaigns/{_campaign.Slug}";
+        var export = await _campaign.StaffClient.GetStringAsync(
+            $"{route}/attendance.csv?status=all&language={language}".ToUri(),
+            Cancellation
+        );
+
+        using var imported = await _campaign.StaffClient.PostAsync(
+            $"{route}/import?suggestions=true".ToUri(),
+            TallyCampaign.CreateJsonContent(export, "text/csv"),
+            Cancellation
+        );
+
+        imported.EnsureSuccessStatusCode();
+        Assert.Equal(2, (await ListAsync("certificates")).Count);
+        Assert.Equal(1, (await FindCertificateAsync(_id))!.Revision);
+    }
+
     private static string NewId() => Guid.NewGuid().ToString();
 
     private static object CreateItem(string certificate, string? email = null, string? type = null) =>
