@@ -14,10 +14,6 @@ export function getLocale(): string {
   return regional ?? (language === 'en' ? 'en-GB' : language);
 }
 
-/** Formats a date without a time. */
-export const formatDate = (iso: string): string =>
-  withNonBreakingSpaces(format(iso, { dateStyle: 'medium' }));
-
 export const formatDateTime = (time: string | Date): string =>
   format(time, { dateStyle: 'medium', timeStyle: 'short' });
 

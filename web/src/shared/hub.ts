@@ -4,7 +4,7 @@ import type { HubConnection } from '@microsoft/signalr';
 export type HubMethods = Readonly<Record<string, (message: never) => unknown>>;
 
 /** Builds a SignalR connection without starting it. Loads the library on first use. */
-export async function buildHub(
+async function buildHub(
   url: string,
   methods: HubMethods,
   { token }: { token?: string } = {},

@@ -13,7 +13,7 @@ export class FakeElement extends EventTarget {
 }
 
 /** A video whose frames, clock and frame callbacks can stop independently, as they do in WebKit. */
-export class FakeVideo extends FakeElement {
+class FakeVideo extends FakeElement {
   readonly videoWidth = 720;
   readonly videoHeight = 1280;
   readonly clientWidth = 360;
