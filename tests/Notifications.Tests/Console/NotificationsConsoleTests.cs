@@ -38,6 +38,39 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await message.RefreshUntilAsync(() => message.GetDefinitionValue("To") == "Removed topic");
     }
 
+    [Theory]
+    [InlineData("Text", 2_000)]
+    [InlineData("Title", 200)]
+    [InlineData("Sender", 64)]
+    public async Task Field_WithATooLongPaste_KeepsItAndRefusesToSend(string label, int limit)
+    {
+        await using var page = await host.OpenPageAsync("/console/notifications/write?user=paste");
+        await page.FillAsync("Title", "Regatta");
+
+        await page.FillAsync(label, new string('x', limit + 1));
+
+        Assert.Equal("100000", page.FindField(label).GetAttribute("maxlength"));
+        page.ShouldShow($"“{label}” is too long.");
+        await page.SubmitExpectingErrorAsync($"“{label}” is too long.");
+        await page.FillAsync(label, new string('x', limit));
+        await page.SubmitAsync();
+    }
+
+    [Theory]
+    [InlineData("To", "blazor:onchange")]
+    [InlineData("Text", "blazor:oninput")]
+    [InlineData("Urgent", "blazor:onchange")]
+    public async Task Field_WhenAnotherChanges_KeepsTheHandlerOfItsQueuedEvents(string label, string handler)
+    {
+        await using var page = await host.OpenPageAsync("/console/notifications/write");
+        var id = page.FindField(label).GetAttribute(handler);
+
+        await page.FillAsync("Title", "Restored first");
+
+        Assert.NotNull(id);
+        Assert.Equal(id, page.FindField(label).GetAttribute(handler));
+    }
+
     [Fact]
     public async Task Message_ThatIsScheduled_CanBeStopped()
     {

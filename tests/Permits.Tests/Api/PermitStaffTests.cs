@@ -137,6 +137,12 @@ public sealed class PermitStaffTests(PermitApi api)
             ["123-400100", "123-400101", "123-400102", "123-400103", "123-400104"],
             found.Order(StringComparer.Ordinal)
         );
+        using var tooLong = await api.SendAsync(
+            HttpMethod.Patch,
+            "/api/alerts/123-400100/102",
+            $$"""{"comment":"{{new string('x', 2_001)}}"}"""
+        );
+        Assert.Equal(HttpStatusCode.BadRequest, tooLong.StatusCode);
         using var handled = await api.SendAsync(
             HttpMethod.Patch,
             "/api/alerts/123-400100/102",

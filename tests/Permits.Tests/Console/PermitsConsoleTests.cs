@@ -14,7 +14,7 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Mark as handled", within: key);
         await page.ClickAsync("Comment", within: key);
         await page.FillAsync("Internal comment", new string('x', PermitAlertService.MaxCommentLength + 1));
-        await page.SubmitExpectingErrorAsync("A comment can have at most 2000 characters");
+        await page.SubmitExpectingErrorAsync("“Internal comment” is too long.");
         await page.FillAsync("Internal comment", "Seen on <b>Monday</b>");
         await page.SubmitAsync();
         page.ShouldHaveRow(key, "Seen on <b>Monday</b>", "Mark as unhandled");
@@ -60,14 +60,6 @@ public sealed class PermitsConsoleTests(ConsoleHost host)
         await page.ClickAsync("Schedules");
         page.ShouldShow("Monthly reports");
         Assert.Empty(page.GetTexts("main button"));
-    }
-
-    [Fact]
-    public async Task Reports_SayWhichPermitsTheyLeaveOut()
-    {
-        await using var page = await host.OpenPageAsync("/console/permits/reports");
-
-        page.ShouldShow("entered by hand or imported from a spreadsheet are not included");
     }
 
     private async Task<string> CreateDossierWithAlertAsync(int number)

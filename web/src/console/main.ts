@@ -118,6 +118,11 @@ function ignoreSecondClick(event: MouseEvent): void {
   event.stopPropagation();
 }
 
+/** Once Blazor has stopped, the browser would submit its forms itself, and put what was typed into the URL. */
+function preventNativeSubmit(event: Event): void {
+  if ((event.target as Element).matches('[data-draft]')) event.preventDefault();
+}
+
 /** Follows the skip link. Blazor would only scroll to its target, and leave the focus in the menu. */
 function skipToContent(event: MouseEvent): void {
   if (!(event.target as Element).matches('[data-skip]')) return;
@@ -141,6 +146,7 @@ function startInteractivePage(): void {
   document.addEventListener('keydown', closePanelOnEscape);
   window.addEventListener('click', skipToContent, { capture: true });
   document.addEventListener('submit', markDraftSubmitted);
+  document.addEventListener('submit', preventNativeSubmit);
   window.addEventListener('click', ignoreSecondClick, { capture: true });
   new MutationObserver(() => {
     updateDialogs();
