@@ -51,14 +51,16 @@ internal sealed class NotificationService(
     /// </summary>
     /// <param name="key">The Idempotency-Key header, or an empty string.</param>
     /// <returns>The message id.</returns>
-    public Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key) =>
-        audit.DoRoutineAsync(
+    public async Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key)
+    {
+        var topic = message.TopicId is null ? null : await topics.FindAsync(message.TopicId, CancellationToken.None);
+        return await audit.DoRoutineAsync(
             caller,
             PushScopes.Send,
             message switch
             {
                 { Everyone: true } => "everyone",
-                { TopicId: { } topic } => $"topic {topic}",
+                { TopicId: { } topicId } => $"topic {topic?.Name ?? topicId}",
                 { Group: { } group } => $"group {group}",
                 _ => $"user {message.User}",
             },
@@ -69,13 +71,14 @@ internal sealed class NotificationService(
                     throw ProblemException.ForField(ProblemException.WholeBody, error);
                 }
 
-                if (message.TopicId is { } topicId && await topics.FindAsync(topicId, CancellationToken.None) is null)
+                if (message.TopicId is not null && topic is null)
                 {
                     throw ProblemException.ForField("topicId", Translatable("There is no such topic."));
                 }
 
                 var id = message.Id ?? CreateMessageId(caller, key);
-                var status = await grains.GetMessageGrain(id).SendAsync(command);
+                var author = caller.IsConsole ? new NotificationAuthor(caller.Id, caller.Name) : null;
+                var status = await grains.GetMessageGrain(id).SendAsync(command with { Author = author });
                 if (status is SendStatus.NotUnique)
                 {
                     throw new ProblemException(PushProblems.MessageIdInUse);
@@ -84,6 +87,7 @@ internal sealed class NotificationService(
                 return id;
             }
         );
+    }
 
     /// <summary>
     /// Returns a message's progress and one recipient's deliveries. <paramref name="id"/> is a message ID or a

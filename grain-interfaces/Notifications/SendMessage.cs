@@ -16,7 +16,8 @@ public sealed record SendMessage(
     string? User,
     ImmutableArray<string> Users,
     string? Group,
-    string? Audience = null
+    string? Audience = null,
+    NotificationAuthor? Author = null
 )
 {
     /// <summary>The audience of all public devices and all portal users who have a device. It is stored.</summary>

@@ -41,7 +41,8 @@ internal sealed partial class MessageGrain(
             total,
             new(Notified: 0, Last: null, IsDone: false),
             PushHistory.GetSearchKey(command.Content),
-            command.Audience
+            command.Audience,
+            command.Author
         );
         var stored = await messages.AddAsync(message, command.Users, CancellationToken.None);
         if (!stored.Fingerprint.AsSpan().SequenceEqual(command.Fingerprint.AsSpan()))

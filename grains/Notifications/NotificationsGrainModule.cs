@@ -64,6 +64,8 @@ public sealed class NotificationsGrainModule : IGrainModule
             .AddSingleton<PushUserStore>()
             .AddSingleton<UserDataStore>()
             .AddSingleton<IPersonalDataHandler, NotificationUserHandler>()
+            .AddSingleton<BulkMessageStore>()
+            .AddSingleton<IPersonalDataHandler, BulkMessageHandler>()
             .AddSingleton(NotificationRetention.Notifications)
             .AddSingleton(NotificationRetention.Deliveries)
             .AddSingleton(NotificationRetention.Users)

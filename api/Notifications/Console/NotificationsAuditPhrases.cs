@@ -53,6 +53,7 @@ internal static class NotificationsAuditPhrases
     [
         new($"{AuditTerm.Number} users$", count => TranslatablePlural("{count} user", "{count} users", count)),
         new("^user(?= )", _ => TranslatableIn("audit subject", "user")),
+        new("^topic(?= )", _ => TranslatableIn("audit subject", "topic")),
         new("^group(?= )", _ => TranslatableIn("audit subject", "group")),
     ];
 }

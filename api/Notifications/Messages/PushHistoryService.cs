@@ -76,6 +76,12 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         return history.ListGroupsAsync(query, cancellationToken);
     }
 
+    public ValueTask<int> CountGroupDevicesAsync(Caller caller, string group, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(PushScopes.Manage);
+        return history.CountGroupDevicesAsync(Ids.EnsureValid(group), cancellationToken);
+    }
+
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {
         caller.EnsureScope(PushScopes.Manage);

@@ -52,7 +52,7 @@ internal static class NewsEndpoints
             )
             .WithExample(KeyExample)
             .WithName("getTopicSubscription")
-            .WithSummary("Returns a browser's public topics. The request is posted to keep its secret out of URLs.")
+            .WithSummary("Returns a browser's topics and recent messages. It is posted to keep the secret out of URLs.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         routes
             .MapPost("topic-subscription/remove", RemoveAsync)

@@ -39,15 +39,21 @@ internal sealed class TopicSubscriptionService(
         }
 
         return await devices.TrySaveAsync(subscription, chosen, time.GetUtcNow(), cancellationToken)
-            ? new(chosen)
+            ? await DescribeAsync(id, cancellationToken)
             : throw new ProblemException(PushProblems.EndpointTaken);
     }
 
     public async Task<SubscribedTopics> GetAsync(TopicSubscriptionKey key, CancellationToken cancellationToken) =>
-        new(await devices.ListTopicIdsAsync(await GetDeviceIdAsync(key, cancellationToken), cancellationToken));
+        await DescribeAsync(await GetDeviceIdAsync(key, cancellationToken), cancellationToken);
 
     public async Task RemoveAsync(TopicSubscriptionKey key, CancellationToken cancellationToken) =>
         await devices.DeleteAsync([await GetDeviceIdAsync(key, cancellationToken)], cancellationToken);
+
+    private async Task<SubscribedTopics> DescribeAsync(string id, CancellationToken cancellationToken) =>
+        new(
+            await devices.ListTopicIdsAsync(id, cancellationToken),
+            await devices.ListNewsAsync(id, time.GetUtcNow(), cancellationToken)
+        );
 
     private async Task<string> GetDeviceIdAsync(TopicSubscriptionKey key, CancellationToken cancellationToken)
     {
@@ -59,4 +65,5 @@ internal sealed class TopicSubscriptionService(
 }
 
 /// <summary>The public topics that a browser is subscribed to.</summary>
-internal sealed record SubscribedTopics(IReadOnlyList<string> TopicIds);
+/// <param name="Messages">Up to 20 messages of the last 30 days to these topics or to everyone, newest first.</param>
+internal sealed record SubscribedTopics(IReadOnlyList<string> TopicIds, IReadOnlyList<NewsMessage> Messages);

@@ -1,8 +1,7 @@
 namespace Actors.Notifications;
 
 /// <summary>
-/// A message as shown to staff. Its URL is omitted because it can be a personal link. Its ID is omitted because the ID
-/// can be used to look up the URL.
+/// A message as shown to staff. Its ID is omitted, because the ID can be used to look up a personal link.
 /// </summary>
 /// <param name="Reference">
 /// Identifies the message in staff URLs. It is the first 24 hexadecimal digits of the SHA-256 hash of the message ID.
@@ -12,8 +11,12 @@ namespace Actors.Notifications;
 /// <param name="Told">The number of portal users who have it in their list, with or without a device.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="TopicId">The public topic that the message addresses, or null.</param>
-/// <param name="TopicName">That topic's current name, or null if it was removed.</param>
+/// <param name="TopicName">That topic's current name, or its last one if it was removed.</param>
 /// <param name="Reached">The number of devices whose push service accepted the message.</param>
+/// <param name="Author">Who wrote it in the console. Null for other messages, and after the account is erased.</param>
+/// <param name="Link">
+/// The URL of a message to a topic or everyone, or of one that staff wrote to a group. Others can be personal.
+/// </param>
 public sealed record ListedMessage(
     string Reference,
     string Origin,
@@ -31,5 +34,7 @@ public sealed record ListedMessage(
     string? TopicName,
     bool Everyone,
     PushMessageStatus Status,
-    long Reached
+    long Reached,
+    string? Author = null,
+    string? Link = null
 );

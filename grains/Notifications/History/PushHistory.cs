@@ -2,15 +2,17 @@ namespace Actors.Notifications;
 
 /// <summary>Queries the messages of all senders, their recipients and the user groups, for staff.</summary>
 /// <remarks>
-/// Staff must not see a message's URL, which can be a personal meeting link. They must not see the message ID either,
+/// Staff must not see a URL that can be personal, such as a meeting link. They must not see the message ID either,
 /// because it can be used to look up the URL. Results identify a message by a hash of its ID, called its
 /// <em>reference</em>.
 /// </remarks>
 public sealed class PushHistory(Tables tables, TimeProvider time)
 {
-    private const string MessageColumns =
-        "m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done, m.audience, m.stopped, "
-        + "m.purged, (SELECT t.name FROM push_topic t WHERE t.id = m.audience) AS topic_name";
+    private const string MessageColumns = """
+        m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done, m.audience, m.stopped,
+        m.purged, coalesce((SELECT t.name FROM push_topic t WHERE t.id = m.audience), m.removed_topic) AS topic_name,
+        coalesce((SELECT a.name FROM staff_account a WHERE a.id = m.author_id), m.author_name) AS author
+        """;
     private const string MemberColumns = "group_id, user_id, added";
 
     public static string GetMessageReference(string message) =>
@@ -137,6 +139,16 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         return tables.PageAsync(list, query, new { group }, (MemberRow row) => row.ToMembership(), cancellationToken);
     }
 
+    public ValueTask<int> CountGroupDevicesAsync(string group, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            """
+            SELECT count(*) FROM push_group_member g JOIN push_subscriber s ON s.user_id = g.user_id
+            WHERE g.group_id = @group
+            """,
+            new { group },
+            cancellationToken
+        );
+
     public ValueTask<ImmutableArray<GroupMembership>> ListUserGroupsAsync(
         string user,
         CancellationToken cancellationToken
@@ -248,6 +260,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         public required bool Done { get; init; }
         public required string? Audience { get; init; }
         public required string? TopicName { get; init; }
+        public required string? Author { get; init; }
         public required bool Stopped { get; init; }
         public required bool Purged { get; init; }
 
@@ -273,6 +286,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
             var content = NotificationContentCodec.Decode(Content);
             // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
             var body = ReservedUserIds.IsReserved(UserId) ? "" : content.Body;
+            var isLinkShared = Audience is not null || (Author is not null && GroupId is not null);
             return new(
                 GetMessageReference(Id),
                 content.Origin,
@@ -290,7 +304,9 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 TopicName,
                 Audience is SendMessage.Everyone,
                 status,
-                reached
+                reached,
+                Author,
+                isLinkShared ? content.Url : null
             );
         }
     }

@@ -29,9 +29,10 @@ public sealed class MessageStore(Tables tables)
         var stored = await tables.WriteAndSignalAsync<MessageRow>(
             [DeliveryStore.SignalName],
             $"""
-            INSERT INTO push_message ({Columns}, reference, search_key)
+            INSERT INTO push_message ({Columns}, reference, search_key, author_id, author_name)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
-                @Audience, @reference, @SearchKey)
+                @Audience, @reference, @SearchKey, @authorId,
+                CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END)
               ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {chunkRows}
               WHERE EXISTS (
@@ -54,6 +55,8 @@ public sealed class MessageStore(Tables tables)
                 message.Progress.IsDone,
                 message.SearchKey,
                 message.Audience,
+                authorId = message.Author?.Id,
+                authorName = message.Author?.Name,
                 reference = PushHistory.GetMessageReference(message.Id),
                 chunks = JsonSerializer.Serialize(chunks),
             },

@@ -12,6 +12,7 @@ namespace Actors.Notifications;
 /// message that was loaded from the database.
 /// </param>
 /// <param name="Audience">The ID of a public topic, <see cref="SendMessage.Everyone"/>, or null.</param>
+/// <param name="Author">Only <see cref="PushHistory"/> reads it back.</param>
 public sealed record StoredMessage(
     string Id,
     ImmutableArray<byte> Fingerprint,
@@ -23,5 +24,6 @@ public sealed record StoredMessage(
     int Total,
     MessageProgress Progress,
     string SearchKey = "",
-    string? Audience = null
+    string? Audience = null,
+    NotificationAuthor? Author = null
 );

@@ -88,7 +88,7 @@ internal static class NotificationUserExport
         ];
     }
 
-    private static PersonalDataField[] DescribeContent(string user, byte[] stored)
+    public static PersonalDataField[] DescribeContent(string? user, byte[] stored)
     {
         // A message to a personal printer's user contains a PIN in its body.
         var content = NotificationContentCodec.DecodeOrNull(stored);

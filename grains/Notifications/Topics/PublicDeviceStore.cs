@@ -3,6 +3,9 @@ namespace Actors.Notifications;
 /// <summary>Stores public devices, which are browsers that subscribed to topics without an account.</summary>
 public sealed class PublicDeviceStore(Tables tables)
 {
+    /// <summary>For how many days subscribers can read a message again.</summary>
+    public const int NewsDays = 30;
+
     /// <summary>The user ID in a delivery to a public device. No portal user can have it.</summary>
     internal const string NoUser = "";
 
@@ -66,6 +69,38 @@ public sealed class PublicDeviceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Lists a device's last 20 messages, newest first, without the stopped and expired ones.</summary>
+    public async Task<IReadOnlyList<NewsMessage>> ListNewsAsync(
+        string id,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<NewsRow>(
+            $"""
+            SELECT m.due, m.content, t.name FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
+            WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped
+              AND (m.audience = '{SendMessage.Everyone}'
+                OR t.id IN (SELECT topic_id FROM push_topic_device WHERE device = @id))
+            ORDER BY m.due DESC, m.created DESC LIMIT 20
+            """,
+            new
+            {
+                id,
+                now,
+                since = now.AddDays(-NewsDays),
+            },
+            cancellationToken
+        );
+        return
+        [
+            .. from row in rows
+            let content = NotificationContentCodec.DecodeOrNull(row.Content)
+            where content is not null && (content.ValidTo is null || content.ValidTo > now)
+            select new NewsMessage(row.Due, row.Name, content.Origin, content.Summary, content.Body, content.Url),
+        ];
+    }
+
     /// <summary>Deletes devices, cancels their waiting deliveries, and blanks their endpoints in the others.</summary>
     public async Task DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -108,4 +143,6 @@ public sealed class PublicDeviceStore(Tables tables)
 
     private static string BuildDeleteSql(string ids) =>
         $"DELETE FROM push_public_device WHERE id IN {ids}; DELETE FROM push_topic_device WHERE device IN {ids}";
+
+    private sealed record NewsRow(DateTimeOffset Due, byte[] Content, string? Name);
 }

@@ -50,7 +50,15 @@ public sealed class TopicStore(Tables tables)
     /// <summary>Deletes a topic. Subscriptions that a crash leaves are ignored, and go with their devices.</summary>
     public async Task DeleteAsync(string id, CancellationToken cancellationToken)
     {
-        await tables.WriteAsync("DELETE FROM push_topic WHERE id = @id", new { id }, cancellationToken);
+        await tables.WriteAsync(
+            """
+            UPDATE push_message SET removed_topic = (SELECT name FROM push_topic t WHERE t.id = @id)
+            WHERE audience = @id AND removed_topic IS NULL;
+            DELETE FROM push_topic WHERE id = @id
+            """,
+            new { id },
+            cancellationToken
+        );
         await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """

@@ -27,7 +27,8 @@ internal static class PushPayload
     };
 
     /// <summary>Creates the payload that displays a notification, truncating the content if it is too large.</summary>
-    public static byte[] CreateShowPayload(string id, NotificationContent content) => Pad(SerializeToFit(id, content));
+    public static byte[] CreateShowPayload(string id, DateTimeOffset sentAt, NotificationContent content) =>
+        Pad(SerializeToFit(id, sentAt, content));
 
     /// <summary>Creates the payload that removes a displayed notification.</summary>
     public static byte[] CreateRemovePayload(string id) =>
@@ -52,21 +53,21 @@ internal static class PushPayload
         return padded;
     }
 
-    private static byte[] SerializeToFit(string id, NotificationContent content)
+    private static byte[] SerializeToFit(string id, DateTimeOffset sentAt, NotificationContent content)
     {
-        var bytes = Serialize(id, content);
+        var bytes = Serialize(id, sentAt, content);
         if (bytes.Length > MaxBytes)
         {
             // Drop the images first, because they are only decorative.
             content = content with { Image = null, Icon = null };
-            bytes = Serialize(id, content);
+            bytes = Serialize(id, sentAt, content);
         }
 
         var body = content.Body;
         while (bytes.Length > MaxBytes && body.Length > 0)
         {
             body = Truncate(body, bytes.Length - MaxBytes);
-            bytes = Serialize(id, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
+            bytes = Serialize(id, sentAt, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
         }
 
         if (bytes.Length > MaxBytes)
@@ -76,18 +77,19 @@ internal static class PushPayload
                 Body = "",
                 Actions = [.. content.Actions.Select(action => action with { Url = null })],
             };
-            bytes = Serialize(id, content);
+            bytes = Serialize(id, sentAt, content);
         }
 
-        return bytes.Length > MaxBytes ? Serialize(id, content with { Url = null }) : bytes;
+        return bytes.Length > MaxBytes ? Serialize(id, sentAt, content with { Url = null }) : bytes;
     }
 
-    private static byte[] Serialize(string id, NotificationContent content) =>
+    private static byte[] Serialize(string id, DateTimeOffset sentAt, NotificationContent content) =>
         Serialize(
             new
             {
                 id,
                 Tag = content.Topic is { } topic ? "topic:" + topic : id,
+                Timestamp = sentAt.ToUnixTimeMilliseconds(),
                 content.Origin,
                 content.Summary,
                 content.Body,

@@ -43,9 +43,20 @@ public sealed class NewsPageTests
             await portal.PushService.WaitForNextMessageAsync(TestContext.Current.CancellationToken)
         );
 
+        await Expect(page.Locator("#latest h2")).ToHaveTextAsync("Pont fermé");
+
+        // This message never reaches the browser.
+        await portal.SendNotificationAsync(
+            new
+            {
+                everyone = true,
+                origin = "Mairie",
+                summary = "Pont rouvert",
+            }
+        );
         await page.ReloadAsync();
         await Expect(page.Locator("#state")).ToContainTextAsync("Travaux.");
-        await Expect(page.Locator("#message-title")).ToHaveTextAsync("Pont fermé");
+        await Expect(page.Locator("article h2")).ToHaveTextAsync(["Pont rouvert", "Pont fermé"]);
         await page.GetByLabel("Culture").CheckAsync();
         await page.Locator("#save").ClickAsync();
         await Expect(page.Locator("#state")).ToContainTextAsync("Culture, Travaux.");

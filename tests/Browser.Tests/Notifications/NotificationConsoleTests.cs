@@ -31,7 +31,7 @@ public sealed class NotificationConsoleTests(NotificationConsoleTests.Server ser
         await Expect(desk.Field("Send to all members of Parents 6/B")).ToBeFocusedAsync();
         await desk.Field("Text").FillAsync("Snow: no classes on Monday.");
         await Expect(desk.MainContent.GetByLabel("Preview").Locator("p"))
-            .ToHaveTextAsync(["Snow: no classes on Monday.", "Members of this group: 2."]);
+            .ToHaveTextAsync(["Snow: no classes on Monday.", "Members of this group: 2. Subscribed devices: 1."]);
         await desk.Field("Send to all members of Parents 6/B").CheckAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-push-write");
         await desk.ClickAsync("Send");

@@ -31,8 +31,9 @@ public sealed class DeliveryTests(PushApi api)
         );
 
         var message = await api.WaitForPushedMessageAsync(service);
+        var timestamp = (long)message.Json["timestamp"]!;
         var expected =
-            $$"""{"id":"{{id}}","tag":"{{id}}","origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
+            $$"""{"id":"{{id}}","tag":"{{id}}","timestamp":{{timestamp}},"origin":"permits","summary":"Ready","body":"Bring your passport.","url":"https://portal.example.org/4711","icon":"/icon.png","locale":"en","actions":[{"action":"ack","title":"OK"}]}""";
         Assert.True(JsonNode.DeepEquals(JsonNode.Parse(expected), message.Json), message.Text);
         Assert.Equal((device.Browser.Endpoint.AbsolutePath, "high"), (message.Endpoint, message.Headers["urgency"]));
         Assert.InRange(int.Parse(message.Headers["ttl"], CultureInfo.InvariantCulture), 3_500, 3_600);

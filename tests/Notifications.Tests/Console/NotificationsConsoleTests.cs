@@ -33,9 +33,18 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await message.RefreshUntilAsync(() => message.GetDefinitionValue("Status") == "No device reached");
         Assert.DoesNotContain("Sent", string.Concat(message.GetTexts("main")), StringComparison.Ordinal);
 
+        Assert.Equal("https://www.example.org/bridge", message.GetDefinitionValue("Link"));
+        Assert.NotEmpty(message.GetDefinitionValue("Written by"));
+
+        await using var draft = await host.OpenPageAsync("/console/notifications/write");
+        await draft.SelectAsync("To", "Topic Road works");
+        await draft.FillAsync("Title", "Bridge open");
         await page.ClickAndConfirmAsync("Remove", "Remove the topic Road works?");
         page.ShouldHaveNoRow("Road works");
-        await message.RefreshUntilAsync(() => message.GetDefinitionValue("To") == "Removed topic");
+        await draft.RefreshUntilAsync(() => draft.ShowsText("This topic has been removed."));
+        await draft.SubmitExpectingErrorAsync("This topic has been removed.");
+        await using var list = await host.OpenPageAsync("/console/notifications");
+        list.ShouldHaveRow("Bridge closed", "Topic Road works");
     }
 
     [Theory]
@@ -117,6 +126,20 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         }
     }
 
+    [Theory]
+    [InlineData("m103, m104")]
+    [InlineData("m103;m104")]
+    [InlineData("m103\tMaisie")]
+    public async Task Group_WithSeveralValuesOnALine_NamesTheLine(string line)
+    {
+        await using var page = await host.OpenPageAsync("/console/notifications/groups");
+        await page.ClickAsync("New group");
+        await page.FillAsync("Name", "Juniors");
+        await page.FillAsync("User IDs", $"cn=ada,dc=org\n{line}");
+
+        await page.SubmitExpectingErrorAsync("“m103");
+    }
+
     [Fact]
     public async Task Group_DeletedInItsPanel_LeavesTheListAndClosesThePanel()
     {
@@ -139,7 +162,7 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
         await page.FillAsync("Title", "School closed");
         await page.FillAsync("Text", "No classes on Monday.");
         Assert.Equal(
-            ["No classes on Monday.", "Members of this group: 2."],
+            ["No classes on Monday.", "Members of this group: 2. Subscribed devices: 0."],
             page.GetTexts("[aria-labelledby=preview] p")
         );
         Assert.True(page.FindField("Send to all members of teachers").HasAttribute("required"));

@@ -10,6 +10,31 @@ public sealed class NotificationPrivacyTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Message_ToSeveralRecipients_IsFoundByANameInItsTextAndErased()
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        var handler = world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<BulkMessageHandler>().Single();
+        var content = NotificationContentCodec.Decode(
+            """{"origin":"club","summary":"Capsized","body":"Maisie Cole is safe."}"""u8.ToArray()
+        );
+        var grains = world.Cluster.Grains;
+        await grains.GetMessageGrain("a").SendAsync(new([1], content, User: null, [], Group: null, Audience: "topic"));
+        await grains.GetMessageGrain("b").SendAsync(new([1], content, User: null, [], Group: "parents"));
+        await grains.GetMessageGrain("c").SendAsync(new([1], content, User: null, ["ada", "lin"], Group: null));
+
+        var found = await handler.FindAsync(new("Maisie Cole"), Cancellation);
+
+        Assert.Equal(3, found.Count);
+        foreach (var record in found)
+        {
+            Assert.NotNull(await handler.ExportAsync(record.Id, Cancellation));
+            await world.AdvanceUntilAsync(() => handler.EraseAsync(record.Id, Cancellation), TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Empty(await handler.FindAsync(new("Maisie Cole"), Cancellation));
+    }
+
+    [Fact]
     public async Task User_ErasedOrInactive_LosesTheirData_AndOthersKeepTheirs()
     {
         await using var world = await NotificationWorld.StartAsync();

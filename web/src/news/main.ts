@@ -3,11 +3,18 @@ import { getDateFormat, L } from '../i18n';
 import { setUpLanguage } from '../i18n/page';
 import { getLanguage } from '../i18n/translate';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
+import { toHttpUrl } from '../shared/push';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
 import { ApiError, getUntilSuccessful } from '../ui/http';
 import { getAdvice } from './advice';
-import { load } from './storage';
-import { fetchTopicIds, saveTopicIds, unsubscribe } from './subscription';
+import { newsChannel } from './storage';
+import {
+  fetchSubscribed,
+  saveTopicIds,
+  unsubscribe,
+  type NewsMessage,
+  type SubscribedTopics,
+} from './subscription';
 
 interface Topic {
   readonly id: string;
@@ -20,18 +27,18 @@ const retryDelayMs = 5_000;
 /** Null while the page is loading. */
 let topics: readonly Topic[] | null = null;
 /** The topics that the API has stored for this browser, or null if it is not subscribed. */
-let subscribedIds: readonly string[] | null = null;
+let subscribed: SubscribedTopics | null = null;
 /** It is a function, so that the message follows a language change. */
 let describeError: (() => string) | null = null;
 let isBusy = false;
 
 function describeState(): string {
   if (topics === null || isBusy) return describePushState('loading');
-  if (topics.length === 0 && subscribedIds === null) return L('There are no topics to subscribe to yet.');
+  if (topics.length === 0 && subscribed === null) return L('There are no topics to subscribe to yet.');
   const advice = getAdvice();
   if (advice !== null) return advice;
-  if (subscribedIds === null) return describePushState('off');
-  const names = topics.filter(({ id }) => subscribedIds?.includes(id)).map(({ name }) => name);
+  if (subscribed === null) return describePushState('off');
+  const names = topics.filter(({ id }) => subscribed?.topicIds.includes(id)).map(({ name }) => name);
   return names.length > 0
     ? L('This device is subscribed to: {topics}.', { topics: names.join(', ') })
     : L('This device receives only messages to everyone.');
@@ -41,32 +48,34 @@ function show(): void {
   setPageTitle(L('News and alerts'));
   setText(byId('state'), describeState());
   setText(byId('problem'), describeError?.() ?? '');
-  setText(byId('save'), subscribedIds === null ? L('Turn on notifications') : L('Save'));
+  setText(byId('save'), subscribed === null ? L('Turn on notifications') : L('Save'));
   const isBlocked = getAdvice() !== null;
   byId('choice').hidden = !topics?.length;
   byId<HTMLFieldSetElement>('choice').disabled = isBlocked;
   byId('save').hidden = !topics?.length || isBlocked;
-  byId('unsubscribe').hidden = subscribedIds === null;
-  void showMessage();
+  byId('unsubscribe').hidden = subscribed === null;
+  const messages = subscribed?.messages.map(createMessage) ?? [];
+  byId('latest').replaceChildren(...messages.slice(0, 1));
+  byId('earlier-messages').replaceChildren(...messages.slice(1));
+  byId('earlier').hidden = messages.length < 2;
 }
 
-/** Shows the message that was last received or opened, because a notification has room for only a few lines. */
-async function showMessage(): Promise<void> {
-  const message = await load('message');
-  if (!message) return;
-  setText(byId('message-title'), message.summary);
-  setText(
-    byId('message-time'),
-    getDateFormat(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }).format(
-      new Date(message.receivedAt),
-    ),
+function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMessage): HTMLElement {
+  const time = getDateFormat(getLanguage(), { dateStyle: 'long', timeStyle: 'short' }).format(
+    new Date(sentAt),
   );
-  setText(byId('message-body'), message.body);
-  byId('message').hidden = false;
+  const href = toHttpUrl(url, location.origin);
+  return create(
+    'article',
+    'card',
+    create('h2', '', href ? Object.assign(create('a', '', summary), { href }) : summary),
+    create('p', 'help', [time, topicName, origin].filter(Boolean).join(' · ')),
+    create('p', 'message-body', body),
+  );
 }
 
 function createCheckbox({ id, name }: Topic): HTMLElement {
-  const checked = subscribedIds?.includes(id) ?? topics?.length === 1;
+  const checked = subscribed?.topicIds.includes(id) ?? topics?.length === 1;
   const input = Object.assign(create('input', ''), { type: 'checkbox', value: id, checked });
   return create('label', 'check', input, create('bdi', '', name));
 }
@@ -108,18 +117,32 @@ async function save(): Promise<void> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new ApiError('denied', 'Notification permission was denied.');
   }
-  subscribedIds = await saveTopicIds(await getPushManager(), chosen);
+  subscribed = await saveTopicIds(await getPushManager(), chosen);
 }
 
 async function turnOff(): Promise<void> {
   await unsubscribe(await getPushManager());
-  subscribedIds = null;
+  subscribed = null;
 }
 
 async function loadSubscription(): Promise<void> {
   if (getAdvice() === null && Notification.permission === 'granted') {
-    subscribedIds = await fetchTopicIds(await getPushManager());
+    subscribed = await fetchSubscribed(await getPushManager());
   }
+}
+
+/** Reads the messages from the API, because pushes can be lost or arrive out of order. */
+async function refresh(): Promise<void> {
+  if (subscribed !== null && !document.hidden) {
+    try {
+      const current = await fetchSubscribed(await getPushManager());
+      if (!isBusy) subscribed = current;
+      describeError = null;
+    } catch (error) {
+      describeError = () => describeSubscriptionError(error);
+    }
+  }
+  show();
 }
 
 async function run(): Promise<void> {
@@ -138,5 +161,6 @@ byId('subscription').addEventListener('submit', (event) => {
 });
 byId('unsubscribe').addEventListener('click', () => void runAndShow(turnOff));
 // The visitor may return from the browser's settings, or from a notification.
-document.addEventListener('visibilitychange', show);
+document.addEventListener('visibilitychange', () => void refresh());
+if ('BroadcastChannel' in window) new BroadcastChannel(newsChannel).onmessage = () => void refresh();
 void run();

@@ -1,30 +1,22 @@
-/** What the page and its service worker share. The worker cannot read `localStorage`, so it is in a cache. */
-interface Stored {
-  topics: readonly string[];
-  message: ReceivedMessage;
-}
-
-export interface ReceivedMessage {
-  readonly summary: string;
-  readonly body: string;
-  readonly url: string | null;
-  readonly receivedAt: number;
-}
-
+// What the page and its service worker share. The worker cannot read `localStorage`, so it is in a cache.
 const cacheName = 'actors-news';
+const key = '/news/topics';
 
-export async function store<K extends keyof Stored>(key: K, value: Stored[K]): Promise<void> {
+/** The channel on which the worker tells open pages that a message has arrived. */
+export const newsChannel = 'actors-news';
+
+export async function storeTopicIds(topicIds: readonly string[]): Promise<void> {
   try {
-    await (await caches.open(cacheName)).put(`/news/${key}`, new Response(JSON.stringify(value)));
+    await (await caches.open(cacheName)).put(key, new Response(JSON.stringify(topicIds)));
   } catch {
     // Storage is blocked or full. Notifications arrive without it.
   }
 }
 
-export async function load<K extends keyof Stored>(key: K): Promise<Stored[K] | undefined> {
+export async function loadTopicIds(): Promise<readonly string[] | undefined> {
   try {
-    const response = await caches.match(`/news/${key}`, { cacheName });
-    return (await response?.json()) as Stored[K] | undefined;
+    const response = await caches.match(key, { cacheName });
+    return (await response?.json()) as string[] | undefined;
   } catch {
     return undefined;
   }

@@ -1,19 +1,30 @@
 import { decodeBase64Url, toSubscriptionBody, usesVapidKey } from '../shared/push';
 import { ApiError, request, requestOrThrow } from '../ui/http';
-import { store } from './storage';
+import { storeTopicIds } from './storage';
 
-interface SubscribedTopics {
+export interface NewsMessage {
+  readonly sentAt: string;
+  readonly topicName: string | null;
+  readonly origin: string;
+  readonly summary: string;
+  readonly body: string;
+  readonly url: string | null;
+}
+
+export interface SubscribedTopics {
+  /** Newest first. */
+  readonly messages: readonly NewsMessage[];
   readonly topicIds: readonly string[];
 }
 
 const path = '/push/topic-subscription';
 
 /** Returns this browser's topics, or null if messages cannot reach it. */
-export async function fetchTopicIds(push: PushManager): Promise<readonly string[] | null> {
+export async function fetchSubscribed(push: PushManager): Promise<SubscribedTopics | null> {
   const subscription = await push.getSubscription();
   if (!subscription || !usesVapidKey(subscription, await fetchPublicKey())) return null;
   try {
-    return (await requestOrThrow<SubscribedTopics>(`${path}/lookup`, { body: toKey(subscription) })).topicIds;
+    return await requestOrThrow<SubscribedTopics>(`${path}/lookup`, { body: toKey(subscription) });
   } catch (error) {
     if (error instanceof ApiError && error.code === 'subscription_unknown') return null;
     throw error;
@@ -24,9 +35,9 @@ export async function fetchTopicIds(push: PushManager): Promise<readonly string[
 export async function saveTopicIds(
   push: PushManager,
   topicIds: readonly string[],
-): Promise<readonly string[]> {
+): Promise<SubscribedTopics> {
   // A subscription that the API does not know may have ended at the push service, so it is not reused.
-  if ((await fetchTopicIds(push)) === null) await endSubscription(push);
+  if ((await fetchSubscribed(push)) === null) await endSubscription(push);
   const subscription = await push.subscribe({
     userVisibleOnly: true,
     applicationServerKey: decodeBase64Url(await fetchPublicKey()),
@@ -35,12 +46,12 @@ export async function saveTopicIds(
     method: 'PUT',
     body: { subscription: toSubscriptionBody(subscription.toJSON()), topicIds },
   });
-  await store('topics', saved.topicIds);
-  return saved.topicIds;
+  await storeTopicIds(saved.topicIds);
+  return saved;
 }
 
 export async function unsubscribe(push: PushManager): Promise<void> {
-  await store('topics', []);
+  await storeTopicIds([]);
   await endSubscription(push);
 }
 

@@ -178,6 +178,8 @@ export function parsePushPayload(text: string) {
     id,
     tag: asString(json.tag) || id,
     remove: json.remove === true,
+    /** When the message was sent. Pushes can arrive late and out of order. */
+    timestamp: typeof json.timestamp === 'number' ? json.timestamp : undefined,
     summary: asString(json.summary),
     body: asString(json.body),
     url: asString(json.url) || null,

@@ -1,4 +1,4 @@
-import { load, store, type ReceivedMessage } from '../news/storage';
+import { loadTopicIds, newsChannel } from '../news/storage';
 import { saveTopicIds } from '../news/subscription';
 import { getReplacementOptions, parsePushPayload, toHttpUrl } from '../shared/push';
 
@@ -10,37 +10,25 @@ self.addEventListener('push', (event) => event.waitUntil(showMessage(event.data?
 self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(subscribeAgain()));
 self.addEventListener('notificationclick', (event) => {
   event.notification.close();
-  event.waitUntil(openMessage(event.notification.data as ReceivedMessage));
+  event.waitUntil(self.clients.openWindow(event.notification.data as string));
 });
 
 /** Displays even an invalid payload, because browsers cancel a subscription whose messages display nothing. */
 async function showMessage(text: string): Promise<void> {
   const payload = parsePushPayload(text);
-  const message: ReceivedMessage = {
-    summary: payload?.summary || self.location.hostname,
-    body: payload?.body ?? '',
-    url: toHttpUrl(payload?.url ?? null, self.location.origin),
-    receivedAt: Date.now(),
-  };
   const options = {
-    body: message.body,
+    body: payload?.body ?? '',
     ...getReplacementOptions(payload),
     icon: '/brand/icon-192.png',
+    timestamp: payload?.timestamp,
     lang: payload?.locale ?? '',
-    data: message,
+    data: toHttpUrl(payload?.url ?? null, self.location.origin) ?? self.registration.scope,
   };
-  await self.registration.showNotification(message.summary, options);
-  await store('message', message);
-}
-
-async function openMessage(message: ReceivedMessage): Promise<void> {
-  await Promise.all([
-    store('message', message),
-    self.clients.openWindow(message.url ?? self.registration.scope),
-  ]);
+  await self.registration.showNotification(payload?.summary || self.location.hostname, options);
+  new BroadcastChannel(newsChannel).postMessage(null);
 }
 
 async function subscribeAgain(): Promise<void> {
-  const topicIds = await load('topics');
+  const topicIds = await loadTopicIds();
   if (topicIds?.length) await saveTopicIds(self.registration.pushManager, topicIds);
 }

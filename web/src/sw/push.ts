@@ -81,6 +81,7 @@ async function showNotification(payload: PushPayload | null): Promise<void> {
     ...getReplacementOptions(payload),
     icon: toAbsoluteUrl(payload?.icon ?? null) ?? `${base}/brand/icon-192.png`,
     image: toAbsoluteUrl(payload?.image ?? null) ?? undefined,
+    timestamp: payload?.timestamp,
     lang: payload?.locale ?? '',
     data: payload satisfies NotificationData | null,
     actions: payload?.actions.map(({ action, title }) => ({ action, title })) ?? [],

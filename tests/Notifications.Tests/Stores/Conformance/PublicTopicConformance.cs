@@ -138,6 +138,58 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         Assert.Equal(PushMessageStatus.Unknown, (await ReportAsync()).Message.Status);
     }
 
+    [Fact]
+    public async Task News_HasTheSentMessagesOfTheDevicesTopics_NewestFirst()
+    {
+        var device = await SubscribeAsync("1", "crews");
+        await SubscribeAsync("2", "umpires");
+        await AddAsync("strike", SendMessage.Everyone, minutes: -1);
+        await AddAsync("clear", "crews", minutes: -2);
+        await AddAsync("other", "umpires");
+        await AddAsync("private", audience: null);
+        await AddAsync("scheduled", "crews", minutes: 1);
+        await AddAsync("old", "crews", minutes: -31 * 24 * 60);
+        await AddAsync("expired", "crews", validTo: Sample.Noon);
+        await AddAsync("stopped", "crews");
+        await Messages.StopAsync(PushHistory.GetMessageReference("stopped"), Sample.Noon, Cancellation);
+
+        var news = await Devices.ListNewsAsync(device, Sample.Noon, Cancellation);
+
+        Assert.Equal(["strike", "clear"], news.Select(message => message.Summary));
+        Assert.Equal(Sample.Noon.AddMinutes(-2), news[1].SentAt);
+
+        async Task AddAsync(string summary, string? audience, int minutes = 0, DateTimeOffset? validTo = null)
+        {
+            var content = JsonSerializer.SerializeToUtf8Bytes(new { summary, validTo });
+            var message = Sample.CreateMessage(summary, minutes) with { Audience = audience, Content = content };
+            await Messages.AddAsync(message, [], Cancellation);
+        }
+    }
+
+    [Fact]
+    public async Task Broadcast_KeepsItsAuthorAndRemovedTopic_UntilItIsErased()
+    {
+        var store = Storage.GetService<BulkMessageStore>();
+        await SubscribeAsync("1", "crews");
+        await QueueAsync(await AddMessageAsync("crews"), limit: 10);
+        await Topics.DeleteAsync("crews", Cancellation);
+
+        Assert.True((await ReportAsync()).Message is { TopicName: "crews", Author: "Tom" });
+        var found = Assert.Single(await store.ReadNewestAsync(Cancellation).ToListAsync(Cancellation));
+        Assert.True(await store.DeleteBatchAsync(found.Id, Cancellation));
+
+        Assert.Null(await store.FindAsync(PushHistory.GetMessageReference("m"), Cancellation));
+        Assert.Empty(await Deliveries.CountByStateAsync("m", Cancellation));
+    }
+
+    [Fact]
+    public async Task Group_NamedLikeATopic_HasNoneOfItsDevices()
+    {
+        await SubscribeAsync("1", "crews");
+
+        Assert.Equal(0, await Storage.GetService<PushHistory>().CountGroupDevicesAsync("crews", Cancellation));
+    }
+
     private async Task<string> SubscribeAsync(string name, string topic)
     {
         var endpoint = $"https://push.example.org/{name}";
@@ -153,6 +205,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
             Sample.CreateMessage("m") with
             {
                 Audience = audience,
+                Author = new("tom", "Tom"),
                 Content = "{}"u8.ToArray(),
             },
             [],

@@ -1,0 +1,62 @@
+namespace Actors.Notifications;
+
+/// <summary>Reads and deletes messages to a list, a group, a topic or everyone, for data-subject requests.</summary>
+internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
+{
+    private const int BatchSize = 1_000;
+    private const int MaxSearchedMessages = 100_000;
+
+    private const string SelectSql =
+        "SELECT id, created, content, done FROM push_message WHERE user_id IS NULL AND total <> 1";
+
+    public IAsyncEnumerable<BulkMessageRow> ReadNewestAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<BulkMessageRow>(last =>
+                tables.ListAsync<BulkMessageRow>(
+                    $"{SelectSql} AND (created, id) < (@created, @id) ORDER BY created DESC, id DESC LIMIT {BatchSize}",
+                    new { created = last?.Created ?? DateTimeOffset.MaxValue, id = last?.Id ?? "" },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page)
+            .Take(MaxSearchedMessages);
+
+    public ValueTask<BulkMessageRow?> FindAsync(string reference, CancellationToken cancellationToken) =>
+        tables.FindAsync<BulkMessageRow>(
+            $"{SelectSql} AND reference = @reference",
+            new { reference },
+            cancellationToken
+        );
+
+    /// <summary>Deletes a batch of a message's deliveries and notifications, and after the last one the message.</summary>
+    /// <returns>Whether the message is deleted.</returns>
+    public async Task<bool> DeleteBatchAsync(string id, CancellationToken cancellationToken)
+    {
+        var deleted = await tables.WriteAsync(
+            $"""
+            DELETE FROM push_delivery WHERE place IN (
+              SELECT place FROM push_delivery WHERE message = @id AND kind = 0 LIMIT {BatchSize});
+            DELETE FROM notification WHERE place IN (
+              SELECT place FROM notification WHERE message = @id LIMIT {BatchSize})
+            """,
+            new { id },
+            cancellationToken
+        );
+        if (deleted >= BatchSize)
+        {
+            return false;
+        }
+
+        // A waiting withdrawal cannot be sent without its message, and would stay in the queue.
+        await tables.WriteAsync(
+            "DELETE FROM push_delivery WHERE state < 2 AND message = @id",
+            new { id },
+            cancellationToken
+        );
+        await messages.DeleteAsync([id], cancellationToken);
+        return true;
+    }
+}
+
+/// <summary>A message to several recipients.</summary>
+internal sealed record BulkMessageRow(string Id, DateTimeOffset Created, byte[] Content, bool Done);

@@ -1,0 +1,13 @@
+namespace Actors.Notifications;
+
+/// <summary>A message as public subscribers read it.</summary>
+/// <param name="TopicName">The name of its topic, or null for a message to everyone.</param>
+/// <param name="Origin">The sender's name.</param>
+public sealed record NewsMessage(
+    DateTimeOffset SentAt,
+    string? TopicName,
+    string Origin,
+    string Summary,
+    string Body,
+    string? Url
+);
