@@ -20,8 +20,8 @@ internal sealed class PrintingHome(TerminalService terminals) : IHomeContributor
 
     public IEnumerable<Finding> CondenseFindings(IEnumerable<Finding> findings, Today today)
     {
-        // The converter does not matter until there is a terminal to print on.
-        if (today.Find<PrintingToday>() is { HasRealTerminal: false })
+        // The converter matters only to users who manage a terminal to print on.
+        if (today.Find<PrintingToday>() is not { HasRealTerminal: true })
         {
             return findings.Where(finding => finding.Subject is not PrintingSubjects.Converter);
         }

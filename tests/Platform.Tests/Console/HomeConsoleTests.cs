@@ -1,3 +1,4 @@
+using Actors.Api.Auth;
 using Actors.Api.Permits;
 using Actors.Api.Tallying;
 
@@ -37,6 +38,10 @@ public sealed class HomeConsoleTests : IAsyncLifetime
         Assert.False(home.ShowsText("Get started"));
         Assert.False(later.ShowsText("Get started"));
         later.ShouldShow("No backup was recorded");
+
+        var observer = await _host.SignInWithScopesAsync(Scopes.ConsoleRead);
+        await using var observersHome = await _host.OpenPageAsync("/console", user: observer);
+        observersHome.ShouldShow("Nothing needs your attention");
     }
 
     [Fact]

@@ -35,12 +35,12 @@ internal sealed class TodayService(
     }
 
     /// <summary>Lists the status findings that the home page shows.</summary>
-    public IEnumerable<Finding> ListFindings(Today today)
+    public IEnumerable<Finding> ListFindings(Caller caller, Today today)
     {
         IEnumerable<Finding> findings = today.Status?.Findings ?? [];
 
-        // Until the first backup, the checklist has a step for it.
-        if (today is { SetupSteps.Count: > 0, Status.Stored.LastBackup: null })
+        // Backups are the job of administrators. Until the first one, their checklist has a step for it.
+        if (!caller.HasScope(Scopes.Admin) || today is { SetupSteps.Count: > 0, Status.Stored.LastBackup: null })
         {
             findings = findings.Where(finding =>
                 finding is not { Subject: StatusSubjects.Backup, Level: FindingLevel.Warning }
