@@ -25,6 +25,7 @@ public sealed class SampleTerminalTests
         await phone.Page.Keyboard.TypeAsync($"{pin}\n");
 
         await Expect(phone.Page.Locator("#tray-sheets img")).ToHaveCountAsync(1);
+        await Expect(phone.Page.Locator("#qr")).ToBeInViewportAsync(new() { Ratio = 0.99f });
         await phone.SaveScreenshotAsync("sample-terminal-printed");
         await phone.Page.AssertAccessibleAndResponsiveAsync("sample-terminal");
         var stored = await phone.Page.EvaluateAsync<string>("JSON.stringify(localStorage)");
