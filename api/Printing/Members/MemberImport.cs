@@ -30,35 +30,60 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
     /// <summary>The fields that can be imported. Only the surname column is required.</summary>
     public static IReadOnlyList<ImportField> Fields { get; } = [s_surnameField, UnionNumberField, s_studentNumberField];
 
-    /// <summary>Validates the rows without reading the database.</summary>
-    public static ImportResult Preview(ImportTable table) => Plan(table).Result;
+    /// <summary>Returns what an import would do. Nothing is stored.</summary>
+    public async Task<ImportResult> PreviewAsync(ImportTable table, CancellationToken cancellationToken) =>
+        (await PlanAsync(table, new QuestionList(table), cancellationToken)).Result;
 
     /// <summary>Stores the valid rows atomically. The import continues if the caller disconnects.</summary>
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table)
     {
-        var (result, questions) = Plan(table);
+        var questions = new QuestionList(table);
+        var (result, matcher) = await PlanAsync(table, questions, CancellationToken.None);
         questions.ThrowIfOpen();
-        ImmutableArray<NewMember> members =
-        [
-            .. result
-                .Rows.Where(row => row.Outcome is ImportOutcome.Accepted)
-                .Select(row => ReadMember(table, row.Source)),
-        ];
-        var hasUnion = table.Columns[UnionNumberField] > 0;
-        var hasStudent = table.Columns[s_studentNumberField] > 0;
-        if (!hasUnion || !hasStudent)
+        IEnumerable<NewMember> members = ReadAcceptedByLine(table, result.Rows).Values;
+        if (!(table.Columns[UnionNumberField] > 0 && table.Columns[s_studentNumberField] > 0))
         {
-            members = await FillMissingNumbersAsync(members, hasUnion);
+            members = FillMissingNumbers(members, matcher);
         }
 
-        await memberService.PutMembersAsync(caller, members, CancellationToken.None);
+        await memberService.PutMembersAsync(caller, [.. members], CancellationToken.None);
         return result;
     }
 
-    private static (ImportResult Result, QuestionList Questions) Plan(ImportTable table)
+    private async Task<(ImportResult Result, MemberMatcher Matcher)> PlanAsync(
+        ImportTable table,
+        QuestionList questions,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = ValidateRows(table, questions);
+        var members = ReadAcceptedByLine(table, rows);
+        var numbers = members.Values.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]);
+        var known = await directory.FindByNumberAsync([.. numbers.OfType<string>()], cancellationToken);
+        var matcher = new MemberMatcher(known);
+        var conflicts = matcher.FindConflicts(members, questions);
+        rows = rows.ConvertAll(row =>
+            conflicts.TryGetValue(row.Source.Line, out var holder) ? row.RejectIfProblem(NumberTaken(holder)) : row
+        );
+        return (new ImportResult(table, rows) { Questions = questions.Questions }, matcher);
+    }
+
+    private static ImportProblem NumberTaken(PrintOwner holder) =>
+        new(
+            "number_taken",
+            Translatable(
+                "A number in this row belongs to {name}. Correct it, or remove that member first.",
+                holder.Surname
+            )
+        );
+
+    private static Dictionary<int, NewMember> ReadAcceptedByLine(ImportTable table, IEnumerable<ImportRow> rows) =>
+        rows.Where(row => row.Outcome is ImportOutcome.Accepted)
+            .ToDictionary(row => row.Source.Line, row => ReadMember(table, row.Source));
+
+    private static List<ImportRow> ValidateRows(ImportTable table, QuestionList questions)
     {
         var linesByNumber = new Dictionary<(ImportField, string), int>();
-        var questions = new QuestionList(table);
         var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
         var rows = new List<ImportRow>();
         foreach (var row in table.Rows)
@@ -89,7 +114,7 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
             rows.Add(result.RejectIfProblem(problem));
         }
 
-        return (new ImportResult(table, rows) { Questions = questions.Questions }, questions);
+        return rows;
     }
 
     private static ImportProblem? ValidateRow(
@@ -128,33 +153,15 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
     /// If the spreadsheet has no column for union numbers or for student numbers, copies the missing numbers from the
     /// existing members, so that the import does not erase them.
     /// </summary>
-    private async Task<ImmutableArray<NewMember>> FillMissingNumbersAsync(
-        ImmutableArray<NewMember> members,
-        bool hasUnion
-    )
+    private static IEnumerable<NewMember> FillMissingNumbers(IEnumerable<NewMember> members, MemberMatcher matcher)
     {
-        var candidates = await directory.FindByNumberAsync(
-            [.. members.Select(member => member.UnionNumber ?? member.StudentNumber!)],
-            CancellationToken.None
-        );
-        var known = candidates
-            .GroupBy(old => GetKey(old.Surname, hasUnion ? old.UnionNumber : old.StudentNumber))
-            .ToDictionary(same => same.Key, same => same.First());
-        return
-        [
-            .. members.Select(member =>
-                known.Remove(GetKey(member.Surname, member.UnionNumber ?? member.StudentNumber), out var old)
-                    ? new NewMember(
-                        member.Surname,
-                        member.UnionNumber ?? old.UnionNumber,
-                        member.StudentNumber ?? old.StudentNumber
-                    )
-                    : member
-            ),
-        ];
-
-        static string GetKey(string surname, string? number) =>
-            $"{NameKey.From(surname)} {MemberDirectory.NormalizeNumber(number)}";
+        var copied = new HashSet<long>();
+        foreach (var member in members)
+        {
+            yield return matcher.Find(member) is { } old && copied.Add(old.Id)
+                ? new(member.Surname, member.UnionNumber ?? old.UnionNumber, member.StudentNumber ?? old.StudentNumber)
+                : member;
+        }
     }
 
     private static NewMember ReadMember(ImportTable table, SheetRow row)

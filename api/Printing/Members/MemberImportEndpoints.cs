@@ -19,7 +19,7 @@ internal static class MemberImportEndpoints
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription(
                 "A row replaces the existing member with the same union or student number. "
-                    + "With `preview=true`, nothing is stored."
+                    + "A different surname raises a question. With `preview=true`, nothing is stored."
             );
         members
             .MapPost("import/refused.xlsx", ExportRefusedAsync)
@@ -38,13 +38,19 @@ internal static class MemberImportEndpoints
     )
     {
         var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
-        var result = preview ? MemberImport.Preview(table) : await members.ImportAsync(caller, table);
+        var result = preview
+            ? await members.PreviewAsync(table, http.RequestAborted)
+            : await members.ImportAsync(caller, table);
         return ImportEndpoints.CreateResponse(http, result);
     }
 
-    private static async Task<IResult> ExportRefusedAsync(HttpContext http, [AsParameters] ImportQuery query)
+    private static async Task<IResult> ExportRefusedAsync(
+        HttpContext http,
+        MemberImport members,
+        [AsParameters] ImportQuery query
+    )
     {
         var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
-        return await ImportEndpoints.ExportRefusedAsync(http, MemberImport.Preview(table));
+        return await ImportEndpoints.ExportRefusedAsync(http, await members.PreviewAsync(table, http.RequestAborted));
     }
 }

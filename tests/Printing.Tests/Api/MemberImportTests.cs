@@ -2,8 +2,11 @@ using static Actors.ApiKit.ImportReports;
 
 namespace Actors.Printing.Tests.Api;
 
-public sealed class MemberImportTests
+[Collection(PrintCollection.Name)]
+public sealed class MemberImportTests(PrintApi shared)
 {
+    private readonly string _numberPrefix = $"M{Guid.NewGuid():N}";
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -40,5 +43,43 @@ public sealed class MemberImportTests
         Assert.True(
             await visitor.GetFromJsonAsync<bool>("/print/is_union_member?surname=lefevre&number=1001&v=1", Cancellation)
         );
+    }
+
+    [Theory]
+    [InlineData("Newcomer;#1;", "1 accepted, 1 refused, line 2 number_taken")]
+    [InlineData("Newcomer;#9;#2", "1 accepted, 1 refused, line 2 number_taken")]
+    [InlineData("Aubry;#1;#4", "1 accepted, 1 refused, line 2 number_taken")]
+    [InlineData("Aubry;#1;#4\nNewcomer;#3;", "1 accepted, 2 refused, line 2 number_taken, line 3 number_taken")]
+    [InlineData("Aubry;#1;#4\nBlanc;#3;#2", "3 accepted")]
+    public async Task ImportMembers_WithAnotherMembersNumber_RefusesTheRowUnlessThatMemberGivesItUp(
+        string rows,
+        string expected
+    )
+    {
+        using var first = await ImportAsync("Aubry;#1;#2\nBlanc;#3;#4");
+
+        using var second = await ImportAsync($"{rows}\nCaron;#5;", "?suggestions=true");
+
+        Assert.Equal(expected, await ReadImportSummaryAsync(second));
+    }
+
+    [Fact]
+    public async Task ImportMembers_WithAChangedSurname_AsksFirst()
+    {
+        using var first = await ImportAsync("Aubry;#1;#2");
+
+        using var unanswered = await ImportAsync("Aubrey;#1;#2");
+        using var answered = await ImportAsync("Aubrey;#1;#2", "?answers=surname:same");
+
+        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
+        Assert.Equal("1 accepted", await ReadImportSummaryAsync(answered));
+    }
+
+    private async Task<HttpResponseMessage> ImportAsync(string rows, string query = "")
+    {
+        using var file = new StringContent(
+            "surname;union_number;student_number\n" + rows.Replace("#", _numberPrefix, StringComparison.Ordinal)
+        );
+        return await shared.AdminClient.PostAsync($"/api/print/members/import{query}".ToUri(), file, Cancellation);
     }
 }

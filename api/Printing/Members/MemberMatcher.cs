@@ -1,0 +1,129 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Finds the existing members whom the rows of an import replace. A row inherits that member's files and history, so it
+/// must be about the same person.
+/// </summary>
+internal sealed class MemberMatcher(ImmutableArray<PrintOwner> known)
+{
+    private const string SamePerson = "same";
+    private const string OtherPerson = "other";
+
+    private readonly ILookup<string?, PrintOwner> _byUnionNumber = known.ToLookup(
+        old => MemberDirectory.NormalizeNumber(old.UnionNumber),
+        StringComparer.Ordinal
+    );
+
+    private readonly ILookup<string?, PrintOwner> _byStudentNumber = known.ToLookup(
+        old => MemberDirectory.NormalizeNumber(old.StudentNumber),
+        StringComparer.Ordinal
+    );
+
+    public PrintOwner? Find(NewMember row) => FindByUnionNumber(row) ?? FindByStudentNumber(row);
+
+    /// <summary>Returns the lines that would take another person's number, each with that person.</summary>
+    public Dictionary<int, PrintOwner> FindConflicts(Dictionary<int, NewMember> rowsByLine, QuestionList questions)
+    {
+        var listed = rowsByLine.Values.Select(FindByUnionNumber).ToHashSet();
+        var conflicts = new Dictionary<int, PrintOwner>();
+        var renamed = new List<Rename>();
+        var handovers = new Dictionary<PrintOwner, int>();
+        foreach (var (line, row) in rowsByLine)
+        {
+            var member = FindByUnionNumber(row);
+            if (FindByStudentNumber(row) is { } student && student != member)
+            {
+                if (listed.Contains(student))
+                {
+                    // That member's own row gives up the student number.
+                    handovers[student] = line;
+                }
+                else if (member is null)
+                {
+                    member = student;
+                }
+                else if (student.UnionNumber is not null || !NameKey.AreSame(student.Surname, row.Surname))
+                {
+                    conflicts[line] = student;
+                    continue;
+                }
+            }
+
+            if (member is not null && !NameKey.AreSame(member.Surname, row.Surname))
+            {
+                renamed.Add(new Rename(line, member, row.Surname));
+            }
+        }
+
+        foreach (var rename in AskWhichAreOtherPeople(renamed, questions))
+        {
+            conflicts[rename.Line] = rename.Member;
+        }
+
+        // A member whose row is refused keeps the student number, so the row that wanted it is refused too.
+        var refused = new Queue<int>(conflicts.Keys);
+        while (refused.TryDequeue(out var refusedLine))
+        {
+            if (FindByUnionNumber(rowsByLine[refusedLine]) is { } kept && handovers.Remove(kept, out var next))
+            {
+                conflicts[next] = kept;
+                refused.Enqueue(next);
+            }
+        }
+
+        return conflicts;
+    }
+
+    private static IEnumerable<Rename> AskWhichAreOtherPeople(List<Rename> renamed, QuestionList questions)
+    {
+        if (renamed.Count == 0)
+        {
+            return [];
+        }
+
+        var question = new ImportQuestion(
+            "surname",
+            Translatable("Same person or another?"),
+            Translatable("Rows that change a member’s surname, such as {example}", renamed[0].Text),
+            renamed.Count,
+            [
+                new ImportChoice(OtherPerson, Translatable("Another person")),
+                new ImportChoice(SamePerson, Translatable("The same person")),
+            ]
+        )
+        {
+            Suggestion = OtherPerson,
+        };
+        var answers = questions.AskForEach(
+            question,
+            renamed.ConvertAll(rename => ($"{rename.Member.Id}", rename.Line, Verbatim(rename.Text)))
+        );
+        return renamed.Where((_, index) => answers[index] != SamePerson);
+    }
+
+    /// <summary>Matches as <see cref="MemberDirectory"/> does: 7 is 007 only if the surname is the same.</summary>
+    private static PrintOwner? Match(
+        ILookup<string?, PrintOwner> members,
+        string? number,
+        string surname,
+        Func<PrintOwner, string?> getNumber
+    )
+    {
+        var similar = number is null ? [] : members[MemberDirectory.NormalizeNumber(number)].ToList();
+        return similar.Find(old => getNumber(old) == number)
+            ?? similar.Find(old => NameKey.AreSame(old.Surname, surname));
+    }
+
+    private PrintOwner? FindByUnionNumber(NewMember row) =>
+        Match(_byUnionNumber, row.UnionNumber, row.Surname, old => old.UnionNumber);
+
+    private PrintOwner? FindByStudentNumber(NewMember row) =>
+        Match(_byStudentNumber, row.StudentNumber, row.Surname, old => old.StudentNumber);
+
+    private sealed record Rename(int Line, PrintOwner Member, string Surname)
+    {
+        public string Text => $"{Member.Surname} → {Surname}";
+    }
+}
