@@ -50,7 +50,7 @@ internal static class JobEndpoints
         files
             .MapDelete("job", CancelAsync)
             .WithName("cancelPrint")
-            .WithSummary("Cancels the job that contains this file, unless the terminal has already received it.")
+            .WithSummary("Cancels all waiting jobs with this file. Answers 409 if a terminal has already received one.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict);
@@ -116,6 +116,12 @@ internal static class JobEndpoints
             job is not null
             && file.Options.TwoSided
             && await grains.GetTerminalGrain(terminal!).GetAsync() is { PrinterAbilities.TwoSided: false };
+
+        // A job in progress is polled every second, and its sheets are already reserved.
+        var quota =
+            file.QuotaAccount is { } account && job?.IsInProgress() is not true
+                ? await grains.GetPrintQuotaGrain(account).GetAllowanceAsync(file.Id)
+                : null;
         var name = job is null ? null : await names.FindAsync(terminal!, http.RequestAborted);
         return Results.Ok(
             new PrintFileResponse(
@@ -140,25 +146,19 @@ internal static class JobEndpoints
                         job.Sheets - job.GetSheetsPrintedBeforeFailure(),
                         isSingleSidedInstead
                     ),
-                file.IsGuest
+                file.IsGuest,
+                quota
             )
         );
     }
 
-    private static async Task<IResult> CancelAsync(IGrainFactory grains, string pin)
-    {
-        if (await grains.GetPrintFileGrain(pin).GetAsync() is not { Job: { } job })
-        {
-            return PrintProblems.NoJob.ToResult();
-        }
-
-        return await grains.GetTerminalGrain(job.Terminal).CancelJobAsync(job.Job) switch
+    private static async Task<IResult> CancelAsync(IGrainFactory grains, string pin) =>
+        await grains.GetPrintFileGrain(pin).CancelJobsAsync(force: false) switch
         {
             CancelStatus.Cancelled => Results.NoContent(),
             CancelStatus.Taken => PrintProblems.JobAlreadyReceived.ToResult(),
             _ => PrintProblems.NoJob.ToResult(),
         };
-    }
 }
 
 /// <summary>The settings that a client of the print service needs.</summary>
@@ -192,6 +192,7 @@ public sealed record PrintConfiguration(
 /// <param name="ExpiresAt">The time at which the file is deleted.</param>
 /// <param name="Job">The latest job, or null if the file has not been printed recently.</param>
 /// <param name="IsGuest">Whether a guest sent the file.</param>
+/// <param name="Allowance">The sheets of the sender. Null without a limit, or while a job is in progress.</param>
 public sealed record PrintFileResponse(
     string Pin,
     string Name,
@@ -201,7 +202,8 @@ public sealed record PrintFileResponse(
     int Sheets,
     DateTimeOffset ExpiresAt,
     PrintJobProgressResponse? Job,
-    bool IsGuest = false
+    bool IsGuest = false,
+    SheetAllowance? Allowance = null
 );
 
 /// <summary>The progress of a file's print job. The numbers count only the sheets of this file.</summary>

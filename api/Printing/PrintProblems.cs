@@ -210,6 +210,11 @@ internal static class PrintProblems
         409,
         Translatable("The terminal has already received this job")
     );
+    public static readonly Problem AlreadyQueued = Create(
+        "file_queued",
+        409,
+        Translatable("This file is already in the queue. You do not need to enter its PIN again.")
+    );
     public static readonly Problem NoJob = Create("job_unknown", 404, Translatable("This file is not being printed"));
     public static readonly Problem TerminalAlreadyConnected = Create(
         "token_used",

@@ -29,7 +29,7 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
                     : Task.FromResult<PrintFileInfo?>(null)
             )
         );
-        var abilities = (await terminalInfo).PrinterAbilities;
+        var state = await terminalInfo;
         var missing = files.Count(file => file is null || !MemberRules.MatchesSurname(file, surname));
         if (missing > 0)
         {
@@ -46,7 +46,13 @@ internal sealed class PrintService(IGrainFactory grains, IOptions<PrintingOption
             return new(PrintProblems.FileNotUploaded);
         }
 
-        var prints = files.Select(file => EffectivePrint.For(file!, abilities)).ToList();
+        // A visitor types the PIN again because nothing has come out, not to order another copy.
+        if (token is null && files.SelectMany(file => state.GetOpenJobs(file!.Id)).Any(job => job.IsInProgress()))
+        {
+            return new(PrintProblems.AlreadyQueued);
+        }
+
+        var prints = files.Select(file => EffectivePrint.For(file!, state.PrinterAbilities)).ToList();
         if (prints.Exists(print => print.Exceeds(options.Value.MaxPageCount)))
         {
             return PrintProblems.CreateTooLongSingleSidedResult(options.Value);

@@ -37,6 +37,14 @@ public interface IPrintFileGrain : IGrainWithStringKey
     Task<bool> RecordJobAsync(Guid file, PrintJobLocation job);
 
     /// <summary>
+    /// Cancels the file's unfinished jobs at all terminals. A job that goes on printing becomes the file's latest job.
+    /// </summary>
+    /// <param name="force">Whether to also cancel the jobs that a terminal has already received.</param>
+    /// <returns><see cref="CancelStatus.Cancelled"/> only if no job goes on printing.</returns>
+    [Alias("cancel-jobs"), Idempotent]
+    Task<CancelStatus> CancelJobsAsync(bool force);
+
+    /// <summary>
     /// Adds this file to the searchable list of files that the help desk uses. The entry includes the progress of the
     /// file's latest print.
     /// </summary>

@@ -23,6 +23,10 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("get-held"), Idempotent]
     Task<long> GetReservedSheetsAsync();
 
+    /// <summary>Returns what the sender of this file may still print, or null if there is no limit.</summary>
+    [Alias("get-allowance"), Idempotent, ReadOnly]
+    Task<SheetAllowance?> GetAllowanceAsync(Guid file);
+
     /// <summary>Sets the member's monthly limit. Null restores the default, <c>Print:MonthlySheets</c>.</summary>
     [Alias("set-limit"), Idempotent]
     Task SetLimitAsync(int? sheets);

@@ -15,6 +15,9 @@ public sealed record PrintJobInfo(
     ImmutableArray<int>? FileSheets = null
 )
 {
+    /// <summary>Returns whether the job is known to be waiting or printing. A terminal can lose a taken job.</summary>
+    public bool IsInProgress() => Progress.State is PrintState.Queued or PrintState.Printing or PrintState.Stopped;
+
     /// <summary>Returns the sheets of a failed job that came out, or null if the job has not failed.</summary>
     public int? GetSheetsPrintedBeforeFailure() => Progress.State is PrintState.Failed ? (Progress.Printed ?? 0) : null;
 

@@ -16,4 +16,9 @@ public sealed record TerminalInfo(
     PrinterStatus? Printer = null,
     int OpenJobs = 0,
     PrinterAbilities? PrinterAbilities = null
-);
+)
+{
+    /// <summary>Returns the unfinished jobs that print this file, newest first.</summary>
+    public IEnumerable<PrintJobInfo> GetOpenJobs(Guid file) =>
+        Jobs.Take(OpenJobs).Where(job => job.FileIds?.Contains(file) is true);
+}

@@ -166,6 +166,37 @@ internal sealed class PrintFileGrain(
         return true;
     }
 
+    public async Task<CancelStatus> CancelJobsAsync(bool force)
+    {
+        if (UnexpiredFile is not { Job: { } latest } file)
+        {
+            return CancelStatus.Unknown;
+        }
+
+        foreach (var (terminal, job) in await ListOpenJobsAsync(file))
+        {
+            if (force)
+            {
+                await GrainFactory.GetTerminalGrain(terminal).ForceCancelJobAsync(job.Id);
+            }
+            else
+            {
+                await GrainFactory.GetTerminalGrain(terminal).CancelJobAsync(job.Id);
+            }
+        }
+
+        if (await ListOpenJobsAsync(file) is [var remaining, ..])
+        {
+            await StoreAsync(file.WithJob(new PrintJobLocation(remaining.Job.Id, remaining.Terminal)));
+            var progress = FileProgress.From(file.Id, remaining.Terminal, remaining.Job);
+            await fileList.SetProgressAsync([progress], CancellationToken.None);
+            return CancelStatus.Taken;
+        }
+
+        // The latest job has ended by now, so this only reports how it ended.
+        return await GrainFactory.GetTerminalGrain(latest.Terminal).CancelJobAsync(latest.Job);
+    }
+
     public async Task<bool> AddToHelpDeskListAsync()
     {
         if (UnexpiredFile is not { StoredName: not null } file)
@@ -259,6 +290,14 @@ internal sealed class PrintFileGrain(
         }
 
         return new(status, _file!.ToFileInfo(Pin));
+    }
+
+    private async Task<List<(string Terminal, PrintJobInfo Job)>> ListOpenJobsAsync(StoredPrintFile file)
+    {
+        var terminals = await Task.WhenAll(
+            file.GetJobTerminals().Select(id => GrainFactory.GetTerminalGrain(id).GetAsync())
+        );
+        return [.. terminals.SelectMany(terminal => terminal.GetOpenJobs(file.Id).Select(job => (terminal.Id, job)))];
     }
 
     private async Task StoreAsync(StoredPrintFile next)

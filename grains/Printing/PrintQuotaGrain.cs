@@ -70,6 +70,24 @@ internal sealed class PrintQuotaGrain(
 
     public Task<long> GetReservedSheetsAsync() => Task.FromResult(ReservedSheets);
 
+    public async Task<SheetAllowance?> GetAllowanceAsync(Guid file)
+    {
+        if (MemberId == GuestAccount.Id)
+        {
+            var held = GetActiveReservations(time.GetUtcNow());
+            var (_, allowance) = await CheckGuestLimitsAsync(held, [new(Guid.Empty, Sheets: 0, File: file)]);
+            return allowance;
+        }
+
+        if (_monthlySheetLimit is not { } limit)
+        {
+            return null;
+        }
+
+        var month = await ReadMonthlyUsageAsync();
+        return month.GetRemainingSheets(_options, ReservedSheets) is { } left ? new(limit, Math.Max(0, left)) : null;
+    }
+
     public async Task SetLimitAsync(int? sheets)
     {
         await this.WriteOrDeactivateAsync(() => store.SetLimitAsync(MemberId, sheets, CancellationToken.None));
@@ -103,6 +121,21 @@ internal sealed class PrintQuotaGrain(
     {
         var held = GetActiveReservations(time.GetUtcNow());
         var added = prints.RemoveAll(print => held.Any(reservation => reservation.Print == print.Print));
+        var (fits, allowance) = await CheckGuestLimitsAsync(held, added);
+        var isReserved = fits && held.Length + added.Length <= MaxReservations;
+        if (isReserved)
+        {
+            await AddReservationsAsync(held, added);
+        }
+
+        return new(isReserved, allowance.Left, allowance.Limit, IsGuest: true);
+    }
+
+    private async Task<(bool Fits, SheetAllowance Allowance)> CheckGuestLimitsAsync(
+        ImmutableArray<StoredSheetReservation> held,
+        ImmutableArray<SheetReservation> added
+    )
+    {
         var settings = await guests.ReadSettingsAsync(CancellationToken.None);
         var printed = await guests.ListSheetsOfTodayAsync(organisation.Value.Zone, CancellationToken.None);
         var fileIds = held.Select(reservation => reservation.File).Concat(added.Select(print => print.File));
@@ -112,13 +145,7 @@ internal sealed class PrintQuotaGrain(
             used: [.. printed, .. held.Select(reservation => ToUsage(reservation.File, reservation.Sheets))],
             requested: [.. added.Select(print => ToUsage(print.File, print.Sheets))]
         );
-        var isReserved = fits && held.Length + added.Length <= MaxReservations;
-        if (isReserved)
-        {
-            await AddReservationsAsync(held, added);
-        }
-
-        return new(isReserved, left, settings.SheetsPerDevice, IsGuest: true);
+        return (fits, new SheetAllowance(settings.SheetsPerDevice, left));
 
         GuestUsage ToUsage(Guid? file, int sheets)
         {

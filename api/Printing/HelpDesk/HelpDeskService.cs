@@ -77,10 +77,8 @@ internal sealed class HelpDeskService(
             id,
             async file =>
             {
-                var isCancelled =
-                    file is { Terminal: { } terminal, Job: { } job }
-                    && await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job);
-                if (!isCancelled)
+                var status = await grains.GetPrintFileGrain(file.Pin).CancelJobsAsync(force: true);
+                if (status is not CancelStatus.Cancelled)
                 {
                     throw new ProblemException(PrintProblems.NoJob);
                 }

@@ -40,6 +40,7 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
     /// <summary>
     /// Updates each file's row with the progress of its latest print. Progress of older prints is ignored.
     /// </summary>
+    /// <remarks>A cancelled job does not hide an older one that goes on printing.</remarks>
     internal async Task SetProgressAsync(IEnumerable<FileProgress> prints, CancellationToken cancellationToken)
     {
         var rows = prints
@@ -68,9 +69,17 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
                 UPDATE print_file SET terminal = item.terminal, job = item.job, at = item.at, stage = item.stage,
                   state = item.state, reason = item.reason, sheets = coalesce(item.sheets, print_file.sheets)
                 FROM {items}
-                WHERE print_file.id = item.file AND (print_file.state IS NULL OR print_file.at <= item.at)
+                WHERE print_file.id = item.file AND (print_file.state IS NULL
+                  OR (print_file.at <= item.at AND (item.state <> @cancelled OR print_file.job = item.job))
+                  OR (print_file.state = @cancelled AND item.state IN (@printing, @stopped)))
                 """,
-                new { rows = ColumnTypes.ToJson(rows) },
+                new
+                {
+                    rows = ColumnTypes.ToJson(rows),
+                    cancelled = (int)PrintState.Cancelled,
+                    printing = (int)PrintState.Printing,
+                    stopped = (int)PrintState.Stopped,
+                },
                 cancellationToken
             );
         }

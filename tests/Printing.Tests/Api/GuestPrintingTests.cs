@@ -113,11 +113,14 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         using var guest = new Guest(own.BaseAddress);
         var pin = await guest.NewFileAsync(pages: 4);
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await using var other = await KioskPage.OpenAsync(own.BaseAddress, (await own.NewTerminalAsync()).Token);
         await AssertRefusedAsync(left: 1);
 
         Assert.True(await kiosk.AcknowledgeAsync(job));
         await kiosk.ReportFailureAsync(job, "aborted", printed: 2);
         await AssertRefusedAsync(left: 3);
+        var (failed, _) = await own.DownloadFileAsync(pin);
+        Assert.Equal((5, 3), ((int)failed["allowance"]!["limit"]!, (int)failed["allowance"]!["left"]!));
 
         var files = await own.AdminClient.GetFromJsonAsync<JsonNode>("/api/print/desk/files", Cancellation);
         var file = files!["items"]![0]!;
@@ -131,7 +134,7 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
 
         async Task AssertRefusedAsync(int left)
         {
-            var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+            var refused = await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(pin));
             Assert.Equal($"guest_quota_exceeded: {LimitExceeded}, {left} are left", refused.Message);
         }
     }

@@ -60,7 +60,8 @@ public sealed class HelpDeskTests(PrintApi api)
         var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
         await kiosk.AcknowledgeAsync(job);
         await kiosk.ReportProgressAsync(job, "stopped", reason: "paper-out");
-        await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+        await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(pin));
 
         await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
         Assert.Equal("paper-out", (string?)(await api.GetTerminalAsync(id))["printer"]!["problem"]);
@@ -97,6 +98,51 @@ public sealed class HelpDeskTests(PrintApi api)
         Assert.Equal(2, (int)(await GetSingleItemAsync("members?search=moved"))["left"]!);
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/{id}/jobs/{Guid.NewGuid()}");
         await SendExpectingStatusAsync(NotFound, "DELETE", $"terminals/unknown/jobs/{job}");
+    }
+
+    [Fact]
+    public async Task Cancel_OfAFileWithSeveralJobs_EndsTheWaitingOnesAndShowsTheOneThatPrints()
+    {
+        var (_, _, pin) = await NewMemberWithFileAsync("Impatient");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var jammed = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await kiosk.AcknowledgeAsync(jammed);
+        var second = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await kiosk.ReportProgressAsync(jammed, "stopped", reason: "paper-jam");
+        var third = (string)(await other.PrintAsync(pin))["id"]!;
+
+        using var response = await api.AnonymousClient.DeleteAsync($"/api/print/files/{pin}/job".ToUri(), Cancellation);
+
+        Assert.Equal(Conflict, response.StatusCode);
+        Assert.False(await kiosk.AcknowledgeAsync(second));
+        Assert.False(await other.AcknowledgeAsync(third));
+        await AssertStateAsync("stopped");
+        await kiosk.ReportProgressAsync(jammed, "done");
+        await AssertStateAsync("done");
+
+        async Task AssertStateAsync(string state)
+        {
+            var (file, _) = await api.DownloadFileAsync(pin);
+            Assert.Equal(state, (string?)file["job"]!["state"]);
+            Assert.Equal(state, (string?)(await GetSingleItemAsync("desk/files?search=impatient"))["state"]);
+        }
+    }
+
+    [Fact]
+    public async Task Cancel_ByStaff_EndsTheJobsOfTheFileAtAllTerminals()
+    {
+        var (_, file, pin) = await NewMemberWithFileAsync("Wanderer");
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        await kiosk.AcknowledgeAsync(taken);
+        var waiting = (string)(await other.PrintAsync(pin))["id"]!;
+
+        await SendExpectingStatusAsync(NoContent, "DELETE", $"{file}/job");
+
+        Assert.False(await kiosk.AcknowledgeAsync(taken));
+        Assert.False(await other.AcknowledgeAsync(waiting));
     }
 
     [Fact]

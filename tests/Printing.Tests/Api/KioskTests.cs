@@ -109,7 +109,7 @@ public sealed class KioskTests(PrintApi api)
         await using (var kiosk = await KioskPage.OpenAsync(api.BaseAddress, token))
         {
             taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
-            left = (string)(await kiosk.PrintAsync(pin))["id"]!;
+            left = (string)(await kiosk.PrintAsync(await api.NewFileAsync()))["id"]!;
             Assert.True(await kiosk.AcknowledgeAsync(taken));
         }
 
@@ -151,6 +151,24 @@ public sealed class KioskTests(PrintApi api)
             (HttpStatusCode.Conflict, "job_taken"),
             (late.StatusCode, (string)(await late.ReadJsonAsync())["code"]!)
         );
+    }
+
+    [Fact]
+    public async Task Print_OfAPinThatIsWaitingOrJammed_IsRefusedUntilTheJobEnds()
+    {
+        await using var kiosk = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var pin = await api.NewFileAsync();
+        var job = (string)(await kiosk.PrintAsync(pin))["id"]!;
+
+        var waiting = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+        await kiosk.AcknowledgeAsync(job);
+        await kiosk.ReportProgressAsync(job, "stopped", reason: "paper-jam");
+        var jammed = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+        await kiosk.ReportProgressAsync(job, "done");
+
+        Assert.StartsWith("file_queued: ", waiting.Message, StringComparison.Ordinal);
+        Assert.StartsWith("file_queued: ", jammed.Message, StringComparison.Ordinal);
+        Assert.NotEqual(job, (string)(await kiosk.PrintAsync(pin))["id"]!);
     }
 
     [Fact]

@@ -36,12 +36,13 @@ public sealed class PrintServiceTests(PrintApi api)
         var (terminal, _) = await api.NewTerminalAsync();
         var pin = await api.NewFileAsync(number: await api.NewMemberAsync());
         var first = await PrintAsync(terminal, token: null, pin);
-        for (var waiting = 1; waiting < Settings.MaxWaiting; waiting++)
+        var (full, _) = await api.NewTerminalAsync();
+        for (var waiting = 0; waiting < Settings.MaxWaiting; waiting++)
         {
-            await Grains.GetTerminalGrain(terminal).QueueCommandAsync(Guid.NewGuid(), TerminalCommand.Reboot);
+            await Grains.GetTerminalGrain(full).QueueCommandAsync(Guid.NewGuid(), TerminalCommand.Reboot);
         }
 
-        var second = await PrintAsync(terminal, token: null, pin);
+        var second = await PrintAsync(full, token: null, pin);
 
         Assert.Equal(PrintProblems.TerminalQueueFull, second.Problem);
         await AssertVisibleAndCancellableAsync(pin, first.Job!.Id);

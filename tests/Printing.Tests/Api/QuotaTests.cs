@@ -19,7 +19,8 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         var pin = await api.NewFileAsync(pages: 4, number: number);
         var first = (string)(await kiosk.PrintAsync(pin))["id"]!;
 
-        var refused = await Assert.ThrowsAsync<HubException>(() => kiosk.PrintAsync(pin));
+        await using var other = await KioskPage.OpenAsync(api.BaseAddress, (await api.NewTerminalAsync()).Token);
+        var refused = await Assert.ThrowsAsync<HubException>(() => other.PrintAsync(pin));
         Assert.Equal("quota_exceeded: 5 sheets a month are allowed, 1 are left", refused.Message);
 
         // A failed job gives its reserved quota back.
@@ -39,6 +40,8 @@ public sealed class QuotaTests(QuotaTests.QuotaApi api) : IClassFixture<QuotaTes
         // A printed job is charged to the quota.
         Assert.True(await kiosk.AcknowledgeAsync(third));
         await kiosk.ReportProgressAsync(third, "done", 4, 4);
+        var (printed, _) = await api.DownloadFileAsync(pin);
+        Assert.Equal(1, (int)printed["allowance"]!["left"]!);
         using var again = await api.EnterPinAtTerminalAsync(token, pin);
         await PrintApi.AssertErrorAsync(again, HttpStatusCode.Forbidden, "5 sheets a month are allowed");
 

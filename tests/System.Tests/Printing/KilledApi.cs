@@ -81,7 +81,7 @@ public sealed class KilledApi : PrintFixture, IAsyncLifetime
         var (_, token) = await NewTerminalAsync();
         await using var kiosk = await KioskPage.OpenAsync(BaseAddress, token);
         var taken = (string)(await kiosk.PrintAsync(pin))["id"]!;
-        var left = (string)(await kiosk.PrintAsync(pin))["id"]!;
+        var left = (string)(await kiosk.PrintAsync(await NewFileAsync(number: await NewMemberAsync())))["id"]!;
         Assert.True(await kiosk.AcknowledgeAsync(taken));
         return (token, taken, left);
     }

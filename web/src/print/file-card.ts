@@ -88,6 +88,7 @@ export class FileCard {
     options.addEventListener('toggle', () => {
       if (options.open) this.preview.open();
       else this.preview.close();
+      this.show();
     });
     this.show();
   }
@@ -96,6 +97,11 @@ export class FileCard {
   get isWaitingForTerminal(): boolean {
     const { isPrintable, job } = this.file;
     return isPrintable && (job === null || job.state === 'cancelled');
+  }
+
+  /** Whether the options and the preview are open. Opening them closes those of the other cards. */
+  private get isExpanded(): boolean {
+    return this.findElement<HTMLDetailsElement>('details').open;
   }
 
   show(): void {
@@ -119,7 +125,7 @@ export class FileCard {
       phase === 'refused' && ['not-a-member', 'owner-missing'].includes(problem?.key ?? '');
     const message = isAboutOwner
       ? L('Waiting to upload')
-      : describeProblem(problem ?? file.guestLimitWarning);
+      : describeProblem(problem ?? file.guestLimitWarning ?? file.quotaWarning);
     this.setElementText('.problem', message);
     this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
     this.setElementText('.copy-label', this.isCopied ? L('Copied') : L('Copy'));
@@ -176,6 +182,8 @@ export class FileCard {
       sheetCount === null ? L('Print options') : N('{count} sheet', '{count} sheets', sheetCount);
     const sides = this.file.effectiveOptions.twoSided ? L('Double-sided') : L('Single-sided');
     this.setElementText('.summary-text', `${sheets} · ${sides}`);
+    const hasHiddenPreview = this.file.needsApproval && !this.isExpanded;
+    this.setElementText('summary .link', hasHiddenPreview ? L('Show preview') : L('Change'));
     for (const part of this.element.querySelectorAll<HTMLElement>('[for^=pages], [id^=pages]'))
       part.hidden = this.file.isSinglePage && document.activeElement !== this.pagesField;
     this.pagesField.placeholder = L('All pages');
@@ -222,7 +230,7 @@ export class FileCard {
 
   private describePhase(): string {
     const { phase, progress, needsApproval, format, optionsError } = this.file;
-    if (needsApproval) return L('This is how it will look on A4.');
+    if (needsApproval) return this.isExpanded ? L('This is how it will look on A4.') : '';
     if (optionsError && this.isWaitingForTerminal)
       return L('Not saved. The PIN still prints with the previous options.');
     if (phase === 'checking' && format !== 'pdf') return L('Preparing the preview…');

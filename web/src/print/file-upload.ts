@@ -73,6 +73,7 @@ export class FileUpload {
   storedName: string | null = null;
   onChange: () => void = () => undefined;
   private pageCount = 0;
+  private sheetsLeft: number | null = null;
   private sniffedFormat: string | null = null;
   private savedOptions: PrintOptions = this.options;
   private lastSave = Promise.resolve(true);
@@ -154,7 +155,16 @@ export class FileUpload {
   get guestLimitWarning(): Problem | null {
     const sheets = this.context.configuration.guestSheets;
     if (!this.isGuestFile || !sheets || (this.sheetCount ?? 0) <= sheets) return null;
-    return createProblem('guest-file-too-long', { sheets });
+    return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-file-too-long', { sheets });
+  }
+
+  /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
+  get quotaWarning(): Problem | null {
+    const { sheetsLeft, job } = this;
+    const isToBePrinted = this.isSelected || !job || job.state === 'cancelled' || job.state === 'failed';
+    if (!isToBePrinted || sheetsLeft === null || (this.sheetCount ?? 0) <= sheetsLeft) return null;
+    if (!this.isGuestFile) return createProblem('quota', { sheetsLeft });
+    return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-quota', { sheetsLeft });
   }
 
   /** The number of sheets, or null if the page count is unknown or the pages or copies are invalid. */
@@ -309,6 +319,11 @@ export class FileUpload {
     this.pageCount = info.pages;
     this.storedName = info.storedName;
     this.isGuestFile = info.isGuest === true;
+    this.sheetsLeft = info.allowance?.left ?? null;
+    // Staff may have changed the limit since the page was loaded.
+    const { configuration } = this.context;
+    if (this.isGuestFile && info.allowance && configuration.guestSheets)
+      configuration.guestSheets = info.allowance.limit;
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
     this.expiresAt = Date.parse(info.expiresAt);

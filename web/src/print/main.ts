@@ -54,15 +54,15 @@ const getGuestSheets = (): number | null => printConfiguration?.guestSheets ?? n
 const isGuest = (): boolean => getGuestSheets() !== null && owner === null && !isOwnerRequested;
 
 function show(): void {
-  showOwner();
-  if (printConfiguration) setText(byId('limits'), describeLimits(printConfiguration));
+  showOwnerAndLimits();
   printerPanel?.show();
   showClaim();
   for (const card of cards) card.show();
   showSelection();
 }
 
-function showOwner(): void {
+function showOwnerAndLimits(): void {
+  if (printConfiguration) setText(byId('limits'), describeLimits(printConfiguration));
   const guestSheets = getGuestSheets();
   const isKnown = owner !== null || isGuest();
   // Wait for the configuration, so that a guest never sees the form.
@@ -223,6 +223,7 @@ function addCard(file: FileUpload, isNew: boolean): void {
     if (file.problem?.key === 'owner-missing' && isGuest()) promptForOwner('owner-missing');
     if (!isGuestKeySaved()) byId('no-storage').hidden = false;
     card.show();
+    showOwnerAndLimits();
     showProgress();
     showSelection();
     // Scroll to the card when the upload moves to its next step. On a small screen, the PIN or error would

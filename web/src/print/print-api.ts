@@ -15,6 +15,8 @@ export interface PrintFile {
   readonly expiresAt: string;
   readonly job: PrintJob | null;
   readonly isGuest?: boolean;
+  /** The sender's sheets. Null without a limit, or while a job is in progress. */
+  readonly allowance?: { readonly limit: number; readonly left: number } | null;
 }
 
 /** The member who owns a file. */

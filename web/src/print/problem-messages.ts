@@ -1,4 +1,5 @@
 import { L, N } from '../i18n';
+import { describeGuestQuota, describeQuota } from '../printing/quota-messages';
 
 /** An error to display. It is translated each time it is shown, because the language can change. */
 export interface Problem {
@@ -111,6 +112,7 @@ const messages = {
       'Guests can print {count} sheets a day. Choose fewer pages or copies.',
       sheets,
     ),
+  'sent-as-guest': () => L('You sent this file as a guest. Add it again to print it as a member.'),
   'too-many-files': ({ files = 0 }) =>
     N(
       'You can print up to {count} file at a time. Select fewer files.',
@@ -164,25 +166,5 @@ function describeMissingPage(pageCount: number): string {
     'This file has only {count} page. Change your page selection.',
     'This file has only {count} pages. Change your page selection.',
     pageCount,
-  );
-}
-
-function describeGuestQuota(sheetsLeft: number | null): string {
-  if (!sheetsLeft) return L('You cannot print any more as a guest today. Ask a member of staff.');
-  return N(
-    'You can print only {count} more sheet today. Choose fewer pages or ask a member of staff.',
-    'You can print only {count} more sheets today. Choose fewer pages or ask a member of staff.',
-    sheetsLeft,
-  );
-}
-
-function describeQuota(sheetsLeft: number | null): string {
-  if (sheetsLeft === null)
-    return L('You do not have enough sheets left this month. Choose fewer pages or ask a member of staff.');
-  if (sheetsLeft === 0) return L('You have no sheets left this month. Ask a member of staff.');
-  return N(
-    'You have only {count} sheet left this month. Choose fewer pages or ask a member of staff.',
-    'You have only {count} sheets left this month. Choose fewer pages or ask a member of staff.',
-    sheetsLeft,
   );
 }

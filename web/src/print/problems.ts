@@ -1,3 +1,4 @@
+import { parseSheetsLeft } from '../printing/quota-messages';
 import type { ApiResult, ErrorResponse } from '../ui/http';
 import { joinFormatNames } from './formats';
 import type { Problem, ProblemKey, ProblemValues } from './problem-messages';
@@ -41,14 +42,12 @@ export function toProblem(
 ): Problem | null {
   if (result.kind === 'ok') return null;
   if (result.kind === 'offline') return createProblem('offline');
-  // The print-api routes give the remaining quota only inside their error message, as in "3 are left".
-  const sheetsLeft = /(\d+) are left/.exec(result.message)?.[1];
   return createProblem(getProblemKey(operation, result), {
     ...getLimitMessageValues(limits),
     status: result.status,
     pages,
     seconds: result.retryAfterSeconds ?? 60,
-    sheetsLeft: sheetsLeft === undefined ? null : Number(sheetsLeft),
+    sheetsLeft: parseSheetsLeft(result.message),
   });
 }
 

@@ -47,5 +47,5 @@ export interface PrintConfiguration {
   /** The options to offer before a terminal is chosen. */
   readonly options: OfferedOptions;
   /** The number of sheets that a guest may print a day. It is null or absent if only members can print. */
-  readonly guestSheets?: number | null;
+  guestSheets?: number | null;
 }

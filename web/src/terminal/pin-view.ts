@@ -1,5 +1,6 @@
 import { L } from '../i18n';
 import type { PrintConfiguration } from '../printing/jobs';
+import { describeGuestQuota, describeQuota } from '../printing/quota-messages';
 import { button, byId, create, setText } from '../ui/dom';
 import { IdleTimer } from './idle-timer';
 import { PinEntry, pinSymbolPattern } from './pin-entry';
@@ -18,8 +19,9 @@ const messages = {
   sample_mismatch: () =>
     L('Nothing was printed. Sample files need the sample terminal, and other files need a real one.'),
   terminal_full: () => L('The print queue is full. Try again in a few minutes.'),
-  quota_exceeded: () => L('You do not have enough sheets left this month.'),
-  guest_quota_exceeded: () => L('This file exceeds today’s limit for guests. Ask a member of staff.'),
+  file_queued: () => L('This file is already in the queue. You do not need to enter its PIN again.'),
+  quota_exceeded: describeQuota,
+  guest_quota_exceeded: describeGuestQuota,
   too_many_misses: () => L('Too many wrong PINs. Try again in a few minutes.'),
   offline: () => L('No connection. Nothing was printed. Try again.'),
   refused: () => L('This file cannot be printed right now.'),
@@ -41,6 +43,7 @@ export class PinView {
   private readonly entry: PinEntry;
   private readonly idleTimer = new IdleTimer(idleResetMs, () => this.reset());
   private message: PinMessage | null = null;
+  private sheetsLeft: number | null = null;
   private isSingleSided = false;
 
   constructor(
@@ -82,7 +85,8 @@ export class PinView {
   }
 
   /** Shows the message for an error code. An unknown code gets a general message. */
-  showError(code: string): void {
+  showError(code: string, sheetsLeft: number | null): void {
+    this.sheetsLeft = sheetsLeft;
     this.showMessage(isPinMessage(code) ? code : 'refused');
   }
 
@@ -110,7 +114,7 @@ export class PinView {
     const messageElement = byId('pin-answer');
     messageElement.dataset['bad'] = String(!['asking', 'accepted', null].includes(this.message));
     const message = this.message ?? (this.isSingleSided ? 'single_sided' : null);
-    setText(messageElement, message ? messages[message]() : '');
+    setText(messageElement, message ? messages[message](this.sheetsLeft) : '');
   }
 
   private reset(): void {

@@ -27,6 +27,7 @@ class FakeServer {
   private stored: string | null = null;
 
   acceptsGuests = false;
+  allowance: { limit: number; left: number } | null = null;
 
   createFile = (owner: FileOwner | null, name: string) => {
     this.asked.push(`register ${name}`);
@@ -78,6 +79,7 @@ class FakeServer {
           expiresAt: '2026-11-30T03:00:00Z',
           job: null,
           isGuest: this.acceptsGuests,
+          allowance: this.allowance,
         },
       },
     );
@@ -346,6 +348,28 @@ describe('a guest’s file', () => {
     expect(file.isSinglePage).toBe(true);
     file.setOptions({ ...file.options, copies: 11 });
     expect(file.isPrintable).toBe(false);
+  });
+
+  it('shows the sheets that are left, and follows a raised limit', async () => {
+    server.acceptsGuests = true;
+    server.allowance = { limit: 10, left: 3 };
+    const file = chosen();
+    await file.upload();
+    file.setOptions({ ...file.options, pages: '1-4' });
+    expect(file.quotaWarning).toEqual({ key: 'guest-quota', values: { sheetsLeft: 3 } });
+    file.setOptions({ ...file.options, pages: '1-11' });
+    server.allowance = { limit: 30, left: 23 };
+    await file.refresh();
+    expect(file.quotaWarning).toBeNull();
+    expect(file.isPrintable).toBe(true);
+  });
+
+  it('tells a member who sent it as a guest to add it again', async () => {
+    server.acceptsGuests = true;
+    const file = chosen();
+    await file.upload();
+    owner = { surname: 'Ivanov', number: '1' };
+    expect(file.guestLimitWarning?.key).toBe('sent-as-guest');
   });
 
   it('asks for a member if guest printing has been switched off', async () => {

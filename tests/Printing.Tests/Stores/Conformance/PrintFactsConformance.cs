@@ -141,6 +141,12 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await list.SetProgressAsync([cancelled], Cancellation);
         Assert.Equal(2, (await list.CountByStageAsync(Cancellation))["failed"]);
         Assert.Equal(3, (await list.FindAsync(other.Id, Cancellation))!.Sheets);
+
+        // An older job that goes on printing replaces the cancelled one, even if the cancellation is written again.
+        var older = stopped with { File = other.Id, Job = Guid.NewGuid(), At = s_noon };
+        await list.SetProgressAsync([older], Cancellation);
+        await list.SetProgressAsync([cancelled], Cancellation);
+        Assert.Equal(older.Job, (await list.FindAsync(other.Id, Cancellation))!.Job);
         await list.DeleteAsync(other.Id, Cancellation);
         Assert.Null(await list.FindAsync(other.Id, Cancellation));
         Assert.NotNull(await list.FindAsync(file.Id, Cancellation));

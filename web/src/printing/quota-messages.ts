@@ -1,0 +1,27 @@
+import { L, N } from '../i18n';
+
+/** Reads the remaining sheets from a refusal, which gives them only in its message, as in "3 are left". */
+export function parseSheetsLeft(message: string): number | null {
+  const digits = /(\d+) are left/.exec(message)?.[1];
+  return digits === undefined ? null : Number(digits);
+}
+
+export function describeGuestQuota(sheetsLeft: number | null): string {
+  if (!sheetsLeft) return L('You cannot print any more as a guest today. Ask a member of staff.');
+  return N(
+    'You can print only {count} more sheet today. Choose fewer pages or ask a member of staff.',
+    'You can print only {count} more sheets today. Choose fewer pages or ask a member of staff.',
+    sheetsLeft,
+  );
+}
+
+export function describeQuota(sheetsLeft: number | null): string {
+  if (sheetsLeft === null)
+    return L('You do not have enough sheets left this month. Choose fewer pages or ask a member of staff.');
+  if (sheetsLeft === 0) return L('You have no sheets left this month. Ask a member of staff.');
+  return N(
+    'You have only {count} sheet left this month. Choose fewer pages or ask a member of staff.',
+    'You have only {count} sheets left this month. Choose fewer pages or ask a member of staff.',
+    sheetsLeft,
+  );
+}
