@@ -33,9 +33,13 @@ public sealed class ScanRouterTests : IAsyncLifetime
     [Fact]
     public async Task Sync_WhenTheReaderMoves_FollowsIt()
     {
-        foreach (var silo in await _world.Cluster.Grains.GetSilosAsync())
+        var grains = _world.Cluster.Grains;
+        var reader = _world.GetReaderGrain(_reader);
+        foreach (var silo in await grains.GetSilosAsync())
         {
-            await _world.GetReaderGrain(_reader).MoveToAsync(silo);
+            // A scan during the migration could activate the reader on its former silo again.
+            await reader.MoveToAsync(silo);
+            await Poll.UntilAsync(async () => silo.Equals(await grains.FindSiloAsync(reader)), Cancellation);
 
             await SyncUntilAsync(() => silo.Equals(_gateways.LastSilo));
         }
