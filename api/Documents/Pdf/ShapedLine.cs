@@ -10,12 +10,7 @@ public sealed record ShapedLine(string Text, IReadOnlyList<ShapedGlyph> Glyphs, 
 
     /// <summary>Returns the left edge of the line when it is aligned at a position.</summary>
     public double GetLeft(double size, double x, TextAlignment alignment) =>
-        alignment switch
-        {
-            TextAlignment.Centre => x - (GetWidth(size) / 2),
-            TextAlignment.Right => x - GetWidth(size),
-            _ => x,
-        };
+        alignment is TextAlignment.Centre ? x - (GetWidth(size) / 2) : x;
 }
 
 /// <summary>A glyph and its offset from the start of the baseline. The y axis points up.</summary>

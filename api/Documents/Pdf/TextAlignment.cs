@@ -5,5 +5,4 @@ public enum TextAlignment
 {
     Left,
     Centre,
-    Right,
 }

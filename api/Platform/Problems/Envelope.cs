@@ -51,23 +51,12 @@ public sealed class Envelope : IErrorFormat
         });
 
     /// <summary>Creates a JSON response without the envelope.</summary>
-    public static IResult UnwrappedJson(
-        object value,
-        JsonSerializerOptions? options = null,
-        string contentType = MediaTypeNames.Application.Json
-    ) =>
-        new JsonWriterResult(
-            json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web),
-            contentType
-        );
+    public static IResult UnwrappedJson(object value, JsonSerializerOptions? options = null) =>
+        new JsonWriterResult(json => JsonSerializer.Serialize(json, value, options ?? JsonSerializerOptions.Web));
 
-    private static async ValueTask WriteAsync(
-        HttpContext context,
-        Action<Utf8JsonWriter> write,
-        string contentType = MediaTypeNames.Application.Json
-    )
+    private static async ValueTask WriteAsync(HttpContext context, Action<Utf8JsonWriter> write)
     {
-        context.Response.ContentType = contentType;
+        context.Response.ContentType = MediaTypeNames.Application.Json;
         using var buffer = JsonBuffer.Rent();
         write(buffer.Json);
         var body = buffer.FlushAndGetBytes();
@@ -76,12 +65,8 @@ public sealed class Envelope : IErrorFormat
         await context.Response.BodyWriter.WriteAsync(body, context.RequestAborted);
     }
 
-    private sealed class JsonWriterResult(
-        Action<Utf8JsonWriter> write,
-        string contentType = MediaTypeNames.Application.Json
-    ) : IResult
+    private sealed class JsonWriterResult(Action<Utf8JsonWriter> write) : IResult
     {
-        public Task ExecuteAsync(HttpContext httpContext) =>
-            Envelope.WriteAsync(httpContext, write, contentType).AsTask();
+        public Task ExecuteAsync(HttpContext httpContext) => Envelope.WriteAsync(httpContext, write).AsTask();
     }
 }

@@ -356,25 +356,18 @@ public sealed class DossierStore(Tables tables)
     /// Returns the dossiers decided from <paramref name="from"/> (inclusive) to <paramref name="until"/> (exclusive),
     /// ordered by decision time and key.
     /// </summary>
-    /// <param name="group">A department id, or null for all departments.</param>
     internal ValueTask<ImmutableArray<DecidedDossier>> ListDecidedDossiersAsync(
-        string? group,
         DateTimeOffset from,
         DateTimeOffset until,
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            $"""
-            SELECT key, group_id, group_label, state, initiated_at, received_at, processed_at, starts, ends, nationality
+            """
+            SELECT key, group_id, group_label, initiated_at, received_at, processed_at, nationality
             FROM permit_case WHERE processed_at >= @from AND processed_at < @until
-            {(group is null ? "" : "AND group_id = @group")} ORDER BY processed_at, key
+            ORDER BY processed_at, key
             """,
-            new
-            {
-                group,
-                from,
-                until,
-            },
+            new { from, until },
             (DecidedDossierRow row) => row.ToDossier(),
             cancellationToken
         );
@@ -477,28 +470,13 @@ public sealed class DossierStore(Tables tables)
         string Key,
         string GroupId,
         string GroupLabel,
-        DossierState State,
         DateTimeOffset? InitiatedAt,
         DateTimeOffset? ReceivedAt,
         DateTimeOffset ProcessedAt,
-        int? Starts,
-        int? Ends,
         string? Nationality
     )
     {
         public DecidedDossier ToDossier() =>
-            new(
-                Key,
-                new DossierGroup(GroupId, GroupLabel),
-                State,
-                InitiatedAt,
-                ReceivedAt,
-                ProcessedAt,
-                ToDate(Starts),
-                ToDate(Ends),
-                Nationality
-            );
-
-        private static DateOnly? ToDate(int? dayNumber) => dayNumber is { } day ? DateOnly.FromDayNumber(day) : null;
+            new(Key, new DossierGroup(GroupId, GroupLabel), InitiatedAt, ReceivedAt, ProcessedAt, Nationality);
     }
 }

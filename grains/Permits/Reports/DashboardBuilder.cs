@@ -13,7 +13,6 @@ public sealed class DashboardBuilder(DossierStore dossiers, AlertStore alerts, W
     {
         var from = day.AddDays(-PeriodDays);
         var decided = await dossiers.ListDecidedDossiersAsync(
-            group: null,
             calendar.GetStartOfDay(from),
             calendar.GetStartOfDay(day),
             cancellationToken

@@ -289,21 +289,10 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         Assert.Equal(
             ["a", "b", "c", "d"],
-            (await Dossiers.ListDecidedDossiersAsync(group: null, from, until, Cancellation)).Select(processed =>
-                processed.Key
-            )
+            (await Dossiers.ListDecidedDossiersAsync(from, until, Cancellation)).Select(processed => processed.Key)
         );
         Assert.Equal(
-            ["b", "c", "d"],
-            (await Dossiers.ListDecidedDossiersAsync("75", from, until, Cancellation)).Select(processed =>
-                processed.Key
-            )
-        );
-        Assert.Empty(await Dossiers.ListDecidedDossiersAsync("7", from, until, Cancellation));
-        Assert.Equal(
-            (await Dossiers.ListDecidedDossiersAsync(group: null, DateTimeOffset.UnixEpoch, until, Cancellation))[
-                0
-            ].ProcessedAt,
+            (await Dossiers.ListDecidedDossiersAsync(DateTimeOffset.UnixEpoch, until, Cancellation))[0].ProcessedAt,
             await Dossiers.GetEarliestDecisionTimeAsync(Cancellation)
         );
         var record = PermitSample.CreateFullDossier("full").Record;
@@ -311,17 +300,13 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
             new DecidedDossier(
                 "full",
                 record.Group,
-                record.State,
                 record.InitiatedAt,
                 record.ReceivedAt,
                 record.ProcessedAt!.Value,
-                record.Starts,
-                record.Ends,
                 record.Nationality
             ),
             Assert.Single(
                 await Dossiers.ListDecidedDossiersAsync(
-                    "75",
                     record.ProcessedAt.Value,
                     record.ProcessedAt.Value.AddTicks(1),
                     Cancellation
@@ -348,7 +333,7 @@ public abstract class DossierStoreConformance<THarness> : StorageConformance<THa
 
         Assert.Equal(PermitSample.ToJson(written), PermitSample.ToJson(await Dossiers.ReadAsync("a", Cancellation)));
         var listed = Assert.Single(
-            await Dossiers.ListDecidedDossiersAsync("75", PermitSample.Noon, PermitSample.Noon.AddDays(1), Cancellation)
+            await Dossiers.ListDecidedDossiersAsync(PermitSample.Noon, PermitSample.Noon.AddDays(1), Cancellation)
         );
         Assert.Equal(("0123" + text[..196], text[..199]), (listed.Nationality, listed.Group.Label));
         Assert.Equal("a", await Dossiers.FindKeyBySourceIdAsync(long1, Cancellation));
