@@ -65,6 +65,15 @@ public sealed class PdfCanvas(PdfPage page) : IDisposable
         Append($"q {width:F2} 0 0 {height:F2} {x:F2} {Height - y - height:F2} cm {name} Do Q");
     }
 
+    /// <summary>Fits a picture into a box, at its left edge and centred vertically. Returns the drawn width.</summary>
+    public double FitImage(PdfPicture picture, double x, double y, double maxWidth, double maxHeight)
+    {
+        var scale = Math.Min(maxHeight / picture.Height, maxWidth / picture.Width);
+        var (width, height) = (picture.Width * scale, picture.Height * scale);
+        DrawImage(picture, x, y + ((maxHeight - height) / 2), width, height);
+        return width;
+    }
+
     /// <summary>Appends PDF operators, whose origin is the bottom left corner.</summary>
     public void Append(string operators) => _content.Append(operators).Append('\n');
 

@@ -119,15 +119,7 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
 
         public void DrawHeader(PdfPicture? logo)
         {
-            var indent = 0.0;
-            if (logo is not null)
-            {
-                var scale = Math.Min(LogoHeight / logo.Height, MaxLogoWidth / logo.Width);
-                var height = logo.Height * scale;
-                canvas.DrawImage(logo, Left, HeaderTop + ((LogoHeight - height) / 2), logo.Width * scale, height);
-                indent = (logo.Width * scale) + 12;
-            }
-
+            var indent = logo is null ? 0 : canvas.FitImage(logo, Left, HeaderTop, MaxLogoWidth, LogoHeight) + 12;
             var style = new TextStyle(15, Bold: true, _palette.Light.Ink);
             var name = Fit(new Block(organisation.Name, style, LogoHeight, Gap: 0), TextWidth - indent);
             Draw([name], Left + indent, HeaderTop, HeaderTop + LogoHeight);

@@ -64,10 +64,7 @@ internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisa
             var left = Margin;
             if (logo is not null)
             {
-                var scale = Math.Min(LogoHeight / logo.Height, MaxLogoWidth / logo.Width);
-                var height = logo.Height * scale;
-                canvas.DrawImage(logo, left, Margin + ((LogoHeight - height) / 2), logo.Width * scale, height);
-                left += (logo.Width * scale) + 10;
+                left += canvas.FitImage(logo, left, Margin, MaxLogoWidth, LogoHeight) + 10;
             }
 
             var style = new TextStyle(13, Bold: true, _palette.Light.Ink);
