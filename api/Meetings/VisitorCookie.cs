@@ -38,7 +38,6 @@ internal static class VisitorCookie
             );
         }
 
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{value} {http.Request.Path}"));
-        return Convert.ToHexStringLower(hash.AsSpan(0, 8));
+        return TextHash.ToHex($"{value} {http.Request.Path}", bytes: 8);
     }
 }

@@ -116,9 +116,7 @@ public sealed class PermitOptions : ISettings
 
     public IEnumerable<string> Validate()
     {
-        var invalidHoliday = Holidays.FirstOrDefault(day =>
-            !DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
-        );
+        var invalidHoliday = Holidays.FirstOrDefault(day => !Times.TryParseDate(day, out _));
         if (invalidHoliday is not null)
         {
             yield return $"Permits:Holidays has '{invalidHoliday}', which is not a date such as 2026-12-24.";

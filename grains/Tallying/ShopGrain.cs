@@ -87,7 +87,7 @@ internal sealed partial class ShopGrain(
     public Task<ShopFailure?> ConnectAsync(string setUpCode) =>
         RunCommandAsync(async () =>
         {
-            var codeHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(setUpCode.Trim())));
+            var codeHash = TextHash.ToHex(setUpCode.Trim());
             if (codeHash == State.CodeHash && pace.Failure != ShopFailure.Revoked)
             {
                 return;

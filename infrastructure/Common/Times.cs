@@ -68,9 +68,12 @@ public static partial class Times
         return lastDate < zone.ToLocalTime(end).Date ? DateOnly.FromDateTime(lastDate) : null;
     }
 
+    /// <summary>Parses an ISO 8601 date such as 2026-12-24.</summary>
+    public static bool TryParseDate(string? text, out DateOnly date) =>
+        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out date);
+
     /// <summary>Returns whether the text is an ISO 8601 date without a time.</summary>
-    public static bool IsDateOnly(string? text) =>
-        DateOnly.TryParseExact(text?.Trim(), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);
+    public static bool IsDateOnly(string? text) => TryParseDate(text?.Trim(), out _);
 
     /// <summary>
     /// Parses the exclusive end of a period, like <see cref="TryParse"/>. A date without a time includes that whole
@@ -78,8 +81,7 @@ public static partial class Times
     /// </summary>
     public static bool TryParseEnd(string? text, TimeZoneInfo zone, out DateTimeOffset? time)
     {
-        var culture = CultureInfo.InvariantCulture;
-        var isDate = DateOnly.TryParseExact(text?.Trim(), "yyyy-MM-dd", culture, DateTimeStyles.None, out var date);
+        var isDate = TryParseDate(text?.Trim(), out var date);
         if (!isDate || date.Year < DateTime.UnixEpoch.Year || date == DateOnly.MaxValue)
         {
             return TryParse(text, zone, out time);

@@ -11,7 +11,7 @@ public static class MailMessages
 
     public static MimeMessage Create(OutgoingMail mail, MailParty from, DateTimeOffset date)
     {
-        var idHash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)).AsSpan(0, 16));
+        var idHash = TextHash.ToHex(mail.Id, bytes: 16);
         var message = new MimeMessage
         {
             Date = date.ToUniversalTime(),

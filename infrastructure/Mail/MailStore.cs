@@ -331,8 +331,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         } while (page.Length == EraseBatchSize);
     }
 
-    private static string GetTombstoneId(string id) =>
-        $"erased-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id.Split('>')[0])))}";
+    private static string GetTombstoneId(string id) => $"erased-{TextHash.ToHex(id.Split('>')[0])}";
 
     private bool IsUnowned(string id) =>
         unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));

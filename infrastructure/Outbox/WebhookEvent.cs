@@ -22,8 +22,7 @@ public sealed record WebhookEvent(string Id, string Type, long At, string Body)
     /// <param name="uniqueKey">Identifies the event within its type. It is hashed, so it may contain a secret.</param>
     public static WebhookEvent Create(string type, string uniqueKey, DateTimeOffset time, object data)
     {
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{type} {uniqueKey}"));
-        var id = "msg_" + Convert.ToHexStringLower(hash.AsSpan(0, 16));
+        var id = "msg_" + TextHash.ToHex($"{type} {uniqueKey}", bytes: 16);
         var payload = new
         {
             type,

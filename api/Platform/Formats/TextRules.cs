@@ -25,7 +25,7 @@ public static class TextRules
         }
 
         // Long names often differ only at the end, so append a hash when truncating to 64 characters.
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slug)), 0, 4);
+        var hash = TextHash.ToHex(slug, bytes: 4);
         return $"{slug[..55]}-{hash}";
     }
 

@@ -17,8 +17,7 @@ public sealed class QuestionList(ImportTable table)
     public IReadOnlyList<ImportQuestion> Questions => _questions;
 
     /// <summary>Returns the ID of a question about a cell value. It is a hash, because IDs appear in URLs.</summary>
-    public static string CreateId(string prefix, string value) =>
-        $"{prefix}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 5)}";
+    public static string CreateId(string prefix, string value) => $"{prefix}-{TextHash.ToHex(value, bytes: 5)}";
 
     /// <summary>Adds a question, whose <see cref="ImportQuestion.Answer"/> is its default, if it has one.</summary>
     /// <returns>The answer or, so that a preview can be shown, the suggestion. Null if there is neither.</returns>

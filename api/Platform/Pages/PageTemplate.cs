@@ -36,8 +36,7 @@ internal sealed partial class PageTemplate
         }
 
         string?[] parts = [organisation.Colour, organisation.LogoVersion, .. _values.Values];
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts)));
-        BrandVersion = Convert.ToHexStringLower(hash)[..VersionLength];
+        BrandVersion = TextHash.ToHex(string.Join('\n', parts))[..VersionLength];
         _values["brandVersion"] = BrandVersion;
     }
 

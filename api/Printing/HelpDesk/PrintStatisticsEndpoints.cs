@@ -74,7 +74,7 @@ internal static class PrintStatisticsEndpoints
             return defaultValue;
         }
 
-        if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", out var day) || day.Year < 1970)
+        if (!Times.TryParseDate(text, out var day) || day.Year < 1970)
         {
             errors[name] = [Translatable("Must be a date such as 2026-11-23.")];
         }

@@ -53,7 +53,7 @@ internal sealed class PrinterService(
     {
         var secret = RandomNumberGenerator.GetString(Alphabet, SecretLength);
         var printer = new PersonalPrinter(
-            Hash(DeriveIppKey(secret)),
+            TextHash.ToHex(DeriveIppKey(secret)),
             owner.Id,
             owner.Surname,
             language.Code,
@@ -71,7 +71,10 @@ internal sealed class PrinterService(
         ?? throw new ProblemException(PrintProblems.UnknownPrinter);
 
     public async Task<OwnedPrinter?> FindByIppKeyAsync(string key, CancellationToken cancellationToken) =>
-        await WithOwnerIfAllowedToPrintAsync(await store.FindAsync(Hash(key), cancellationToken), cancellationToken);
+        await WithOwnerIfAllowedToPrintAsync(
+            await store.FindAsync(TextHash.ToHex(key), cancellationToken),
+            cancellationToken
+        );
 
     /// <summary>Returns the printer that has this confirmed email address, or null.</summary>
     /// <param name="mail">The sender's email address, normalized and authenticated.</param>
@@ -195,8 +198,6 @@ internal sealed class PrinterService(
     }
 
     public void Dispose() => _uploadLimiter.Dispose();
-
-    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private static string Derive(string purpose, string secret) =>
         string.Concat(

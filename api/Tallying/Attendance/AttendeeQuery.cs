@@ -74,13 +74,7 @@ internal sealed record AttendeeQuery(
             return null;
         }
 
-        var isDate = DateOnly.TryParseExact(
-            text,
-            DayFormat,
-            CultureInfo.InvariantCulture,
-            DateTimeStyles.None,
-            out var day
-        );
+        var isDate = Times.TryParseDate(text, out var day);
         return isDate && day.Year is >= MinYear and <= MaxYear
             ? day
             : throw ProblemException.ForField(

@@ -296,10 +296,7 @@ internal static class EntryRulesParser
             return null;
         }
 
-        if (
-            DateOnly.TryParseExact(text, DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
-            && date.Year is >= MinYear and <= MaxYear
-        )
+        if (Times.TryParseDate(text, out var date) && date.Year is >= MinYear and <= MaxYear)
         {
             return date;
         }

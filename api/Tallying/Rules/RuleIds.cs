@@ -23,7 +23,7 @@ internal static class RuleIds
         }
 
         var slug = normalized.Any(char.IsLetterOrDigit) ? TextRules.ToSlug(normalized) : "id";
-        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(normalized)), 0, 4);
+        var hash = TextHash.ToHex(normalized, bytes: 4);
         return $"{slug[..Math.Min(slug.Length, MaxStemLength)]}-{hash}";
     }
 

@@ -26,7 +26,6 @@ internal sealed record LogReceipt(Guid EventId, DateTimeOffset ReceivedAt)
         }
 
         var receipt = new LogReceipt(eventId, new DateTimeOffset(ticks, TimeSpan.Zero));
-        var expected = Encoding.UTF8.GetBytes(receipt.Format(secret));
-        return CryptographicOperations.FixedTimeEquals(expected, Encoding.UTF8.GetBytes(text)) ? receipt : null;
+        return SecretText.AreEqual(receipt.Format(secret), text) ? receipt : null;
     }
 }

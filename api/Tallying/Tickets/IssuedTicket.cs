@@ -54,14 +54,7 @@ internal sealed record IssuedTicket(
     public string Description => Event.Description ?? "";
 
     /// <summary>The ID by which calendars and wallets recognise the ticket. It does not reveal the UUID.</summary>
-    public string PublicId
-    {
-        get
-        {
-            var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"ticket:{Links.Campaign}:{Links.Certificate}"));
-            return Convert.ToHexStringLower(hash, 0, 16);
-        }
-    }
+    public string PublicId => TextHash.ToHex($"ticket:{Links.Campaign}:{Links.Certificate}", bytes: 16);
 
     public static string GetSampleNotice(Language language) => language.L("Sample ticket, not valid for entry");
 

@@ -8,7 +8,7 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
         DeriveAsync(role is MeetingRole.Agent ? "join-agent" : "join-user");
 
     public async Task<bool> IsJoinKeyAsync(MeetingRole role, string key) =>
-        Matches(await DeriveJoinKeyAsync(role), key);
+        SecretText.AreEqual(await DeriveJoinKeyAsync(role), key);
 
     public ValueTask<string> DerivePasswordAsync(MeetingRole role) =>
         DeriveAsync(role is MeetingRole.Agent ? "password-moderator" : "password-attendee");
@@ -16,7 +16,8 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     /// <summary>Derives the token in the URL that BigBlueButton calls when the conference ends.</summary>
     public ValueTask<string> DeriveEndedTokenAsync() => DeriveAsync("ended");
 
-    public async Task<bool> IsEndedTokenAsync(string token) => Matches(await DeriveEndedTokenAsync(), token);
+    public async Task<bool> IsEndedTokenAsync(string token) =>
+        SecretText.AreEqual(await DeriveEndedTokenAsync(), token);
 
     public async Task<StoredLink?> FindLinkAsync(ImmutableArray<StoredLink> links, string key)
     {
@@ -25,7 +26,7 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
 
         // Derive a key even if the link does not exist, so that timing does not reveal which links exist.
         var expected = await DeriveLinkKeyAsync(number, link?.Created ?? default);
-        return Matches(expected, key) ? link : null;
+        return SecretText.AreEqual(expected, key) ? link : null;
     }
 
     /// <summary>Derives the <c>userID</c> under which BigBlueButton reports a link's holder.</summary>
@@ -56,9 +57,6 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
         var purpose = $"link-{number}-{created.UtcTicks}";
         return $"{number}-{await DeriveAsync(purpose)}";
     }
-
-    private static bool Matches(string expected, string actual) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(expected), Encoding.UTF8.GetBytes(actual));
 
     private ValueTask<string> DeriveAsync(string purpose) =>
         secrets.DeriveAsync(purpose, meetingId, CancellationToken.None);

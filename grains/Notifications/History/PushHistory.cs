@@ -15,8 +15,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         """;
     private const string MemberColumns = "group_id, user_id, added";
 
-    public static string GetMessageReference(string message) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(message)).AsSpan(0, 12));
+    public static string GetMessageReference(string message) => TextHash.ToHex(message, bytes: 12);
 
     internal static string GetSearchKey(NotificationContent content) =>
         $"{NameKey.From(content.Summary)} {NameKey.From(content.Origin)}";

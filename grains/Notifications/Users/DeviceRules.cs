@@ -102,8 +102,7 @@ internal static class DeviceRules
     /// Hashes a push endpoint URL. The API returns this hash instead of the URL, which must stay private. A page
     /// compares hashes to find its own browser in the device list.
     /// </summary>
-    public static string HashEndpoint(string endpoint) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 8));
+    public static string HashEndpoint(string endpoint) => TextHash.ToHex(endpoint, bytes: 8);
 
     private static string NewId() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(12));
 }

@@ -6,6 +6,5 @@ internal static class DossierOrigin
     private const int HashBytes = 8;
 
     /// <summary>Hashes the source's identity, because staff can read the result, and a URL can be internal.</summary>
-    public static string Compute(IDossierSource source) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(source.Identity)), 0, HashBytes);
+    public static string Compute(IDossierSource source) => TextHash.ToHex(source.Identity, HashBytes);
 }

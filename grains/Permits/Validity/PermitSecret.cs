@@ -12,8 +12,7 @@ public sealed class PermitSecret
 
     /// <summary>Parses a check code or an ISO date. Returns null for other text.</summary>
     public static PermitSecret? Parse(string text) =>
-        (text.Length == CodeLength && text.All(char.IsAsciiDigit))
-        || DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
+        (text.Length == CodeLength && text.All(char.IsAsciiDigit)) || Times.TryParseDate(text, out _)
             ? new(text)
             : null;
 

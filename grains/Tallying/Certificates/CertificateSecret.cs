@@ -27,11 +27,7 @@ public sealed class CertificateSecret(ImmutableArray<byte> secret)
 
     public static bool IsTooShortForAccessKey(string key) => key.Length < Base64Url.GetEncodedLength(AccessKeyBytes);
 
-    public bool VerifyAccessKey(Guid certificate, string key) =>
-        CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(key),
-            Encoding.UTF8.GetBytes(GetAccessKey(certificate))
-        );
+    public bool VerifyAccessKey(Guid certificate, string key) => SecretText.AreEqual(key, GetAccessKey(certificate));
 
     /// <summary>Returns the 8-character short code that is printed under the QR code for manual entry.</summary>
     public string GetShortCode(Guid certificate) => ShortCode.FromHash(Hash("code", certificate));

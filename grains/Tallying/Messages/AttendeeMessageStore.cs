@@ -57,7 +57,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 audience,
             }
         );
-        var fingerprint = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(request)));
+        var fingerprint = TextHash.ToHex(request);
         var search = string.IsNullOrWhiteSpace(audience.Search) ? null : "…";
         var stored = await tables.WriteAsync<string>(
             """

@@ -35,7 +35,7 @@ public sealed class TicketTimes
                 )
             );
             var text = string.Join(';', bounds) + _rules.Event.Place;
-            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 8);
+            return TextHash.ToHex(text, bytes: 8);
         }
     }
 

@@ -42,6 +42,6 @@ internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
             .Where(product => product.Note is not null || !product.IsAdmission)
             .Select(product => $"{product.Id}/{product.VariationId} {product.IsAdmission} {product.Note}");
         var parts = special.Concat(List.ProductIds ?? ["all"]).Order(StringComparer.Ordinal).Append(List.DateId);
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
+        return TextHash.ToHex(string.Join('\n', parts));
     }
 }

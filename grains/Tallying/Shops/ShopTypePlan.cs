@@ -20,11 +20,8 @@ internal sealed class ShopTypePlan(
     public List<TicketType> Renamed { get; } = [];
 
     /// <summary>Identifies a product. A type that is created for the product has this as its ID.</summary>
-    public static string GetKey(string source, ShopProduct product)
-    {
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{source} {product.Id} {product.VariationId}"));
-        return IdPrefix + Convert.ToHexStringLower(hash, 0, 5);
-    }
+    public static string GetKey(string source, ShopProduct product) =>
+        IdPrefix + TextHash.ToHex($"{source} {product.Id} {product.VariationId}", bytes: 5);
 
     /// <summary>Follows new and renamed products. A type that staff deleted returns only with a ticket.</summary>
     public void FollowCatalogue()

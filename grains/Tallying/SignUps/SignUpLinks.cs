@@ -20,7 +20,6 @@ public static class SignUpLinks
             return null;
         }
 
-        var expected = Encoding.UTF8.GetBytes(GetToken(secret, id));
-        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), expected) ? id : null;
+        return SecretText.AreEqual(token, GetToken(secret, id)) ? id : null;
     }
 }

@@ -19,8 +19,5 @@ internal static class KnownBrowser
     public static bool IsKnown(HttpRequest request, StaffAccount account) =>
         account.IsActive
         && request.Cookies[CookieName] is { } value
-        && CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(value),
-            Encoding.UTF8.GetBytes(GetCookieValue(account))
-        );
+        && SecretText.AreEqual(value, GetCookieValue(account));
 }

@@ -82,10 +82,7 @@ internal sealed class SignedUrl
             Encoding.UTF8.GetBytes(secret),
             Encoding.UTF8.GetBytes(SignedText)
         );
-        return CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(Convert.ToBase64String(expected)),
-            Encoding.UTF8.GetBytes(Signature)
-        );
+        return SecretText.AreEqual(Convert.ToBase64String(expected), Signature);
     }
 
     /// <remarks>Old versions of Publik use SHA-1, whose collisions do not weaken an HMAC.</remarks>

@@ -43,7 +43,7 @@ internal sealed record SignUpInput(
     public static string HashQuestions(SignUpSettings settings)
     {
         var texts = string.Join('\n', settings.Questions.Select(question => question.Text));
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(texts)), 0, 8);
+        return TextHash.ToHex(texts, bytes: 8);
     }
 
     public static IEnumerable<PublicFormError> ValidateEmail(string email, Language language)

@@ -4,6 +4,5 @@ namespace Actors.Privacy;
 public static class ErasureFingerprint
 {
     /// <summary>Returns the SHA-256 hash of <c>kind:id</c> in lower-case hexadecimal.</summary>
-    public static string Compute(string kind, string id) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind}:{id}")));
+    public static string Compute(string kind, string id) => TextHash.ToHex($"{kind}:{id}");
 }

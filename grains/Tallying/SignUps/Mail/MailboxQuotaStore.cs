@@ -66,8 +66,7 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
             )
         );
 
-    private static string Hash(string text) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 12);
+    private static string Hash(string text) => TextHash.ToHex(text, bytes: 12);
 
     private async Task DeleteAsync(string mailbox, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
