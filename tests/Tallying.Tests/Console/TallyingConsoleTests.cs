@@ -1,3 +1,5 @@
+using Actors.Api.Tallying;
+
 namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -303,6 +305,14 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await page.FillAsync("Message", "Hello {firstname}");
         await page.SubmitExpectingErrorAsync("{firstname} is not a placeholder");
         await page.FillAsync("Message", "Hello {first_name}");
+
+        // The default wording that a sign-up stores meanwhile is no conflict.
+        await host
+            .Factory.Services.GetRequiredService<CodeMailStore>()
+            .AddTemplateAsync(
+                DefaultCodeMail.Create("gala", "", Language.English),
+                TestContext.Current.CancellationToken
+            );
         await page.SubmitAsync("Save");
         await page.ClickAsync("Send tickets");
         await page.SubmitAsync("Send 1 email");
