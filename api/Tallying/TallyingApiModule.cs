@@ -33,6 +33,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<ImportPlanner>();
+        services.AddSingleton<SpareTickets>();
         services.AddSingleton<ImportWriter>();
         services.AddSingleton<ImportJournal>();
         services.AddSingleton<ImportMemory>();

@@ -85,6 +85,7 @@ internal sealed class AttendeeMatcher
         {
             matcher.MatchErasedByName();
             matcher.MatchErasedAfterNaming();
+            matcher.MatchErasedByLastImport(baselines);
         }
 
         matcher.MatchChanged(persons);
@@ -441,6 +442,22 @@ internal sealed class AttendeeMatcher
             foreach (var (row, holder) in group.Where(IsUnmatched).Zip(erased))
             {
                 Assign(row, holder);
+            }
+        }
+    }
+
+    /// <summary>Keeps a file from restoring an erased attendee whose name or address an import changed.</summary>
+    private void MatchErasedByLastImport(ImportBaselines baselines)
+    {
+        var erased = _holdersById
+            .Values.Where(holder => holder.Erased && !HasLapsed(FindCurrent(holder)))
+            .ToLookup(holder => baselines.FindIdentity(holder.Id) ?? "", StringComparer.Ordinal);
+        foreach (var row in _rows.Where(row => row.Barcode is null && IsUnmatched(row)))
+        {
+            var holders = erased[baselines.HashIdentity(row)];
+            if (holders.FirstOrDefault(holder => !_rowsByCertificate.ContainsKey(holder.Id)) is { } own)
+            {
+                Assign(row, own);
             }
         }
     }

@@ -6,7 +6,7 @@ namespace Actors.Api.Tallying;
 /// </summary>
 internal sealed class ImportBaselines
 {
-    private const string IdentityKey = "identity";
+    private const string IdentityKey = ImportBaselineStore.IdentityKey;
 
     private readonly CertificateSecret _secret;
     private readonly Dictionary<Guid, string> _stored;
@@ -21,7 +21,8 @@ internal sealed class ImportBaselines
 
         // The replacement of a lost ticket continues its history.
         var revoked = known.Where(holder => holder.Revoked).Select(holder => holder.Id).ToHashSet();
-        foreach (var lost in revoked.Where(stored.ContainsKey))
+        var erased = known.Where(holder => holder.Erased).Select(holder => holder.Id);
+        foreach (var lost in revoked.Except(erased).Where(stored.ContainsKey))
         {
             var current = lost;
             while (revoked.Contains(current) && !stored.ContainsKey(secret.GetReplacementId(current)))

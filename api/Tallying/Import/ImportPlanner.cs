@@ -7,6 +7,7 @@ internal sealed class ImportPlanner(
     IGrainFactory grains,
     HolderStore holders,
     ImportBaselineStore baselineStore,
+    SpareTickets spareTickets,
     CertificateSecrets secrets,
     PublicOptions organisation
 )
@@ -64,6 +65,7 @@ internal sealed class ImportPlanner(
         var persons = new PersonMatcher(numbers, questions, mayShowTickets);
         AttendeeMatcher.Match(people, rows, known, walkIns, baselines, questions, persons, secret);
         var spares = quantities.CancelSpares(rows, known, baselines);
+        await spareTickets.KeepUsedAsync(slug, people, spares, cancellationToken);
         rows.AddRange(spares);
         people.AddRange(spares);
         var matched = people.FindAll(row => row.Result.Problem is null);

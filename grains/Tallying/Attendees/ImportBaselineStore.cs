@@ -5,12 +5,20 @@ namespace Actors.Tallying;
 public sealed class ImportBaselineStore(Tables tables, TimeProvider time)
 {
     public const string BlockedKey = "blocked";
+    public const string IdentityKey = "identity";
 
     private const int RowsPerRead = 5_000;
 
     /// <summary>Returns whether the last import read a status that blocks the ticket.</summary>
     internal static bool HasBlock(string? baseline) =>
         baseline is not null && ColumnTypes.FromJson<Dictionary<string, string>>(baseline).ContainsKey(BlockedKey);
+
+    /// <summary>Returns the SQL for what an erasure keeps: the hash with which imports recognise the row.</summary>
+    internal static string GetErasedSql(Tables database)
+    {
+        var baseline = $"CAST(tally_certificate.import_baseline AS {(database.IsPostgres ? "json" : "text")})";
+        return $$"""'{"{{IdentityKey}}":"' || ({{baseline}} ->> '{{IdentityKey}}') || '"}'""";
+    }
 
     /// <summary>Returns the baselines of a campaign, by certificate.</summary>
     public async Task<Dictionary<Guid, string>> ListAsync(string campaign, CancellationToken cancellationToken)

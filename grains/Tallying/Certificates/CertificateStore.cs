@@ -175,7 +175,8 @@ public class CertificateStore : IDisposable
                 $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text",
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
-                  import_baseline = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.import_baseline END,
+                  import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
+                    WHEN excluded.revoked AND NOT excluded.deleted THEN {ImportBaselineStore.GetErasedSql(_tables)} END,
                   before_import = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.before_import END,
                   barcodes = CASE WHEN excluded.revoked AND NOT excluded.deleted
                     THEN tally_certificate.barcodes ELSE excluded.barcodes END

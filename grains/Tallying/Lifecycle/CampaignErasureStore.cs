@@ -367,8 +367,8 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync<ChangeRow>(
             $"""
-            SELECT certificate, change, (erased AND barcodes IS NULL) AS is_erased FROM tally_certificate
-            WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {BatchSize}
+            SELECT certificate, change, (erased AND barcodes IS NULL AND import_baseline IS NULL) AS is_erased
+            FROM tally_certificate WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {BatchSize}
             """,
             new { campaign, after },
             cancellationToken

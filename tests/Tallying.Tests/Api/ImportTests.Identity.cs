@@ -81,6 +81,39 @@ public sealed partial class ImportTests
         Assert.Equal(quantity, (await ListAttendeesAsync()).Count(ticket => !ticket.Blocked));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Reimport_WithALowerQuantity_KeepsTheUsedTicket(int index)
+    {
+        await ImportAsync("Name;Qty\nAda;3");
+        var used = (await ListAttendeesAsync())[index].Id;
+        var checkIn = $"/api/campaigns/{_campaign.Slug}/certificates/{used}/check-in".ToUri();
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(checkIn, new { }, Cancellation);
+        response.EnsureSuccessStatusCode();
+
+        await ImportAsync("Name;Qty\nAda;1");
+        await ImportAsync("Name;Qty\nAda;1");
+
+        Assert.Equal(used, Assert.Single(await ListAttendeesAsync(), ticket => !ticket.Blocked).Id);
+        Assert.Contains("still_blocked", await ImportAsync("Name;Qty\nAda;2"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("00107;Thomas Green;tom@example.org;Hall")]
+    [InlineData("107;Tom Hart;;Hall")]
+    [InlineData("00107;Tom Green;green@example.org;Hall")]
+    public async Task Reimport_OfAChangedAndThenErasedAttendee_IsRefused(string row)
+    {
+        await ImportAsync(StaffHeader + "00107;Tom Green;tom@example.org;Hall", "keep=1");
+        await ImportAsync(StaffHeader + row);
+        var eraser = api.Services.GetRequiredService<CertificateEraser>();
+        await eraser.EraseAsync(_campaign.Slug, Assert.Single(await ListTicketIdsAsync()), revoke: true, Cancellation);
+
+        Assert.Contains("certificate_erased", await ImportAsync(StaffHeader + row), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Reimport_WithAnotherOrNoType_SaysWhatTheTicketLosesOrKeeps()
     {

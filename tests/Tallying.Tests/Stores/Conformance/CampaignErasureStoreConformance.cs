@@ -147,6 +147,24 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         Assert.Empty(await baselines.ListAsync(Campaign, Cancellation));
     }
 
+    [Fact]
+    public async Task ImportBaseline_ErasedOnRequest_KeepsOnlyTheIdentityUntilAnonymisation()
+    {
+        var baselines = Storage.GetService<ImportBaselineStore>();
+        var certificates = Storage.GetService<CertificateStore>();
+        var ticket = await CreateAttendeeAsync(Campaign);
+        var imported = new Dictionary<Guid, string> { [ticket] = """{"identity":"i","name":"a"}""" };
+        await baselines.SaveAsync(imported, Cancellation);
+        var stored = (await certificates.FindAsync(ticket)).Content! with { Revision = 2, Barcodes = null };
+        await certificates.SaveAsync(stored, "ABCD1234");
+
+        await certificates.SaveAsync(stored with { Revision = 3, Erased = true, Revoked = true }, "ABCD1234");
+        Assert.Equal("""{"identity":"i"}""", (await baselines.ListAsync(Campaign, Cancellation))[ticket]);
+
+        await Store.AnonymiseCertificatesAsync(Campaign, 0, Cancellation);
+        Assert.Empty(await baselines.ListAsync(Campaign, Cancellation));
+    }
+
     /// <summary>Creates a walk-in with a barcode and a ticket email, who was admitted twice.</summary>
     private async Task<Guid> CreateAttendeeAsync(string campaign)
     {
