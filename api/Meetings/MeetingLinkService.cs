@@ -15,10 +15,12 @@ internal sealed class MeetingLinkService(
     /// Creates a personal link, and emails an invitation if requested. Repeating the request with the same link ID
     /// returns the existing link.
     /// </summary>
+    /// <param name="isOwn">Whether it is the caller's host link, which ends with their staff account.</param>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> AddLinkAsync(
         Caller caller,
         MeetingReference reference,
-        CreateLinkRequest link
+        CreateLinkRequest link,
+        bool isOwn = false
     ) => ChangeAsync(caller, reference, link.Id, async meeting =>
         {
             ProblemException.ThrowIfInvalid(link);
@@ -33,7 +35,9 @@ internal sealed class MeetingLinkService(
                 );
             }
 
-            return await meeting.AddLinkAsync(new AddLink(content, link.Invite is true, caller.BaseUrl));
+            return await meeting.AddLinkAsync(
+                new AddLink(content, link.Invite is true, caller.BaseUrl, isOwn ? caller.Id : null)
+            );
         });
 
     /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>

@@ -34,6 +34,7 @@ public sealed class MeetingsGrainModule : IGrainModule
             .AddScoped<SavedMeeting>()
             .AddScoped<MeetingLifecycle>()
             .AddScoped<MeetingAdmission>()
+            .AddScoped<HostAccounts>()
             .AddScoped<PersonalLinks>()
             .AddScoped<BbbApiProvider>()
             .AddScoped<BbbServerSelector>()

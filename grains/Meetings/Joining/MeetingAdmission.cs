@@ -5,6 +5,7 @@ internal sealed class MeetingAdmission(
     ConferenceManager conferences,
     ConferenceTracker tracker,
     SavedMeeting saved,
+    HostAccounts hosts,
     BbbApiProvider bbb,
     MeetingInstruments instruments,
     TimeProvider time
@@ -69,6 +70,7 @@ internal sealed class MeetingAdmission(
     {
         var now = time.GetUtcNow();
         var rejection = JoinRules.RejectIfUnusable(meeting, link, command.Visitor, now)
+            ?? (await hosts.HasLeftAsync(link) ? new JoinOutcome(MeetingStatus.Revoked) : null)
             ?? JoinRules.RejectIfOutsideJoinWindow(meeting, link.Content.Role, link.Content, tracker.IsRunning, now)
             ?? await RejectIfAgentIsAwaitedAsync(meeting, link.Content.Role);
         if (rejection is not null)

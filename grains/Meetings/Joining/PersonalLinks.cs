@@ -6,6 +6,7 @@ internal sealed class PersonalLinks(
     PushReminders pushReminders,
     MeetingIndexer indexer,
     SavedMeeting saved,
+    HostAccounts hosts,
     IOptions<MeetingOptions> options,
     TimeProvider time
 )
@@ -26,6 +27,16 @@ internal sealed class PersonalLinks(
         if (meeting.Closed is not null)
         {
             return new(LinkStatus.Closed);
+        }
+
+        // A host link's ID contains a name, which a later account can have too.
+        if (
+            command.Account is not null
+            && FindActiveLink(command.Content.Id) is { } former
+            && await hosts.HasLeftAsync(former)
+        )
+        {
+            await RevokeAsync(former.Content.Id);
         }
 
         if (FindActiveLink(command.Content.Id) is { } existing)
@@ -66,7 +77,8 @@ internal sealed class PersonalLinks(
             command.Address,
             Mailed: 0,
             Joined: 0,
-            IsReminded: false
+            IsReminded: false,
+            Account: await hosts.FindHolderAsync(command)
         );
         await pushReminders.ScheduleNextAsync(meeting, [.. saved.Links, link]);
 
@@ -94,7 +106,9 @@ internal sealed class PersonalLinks(
         saved.Meeting is null ? null : [.. await Task.WhenAll(saved.Links.Select(ToInfoAsync))];
 
     public async Task<LinkInfo?> FindAsync(string key) =>
-        await saved.Keys.FindLinkAsync(saved.Links, key) is { } link ? await ToInfoAsync(link) : null;
+        await saved.Keys.FindLinkAsync(saved.Links, key) is { } link
+            ? await ToInfoAsync(await hosts.HasLeftAsync(link) ? link.Revoke(time.GetUtcNow()) : link)
+            : null;
 
     public async Task<LinkOutcome> RevokeAsync(string id)
     {

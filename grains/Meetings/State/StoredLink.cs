@@ -20,6 +20,7 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="Rescheduled">The time of the change that the latest invitation announces, or null.</param>
 /// <param name="Moves">How many times the start has changed. Each start has its own push reminder.</param>
+/// <param name="Account">The ID of the staff account that holds this host link, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -36,7 +37,8 @@ internal sealed record StoredLink(
     bool IsReminded,
     LinkDefinition? Original = null,
     DateTimeOffset? Rescheduled = null,
-    int Moves = 0
+    int Moves = 0,
+    string? Account = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>

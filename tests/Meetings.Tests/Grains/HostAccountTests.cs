@@ -1,0 +1,56 @@
+namespace Actors.Meetings.Tests.Grains;
+
+/// <summary>Tests that host links end with their holder's staff account.</summary>
+public sealed class HostAccountTests
+{
+    private const string Email = "marie@example.org";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task HostLinks_StopWorkingAtDeactivation_AndStayEndedAfterDeletion()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
+        var guest = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: Email));
+        var host = guest.Content with { Role = MeetingRole.Agent };
+        var olderThanAccount = await world.AddLinkAsync(host with { Id = "older" });
+        var id = await CreateAccountAsync();
+        var invited = await world.AddLinkAsync(host with { Id = "invited", Email = "Marie@example.org" });
+        var own = await AddOwnLinkAsync(id);
+        await AssertJoinsAsync(MeetingStatus.Done, own, invited, olderThanAccount);
+
+        await accounts.TryDeactivateAsync(id, allowLastAdmin: true, Cancellation);
+        await AssertJoinsAsync(MeetingStatus.Revoked, own, invited, olderThanAccount);
+        await AssertJoinsAsync(MeetingStatus.Done, guest);
+        Assert.NotNull((await world.Meeting.FindLinkAsync(own.Key))!.Revoked);
+
+        await accounts.TryDeleteAsync(id, Cancellation);
+        await AssertJoinsAsync(MeetingStatus.Revoked, own, invited);
+
+        await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await CreateAccountAsync()));
+        await AssertJoinsAsync(MeetingStatus.Revoked, own);
+
+        async Task<string> CreateAccountAsync()
+        {
+            var account = new StaffAccount(StaffAccount.CreateId(), Email, "Marie", [], "stamp") { PasswordHash = "x" };
+            await accounts.TryInviteAsync(account, new(Guid.NewGuid().ToByteArray(), world.Now), Cancellation);
+            return account.Id;
+        }
+
+        async Task<LinkInfo> AddOwnLinkAsync(string account)
+        {
+            var content = host with { Id = "host Marie", Email = null };
+            var command = new AddLink(content, Invites: false, "https://example.org", account);
+            return (await world.Meeting.AddLinkAsync(command)).Link!;
+        }
+
+        async Task AssertJoinsAsync(MeetingStatus expected, params LinkInfo[] links)
+        {
+            foreach (var link in links)
+            {
+                Assert.Equal(expected, (await world.JoinAsync(link)).Status);
+            }
+        }
+    }
+}
