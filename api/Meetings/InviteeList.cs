@@ -46,7 +46,7 @@ internal static class InviteeList
             );
         }
 
-        if (link.IsSpent() || (person.Invite is true && link.Invited is null))
+        if (link.IsSpent || (person.Invite is true && link.Invited is null))
         {
             throw CreateAlreadyInvited(person);
         }

@@ -162,7 +162,7 @@ internal static class JoinEndpoints
             case MeetingStatus.Cancelled:
                 return page?.RenderCancelled() ?? MeetingProblems.MeetingCancelled.ToResult();
             case MeetingStatus.WaitingForAgent or MeetingStatus.TooEarly when page is not null:
-                return Results.Redirect($"/meeting/{guid}{GetLobbyFragment(http, result.Link)}");
+                return Results.Redirect($"/meeting/{guid}{GetLobbyFragment(http, key)}");
             case MeetingStatus.WaitingForAgent:
                 return MeetingProblems.WaitingForAgent.ToResult();
             case MeetingStatus.Unavailable:
@@ -194,15 +194,10 @@ internal static class JoinEndpoints
     }
 
     /// <summary>Identifies the visitor to the lobby page. A URL's fragment stays out of access logs.</summary>
-    private static string GetLobbyFragment(HttpContext http, LinkInfo? link)
-    {
-        if (link is not null)
-        {
-            return $"#link={link.Key}";
-        }
-
-        return CleanFullName(http.Request.Query["fullName"]) is { } name ? $"#name={Uri.EscapeDataString(name)}" : "";
-    }
+    private static string GetLobbyFragment(HttpContext http, string key) =>
+        CleanFullName(http.Request.Query["fullName"]) is { } name
+            ? $"#link={key}&name={Uri.EscapeDataString(name)}"
+            : $"#link={key}";
 
     /// <summary>Returns the requested display name without control characters, which BigBlueButton rejects.</summary>
     private static string? CleanFullName(string? requested)

@@ -72,12 +72,14 @@ internal sealed class JoinPageRenderer
     public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting)
     {
         var label = link is null ? _language.L("Join the meeting") : _language.L("Join as {name}", link.Name);
+        var hostWarning = _language.L("Guests can join as soon as a host is in the conference, even before the start.");
         return CreatePage(
             link is null ? _language.L("Your meeting") : _language.L("Your personal link"),
             link is { IsSingle: true }
                 ? _language.L("This link works only once. Join when you are ready.")
                 : _language.L("You can join now."),
             extraHtml: Describe(meeting)
+                + (link?.Role is MeetingRole.Agent ? $"<p>{WebUtility.HtmlEncode(hostWarning)}</p>" : "")
                 + $"<form method=\"post\"><button>{WebUtility.HtmlEncode(label)}</button></form>"
         );
     }

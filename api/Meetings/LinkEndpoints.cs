@@ -35,13 +35,13 @@ internal static class LinkEndpoints
             .MapDelete("links/{linkId}", RevokeAsync)
             .RequireScope(MeetingScopes.Write)
             .WithName("revokeMeetingLink")
-            .WithSummary("Revokes a personal link. If its holder was invited by email, emails them a cancellation.");
+            .WithSummary("Revokes a personal link. An invited holder gets a cancellation, unless `notify` is false.");
         meeting
             .MapPost("links/{linkId}/invitation", InviteAsync)
             .RequireScope(MeetingScopes.Write)
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("inviteToMeeting")
-            .WithSummary("Emails a link's invitation again, at most once per minute.");
+            .WithSummary("Emails a link's invitation again, at most once per minute. A spent link gets a new URL.");
         meeting
             .MapPut("invitation-only", RequireInvitationAsync)
             .RequireScope(MeetingScopes.Write)
@@ -94,9 +94,15 @@ internal static class LinkEndpoints
         return MeetingLinkResponse.From(meeting, latest, caller.BaseUrl);
     }
 
-    private static async Task<NoContent> RevokeAsync(Caller caller, MeetingLinkService service, Guid id, string linkId)
+    private static async Task<NoContent> RevokeAsync(
+        Caller caller,
+        MeetingLinkService service,
+        Guid id,
+        string linkId,
+        bool? notify
+    )
     {
-        await service.RevokeLinkAsync(caller, new(id), DecodeSlashes(linkId));
+        await service.RevokeLinkAsync(caller, new(id), DecodeSlashes(linkId), notify ?? true);
         return TypedResults.NoContent();
     }
 

@@ -1,8 +1,8 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// Serves a meeting's lobby (waiting room) page and its data. Anyone who knows the meeting's GUID has access,
-/// unless the meeting is by invitation only.
+/// Serves a meeting's lobby (waiting room) page and its data. A visitor needs the key of a personal link or of
+/// the shared link. The GUID is enough only if no personal link contains it.
 /// </summary>
 internal static class LobbyEndpoints
 {
@@ -88,10 +88,11 @@ internal static class LobbyEndpoints
             return UnknownMeeting.ToResult();
         }
 
-        // The personal link's key is sent in a header, because URLs are written to logs.
-        if (http.Request.Headers[LinkHeader].ToString() is not { Length: > 0 } key)
+        // The link's key is sent in a header, because URLs are written to logs.
+        var key = http.Request.Headers[LinkHeader].ToString();
+        if (key.Length == 0 || SecretText.AreEqual(meeting.UserKey, key))
         {
-            if (meeting.IsInvitationOnly)
+            if (key.Length == 0 ? !meeting.IsOpenById() : meeting.IsInvitationOnly)
             {
                 return MeetingProblems.InvitationOnly.ToResult();
             }
@@ -120,7 +121,7 @@ internal static class LobbyEndpoints
             return s_revokedLink.ToResult();
         }
 
-        if (link.IsSpent() && meeting.Closed is null)
+        if (link.IsSpent && meeting.Closed is null)
         {
             return s_usedLink.ToResult();
         }

@@ -44,7 +44,7 @@ internal static class MeetingEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(RescheduleRequest.MaxBytes))
             .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("rescheduleMeeting")
-            .WithSummary("Moves a meeting and emails updated invitations. All links keep working.");
+            .WithSummary("Moves a meeting and emails updated invitations. Used single-use links get new URLs.");
         meeting
             .MapPost("cancel", CancelAsync)
             .RequireScope(MeetingScopes.Write)

@@ -40,12 +40,13 @@ internal sealed class MeetingLinkService(
             );
         });
 
-    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
+    /// <summary>Revokes a personal link. By default, a holder who was invited gets a cancellation.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> RevokeLinkAsync(
         Caller caller,
         MeetingReference reference,
-        string id
-    ) => ChangeAsync(caller, reference, id, meeting => meeting.RevokeLinkAsync(id));
+        string id,
+        bool notifies = true
+    ) => ChangeAsync(caller, reference, id, meeting => meeting.RevokeLinkAsync(id, notifies));
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     public Task<(MeetingInfo Meeting, LinkInfo Link)> InviteAsync(
@@ -54,7 +55,7 @@ internal sealed class MeetingLinkService(
         string id
     ) => ChangeAsync(caller, reference, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
 
-    /// <summary>Disables the shared link for users, which anyone who has held a personal link can find.</summary>
+    /// <summary>Disables the shared link for users, who then need a personal link.</summary>
     public Task RequireInvitationAsync(Caller caller, MeetingReference reference) =>
         audit.DoAsync(caller, MeetingScopes.Write, "", () => SetInvitationOnlyAsync(reference, isInvitationOnly: true));
 

@@ -1,7 +1,7 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>A meeting.</summary>
-/// <param name="Id">The meeting's GUID. It lets anyone join as a user, unless <c>invitationOnly</c> is true.</param>
+/// <param name="Id">The meeting's GUID. Until there are personal links, it leads to the shared user link.</param>
 /// <param name="Slug">The BigBlueButton server or pool for which the meeting was created.</param>
 /// <param name="Duration">The planned duration in minutes, rounded up.</param>
 /// <param name="Server">The BigBlueButton server that hosts the conference.</param>
@@ -26,6 +26,7 @@ internal sealed record MeetingResponse(
     DateTimeOffset? NotBefore,
     DateTimeOffset? NotAfter,
     bool WaitForAgent,
+    bool AllowRecording,
     Dictionary<string, JsonElement> Metadata,
     string Server,
     bool Running,
@@ -56,6 +57,7 @@ internal sealed record MeetingResponse(
             content.NotBefore,
             content.NotAfter,
             content.WaitsForAgent,
+            content.AllowsRecording(),
             JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(content.Metadata)!,
             meeting.Server,
             meeting.Running,

@@ -38,7 +38,7 @@ internal sealed class MeetingService(
             };
         });
 
-    /// <summary>Returns a meeting. No scope is required, because knowing the GUID grants access.</summary>
+    /// <summary>Returns a meeting. The calling code must check access.</summary>
     public async Task<MeetingInfo> GetAsync(MeetingReference reference)
     {
         var meeting = reference.Id is { } id ? await grains.GetMeetingGrain(id).GetAsync() : null;
@@ -60,8 +60,12 @@ internal sealed class MeetingService(
     }
 
     /// <summary>Moves a meeting and emails updated invitations. Repeating the request has no effect.</summary>
-    public Task<MeetingInfo> RescheduleAsync(Caller caller, MeetingReference reference, RescheduleRequest request) =>
-        audit.DoAsync(caller, MeetingScopes.Write, Times.Format(request.Start) ?? "", async () =>
+    public Task<MeetingInfo> RescheduleAsync(
+        Caller caller,
+        MeetingReference reference,
+        RescheduleRequest request,
+        string? name = null
+    ) => audit.DoAsync(caller, MeetingScopes.Write, name ?? Times.Format(request.Start) ?? "", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var meeting = await GetAsync(reference);
@@ -70,6 +74,13 @@ internal sealed class MeetingService(
             {
                 RescheduleStatus.Done => await GetAsync(reference),
                 RescheduleStatus.Closed => throw new ProblemException(MeetingProblems.MeetingClosed),
+                RescheduleStatus.ConferenceNotEnded => throw ProblemException.ForField(
+                    "allowRecording",
+                    Translatable(
+                        "To change whether recording is allowed, end the conference first. "
+                            + "The video server must be reachable."
+                    )
+                ),
                 RescheduleStatus.InThePast => throw ProblemException.ForField(
                     "start",
                     Translatable("The meeting would already be over. Choose a later start.")
@@ -105,10 +116,10 @@ internal sealed class MeetingService(
     /// <summary>Ends the conference for all participants.</summary>
     /// <param name="close">
     /// Whether to also disable all links permanently, and email a cancellation to invitees if the meeting has not
-    /// started and no guest has attended.
+    /// started and no guest has attended, or if it is adjourned.
     /// </param>
-    public Task EndAsync(Caller caller, MeetingReference reference, bool close) =>
-        audit.DoAsync(caller, MeetingScopes.Write, close ? "close" : "", async () =>
+    public Task EndAsync(Caller caller, MeetingReference reference, bool close, string? name = null) =>
+        audit.DoAsync(caller, MeetingScopes.Write, name ?? (close ? "close" : ""), async () =>
         {
             var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);

@@ -3,7 +3,8 @@ namespace Actors.Api.Meetings;
 /// <summary>Builds the URLs that participants open. The base URL has no trailing slash.</summary>
 internal static class MeetingUrls
 {
-    public static string GetLobbyUrl(this MeetingInfo meeting, string baseUrl) => $"{baseUrl}/meeting/{meeting.Id}";
+    public static string GetLobbyUrl(this MeetingInfo meeting, string baseUrl) =>
+        $"{baseUrl}/meeting/{meeting.Id}#link={meeting.UserKey}";
 
     public static string GetUserUrl(this MeetingInfo meeting, string baseUrl) =>
         $"{meeting.GetUrl(baseUrl)}join/user/{meeting.UserKey}/";

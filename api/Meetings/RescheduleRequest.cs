@@ -10,6 +10,8 @@ namespace Actors.Api.Meetings;
 /// <param name="NotAfter">When the links expire. If omitted, it shifts along with the start.</param>
 /// <param name="Name">The new subject. If omitted, it stays as it is.</param>
 /// <param name="Prepare">The new list of what participants should have ready. If omitted, it stays as it is.</param>
+/// <param name="WaitForAgent">Whether users must wait for an agent. If omitted, it stays as it is.</param>
+/// <param name="AllowRecording">Whether agents can record. It cannot change while the conference is running.</param>
 public sealed record RescheduleRequest(
     [property: JsonConverter(typeof(AppointmentTimeConverter))] DateTimeOffset? Start = null,
     [property: Display(Name = "duration"), Range(1, 99_999)] int? Duration = null,
@@ -28,7 +30,9 @@ public sealed record RescheduleRequest(
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
         string? Name = null,
-    IReadOnlyList<string>? Prepare = null
+    IReadOnlyList<string>? Prepare = null,
+    bool? WaitForAgent = null,
+    bool? AllowRecording = null
 ) : IValidatableObject
 {
     public const int MaxBytes = 16 << 10;
@@ -48,5 +52,15 @@ public sealed record RescheduleRequest(
     }
 
     public RescheduleMeeting ToCommand() =>
-        new(Start!.Value, Duration, Place?.Trim(), NotBefore, NotAfter, Name?.Trim(), Prepare?.ToImmutableArray());
+        new(
+            Start!.Value,
+            Duration,
+            Place?.Trim(),
+            NotBefore,
+            NotAfter,
+            Name?.Trim(),
+            Prepare?.ToImmutableArray(),
+            WaitForAgent,
+            AllowRecording
+        );
 }

@@ -36,17 +36,17 @@ public interface IMeetingGrain : IWatchedGrain
     [Alias("links"), Idempotent, AlwaysInterleave]
     Task<ImmutableArray<LinkInfo>?> GetLinksAsync();
 
-    /// <summary>Revokes a personal link. If its holder was invited by email, emails them a cancellation.</summary>
+    /// <summary>Revokes a personal link. By default, a holder who was invited gets a cancellation.</summary>
     /// <remarks>A participant who has already joined stays in the conference.</remarks>
     [Alias("revoke-link"), AtMostOnce]
-    Task<LinkOutcome> RevokeLinkAsync(string id);
+    Task<LinkOutcome> RevokeLinkAsync(string id, bool notifies = true);
 
     /// <summary>Disables or enables the shared link for users. Returns false if the meeting does not exist.</summary>
     [Alias("set-invitation-only"), Idempotent]
     Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly);
 
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
-    /// <remarks>A single-use link that has been used is always sent, and works once more.</remarks>
+    /// <remarks>A single-use link that has been used is always sent, with a new key.</remarks>
     /// <param name="id">The link's ID.</param>
     /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
     [Alias("invite"), Idempotent]
@@ -54,7 +54,8 @@ public interface IMeetingGrain : IWatchedGrain
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
     /// <remarks>
-    /// A single-use link still works for two minutes after its first use, but only in the same browser.
+    /// A single-use link still works for two minutes after its first use, but only in the same browser, and only
+    /// until its holder is seen in the conference or the conference is ended.
     /// </remarks>
     [Alias("join-by-link"), Idempotent]
     Task<LinkJoinOutcome> JoinByLinkAsync(JoinByLink command);
@@ -83,8 +84,8 @@ public interface IMeetingGrain : IWatchedGrain
     Task<bool> HandleEndedCallbackAsync(string token);
 
     /// <summary>
-    /// Moves the meeting and emails an updated invitation to each invitee. All links keep their URLs. A request that
-    /// changes nothing sends nothing.
+    /// Moves the meeting and emails an updated invitation to each invitee. Only used single-use links get new URLs.
+    /// A request that changes nothing sends nothing.
     /// </summary>
     [Alias("reschedule"), Idempotent]
     Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command);

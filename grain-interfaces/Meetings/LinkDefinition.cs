@@ -27,4 +27,8 @@ public sealed record LinkDefinition(
     DateTimeOffset? NotBefore,
     DateTimeOffset? NotAfter,
     string Locale
-);
+)
+{
+    /// <summary>Returns the ID of the link with which a staff member joins from the console.</summary>
+    public static string GetOwnHostId(string name) => $"host {name}";
+}

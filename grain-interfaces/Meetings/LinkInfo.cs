@@ -5,6 +5,7 @@ namespace Actors.Meetings;
 /// <param name="Revoked">When the link was revoked, or null if it is active.</param>
 /// <param name="Invited">When an invitation was last requested, or null if none was.</param>
 /// <param name="Joined">The number of successful joins through the link.</param>
+/// <param name="IsSpent">Whether this is a single-use link whose key has been used.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.link")]
 public sealed record LinkInfo(
     LinkDefinition Content,
@@ -13,9 +14,6 @@ public sealed record LinkInfo(
     DateTimeOffset? FirstUsed,
     DateTimeOffset? Revoked,
     DateTimeOffset? Invited,
-    int Joined
-)
-{
-    /// <summary>Returns whether this is a single-use link that has been used.</summary>
-    public bool IsSpent() => Content.IsSingle && FirstUsed is not null;
-}
+    int Joined,
+    bool IsSpent
+);

@@ -1,6 +1,6 @@
 namespace Actors.Meetings;
 
-/// <summary>The definition of a meeting. Only its name, times and plan can change after it is created.</summary>
+/// <summary>The definition of a meeting. <see cref="RescheduleMeeting"/> lists what can change.</summary>
 /// <param name="Slug">The name of the BigBlueButton server or pool, as it appears in the URL.</param>
 /// <param name="IdempotentId">
 /// The idempotency key that the API client chose. Together with the slug, it identifies the meeting.
@@ -43,6 +43,11 @@ public sealed record MeetingDefinition(
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
     public string GetUrl(string baseUrl, Guid meeting) => $"{baseUrl}/bbb/{Slug}/meeting/{meeting:D}/";
+
+    public bool AllowsRecording() =>
+        CreateParameters.Any(parameter =>
+            parameter.Name is "record" && parameter.Value.Equals("true", StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>
     /// Returns whether two definitions are equal. Record equality cannot be used, because it compares arrays by

@@ -14,6 +14,8 @@ namespace Actors.Meetings;
 /// <param name="IsCancelled">Whether the meeting was closed by cancelling it.</param>
 /// <param name="Revision">How many times the meeting has been rescheduled.</param>
 /// <param name="UsedServers">The BigBlueButton servers that have hosted the meeting.</param>
+/// <param name="HasInvitees">Whether a personal link, which contains the GUID, has ever been given out.</param>
+/// <param name="IsAdjourned">Whether it was moved after a guest attended, and has not resumed yet.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -31,9 +33,14 @@ public sealed record MeetingInfo(
     bool IsCancelled,
     int Revision,
     ImmutableArray<string> UsedServers,
-    bool IsInvitationOnly = false
+    bool IsInvitationOnly = false,
+    bool HasInvitees = false,
+    bool IsAdjourned = false
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
     public string GetUrl(string baseUrl) => Content.GetUrl(baseUrl, Id);
+
+    /// <summary>Returns whether the GUID alone gives access to the meeting's details and its shared link.</summary>
+    public bool IsOpenById() => !IsInvitationOnly && !HasInvitees;
 }

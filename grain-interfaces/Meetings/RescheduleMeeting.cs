@@ -15,5 +15,7 @@ public sealed record RescheduleMeeting(
     DateTimeOffset? NotBefore = null,
     DateTimeOffset? NotAfter = null,
     string? Name = null,
-    ImmutableArray<string>? ItemsToPrepare = null
+    ImmutableArray<string>? ItemsToPrepare = null,
+    bool? WaitsForAgent = null,
+    bool? AllowsRecording = null
 );

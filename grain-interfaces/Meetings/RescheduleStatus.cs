@@ -21,4 +21,7 @@ public enum RescheduleStatus
 
     /// <summary>The links would not work until the meeting is over.</summary>
     OpensTooLate = 5,
+
+    /// <summary>Recording cannot change, because the conference is running or its server is unreachable.</summary>
+    ConferenceNotEnded = 6,
 }

@@ -50,7 +50,8 @@ internal sealed class MeetingGrain(
 
     public Task<LinkInfo?> FindLinkAsync(string key) => personalLinks.FindAsync(key);
 
-    public Task<LinkOutcome> RevokeLinkAsync(string id) => personalLinks.RevokeAsync(id);
+    public Task<LinkOutcome> RevokeLinkAsync(string id, bool notifies = true) =>
+        personalLinks.RevokeAsync(id, notifies);
 
     public Task<LinkOutcome> SendInvitationAsync(string id, string address) =>
         personalLinks.SendInvitationAsync(id, address);

@@ -48,7 +48,7 @@ internal static class PasserelleMeetingEndpoints
             .AllowSignedUrls()
             .WithName("bbbRescheduleMeeting")
             .WithExample(MeetingExamples.RescheduleBody, MeetingExamples.Meeting)
-            .WithSummary("Moves a meeting and emails updated invitations. All links keep working.");
+            .WithSummary("Moves a meeting and emails updated invitations. Used single-use links get new URLs.");
         meetings
             .MapPost("{guid}/cancel", CancelAsync)
             .RequireScope(MeetingScopes.Write)
@@ -116,7 +116,7 @@ internal static class PasserelleMeetingEndpoints
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(MeetingReference.Parse(slug, guid));
-        if (meeting.IsInvitationOnly && !caller.HasScope(MeetingScopes.Read) && !caller.HasScope(MeetingScopes.Write))
+        if (!meeting.IsOpenById() && !caller.HasScope(MeetingScopes.Read) && !caller.HasScope(MeetingScopes.Write))
         {
             throw new ProblemException(MeetingProblems.InvitationOnly);
         }
@@ -178,7 +178,7 @@ internal static class PasserelleMeetingEndpoints
         var body = await TemplateBodies.BindAsync<RescheduleRequest>(http, RescheduleRequest.MaxBytes);
 
         // This route ignores other members, and workflows send some, such as the name of their form.
-        var move = body with { Name = null, Prepare = null };
+        var move = body with { Name = null, Prepare = null, WaitForAgent = null, AllowRecording = null };
         var meeting = await meetings.RescheduleAsync(caller, MeetingReference.Parse(slug, guid), move);
         var includeSecrets = caller.HasScope(MeetingScopes.Read);
         return BbbEnvelope.Success(PasserelleMeetingResponse.From(meeting, caller.BaseUrl, includeSecrets));

@@ -19,5 +19,6 @@ internal sealed record Invitation(
     string Url,
     bool IsUpdate = false,
     bool IsOneOfMany = false,
-    string HostNames = ""
+    string HostNames = "",
+    bool IsRenewed = false
 );

@@ -42,13 +42,17 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
         }
     }
 
+    /// <summary>A person invited without a name is named after their address, which others must not see.</summary>
+    private static bool IsNamedAfterAddress(LinkDefinition link) =>
+        link.Name == link.Email || link.Name == link.Email?.Split('@')[0];
+
     private async Task EnqueueInvitationAsync(StoredMeeting meeting, StoredLink link)
     {
         var url =
             $"{meeting.Content.GetUrl(link.Address!, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
         var hostNames = saved
             .Links.Where(other => other is { Content.Role: MeetingRole.Agent, Invited: not null, Revoked: null })
-            .Where(host => host.Number != link.Number)
+            .Where(host => host.Number != link.Number && !IsNamedAfterAddress(host.Content))
             .Select(host => host.Content.Name)
             .DefaultIfEmpty(meeting.Content.AgentFullName ?? "");
         var invitation = new Invitation(
@@ -63,7 +67,8 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
             url,
             IsUpdate: link.Rescheduled is not null,
             IsOneOfMany: saved.Links.Count(other => other.HasToNotify) > 1,
-            HostNames: string.Join(", ", hostNames)
+            HostNames: string.Join(", ", hostNames),
+            IsRenewed: link.Renewals > 0
         );
         await invitations.EnqueueAsync(invitation, CancellationToken.None);
     }

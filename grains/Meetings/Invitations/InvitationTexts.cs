@@ -93,9 +93,13 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             yield break;
         }
 
-        yield return invitation.IsUpdate
-            ? language.L("The meeting “{meeting}” has changed. Your link stays the same.", invitation.Content.Name)
-            : language.L("You are invited to the meeting “{meeting}”.", invitation.Content.Name);
+        var name = invitation.Content.Name;
+        yield return invitation switch
+        {
+            { IsUpdate: false } => language.L("You are invited to the meeting “{meeting}”.", name),
+            { IsRenewed: true } => language.L("The meeting “{meeting}” has changed. Use the link below.", name),
+            _ => language.L("The meeting “{meeting}” has changed. Your link stays the same.", name),
+        };
         if (CalendarAttachment.GetTimeRange(invitation, zone) is { } time)
         {
             yield return language.L("When: {time}", FormatTime(time.Start));
@@ -119,6 +123,10 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
         yield return language.L(
             "This is a video call. Open your link on a computer or phone with a camera and a microphone."
         );
+        if (invitation.Content.AllowsRecording())
+        {
+            yield return language.L("The host may record this meeting.");
+        }
     }
 
     private string DescribeItemsToPrepare(MeetingPlan plan) =>

@@ -11,6 +11,7 @@ internal static class JoinRules
         StoredMeeting meeting,
         StoredLink link,
         string? visitor,
+        ImmutableArray<AttendanceEntry> attendance,
         DateTimeOffset now
     )
     {
@@ -25,11 +26,12 @@ internal static class JoinRules
         }
 
         var isRejoin =
-            link.FirstUsed is { } first
+            link.GetKeyUseTime() is { } first
             && link.UsedBy is { } browser
             && browser == visitor
-            && now - first <= s_rejoinGracePeriod;
-        if (link.Content.IsSingle && link.FirstUsed is not null && !isRejoin && meeting.Closed is null)
+            && now - first <= s_rejoinGracePeriod
+            && !attendance.Any(seen => seen.LinkId == link.Content.Id && (seen.IsPresent || seen.LastSeen >= first));
+        if (link.IsSpent() && !isRejoin && meeting.Closed is null)
         {
             return new(MeetingStatus.Used);
         }

@@ -8,10 +8,14 @@ internal sealed class MeetingAdmission(
     HostAccounts hosts,
     BbbApiProvider bbb,
     MeetingInstruments instruments,
+    IOptions<PublicOptions> organisation,
     TimeProvider time
 )
 {
     private static readonly TimeSpan s_lastUsedUpdateInterval = TimeSpan.FromDays(1);
+
+    /// <summary>A guest who joins an adjourned meeting longer than this before its start does not resume it.</summary>
+    private static readonly TimeSpan s_earliestResumption = TimeSpan.FromHours(12);
 
     public async Task<JoinOutcome> JoinAsync(JoinMeeting command)
     {
@@ -69,7 +73,7 @@ internal sealed class MeetingAdmission(
     private async Task<JoinOutcome> JoinWithLinkAsync(StoredMeeting meeting, StoredLink link, JoinByLink command)
     {
         var now = time.GetUtcNow();
-        var rejection = JoinRules.RejectIfUnusable(meeting, link, command.Visitor, now)
+        var rejection = JoinRules.RejectIfUnusable(meeting, link, command.Visitor, saved.Attendance, now)
             ?? (await hosts.HasLeftAsync(link) ? new JoinOutcome(MeetingStatus.Revoked) : null)
             ?? JoinRules.RejectIfOutsideJoinWindow(meeting, link.Content.Role, link.Content, tracker.IsRunning, now)
             ?? await RejectIfAgentIsAwaitedAsync(meeting, link.Content.Role);
@@ -88,13 +92,7 @@ internal sealed class MeetingAdmission(
 
         // CreateJoinUrlAsync saves this updated link only after the conference exists. A BigBlueButton failure
         // therefore does not use up a single-use link.
-        var used = link with
-        {
-            FirstUsed = link.FirstUsed ?? now,
-            UsedBy = link.Content.IsSingle ? command.Visitor : null,
-            Joined = link.Joined + 1,
-        };
-        return await CreateJoinUrlAsync(meeting, join, userId, used);
+        return await CreateJoinUrlAsync(meeting, join, userId, link.Use(command.Visitor, now));
     }
 
     /// <summary>Returns a WaitingForAgent outcome if a user may not join yet, otherwise null.</summary>
@@ -130,6 +128,11 @@ internal sealed class MeetingAdmission(
         var now = time.GetUtcNow();
         var needsUpdate = conference.Server != meeting.Server || now - meeting.Updated > s_lastUsedUpdateInterval;
         var next = needsUpdate ? saved.Meeting!.MoveTo(conference.Server) with { Updated = now } : saved.Meeting!;
+        if (next.IsAdjourned && command.Role is MeetingRole.User)
+        {
+            next = next with { IsAdjourned = next.GetStartTime(organisation.Value.Zone) > now + s_earliestResumption };
+        }
+
         if (next != saved.Meeting || updatedLink is not null)
         {
             // Save the chosen server before returning the join URL, so that later participants go to the same server.

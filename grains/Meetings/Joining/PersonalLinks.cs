@@ -110,7 +110,7 @@ internal sealed class PersonalLinks(
             ? await ToInfoAsync(await hosts.HasLeftAsync(link) ? link.Revoke(time.GetUtcNow()) : link)
             : null;
 
-    public async Task<LinkOutcome> RevokeAsync(string id)
+    public async Task<LinkOutcome> RevokeAsync(string id, bool notifies = true)
     {
         if (saved.Meeting is not { } meeting)
         {
@@ -129,7 +129,8 @@ internal sealed class PersonalLinks(
             return await outbox.SendPendingAsync(meeting, alreadyRevoked);
         }
 
-        var revoked = link.Revoke(time.GetUtcNow());
+        var now = time.GetUtcNow();
+        var revoked = notifies ? link.Revoke(now) : link with { Revoked = now, Mailed = link.Sequence + 1 };
         await saved.StoreLinkAsync(revoked);
         return await outbox.SendPendingAsync(meeting, revoked);
     }
@@ -156,13 +157,7 @@ internal sealed class PersonalLinks(
             return new(LinkStatus.NotInvitable);
         }
 
-        if (link is { Content.IsSingle: true, FirstUsed: not null })
-        {
-            // The invitation must not contain a link that no longer works.
-            return await InviteAsync(meeting, link with { FirstUsed = null, UsedBy = null }, address);
-        }
-
-        if (time.GetUtcNow() - link.Invited < s_minInvitationInterval)
+        if (!link.IsSpent() && time.GetUtcNow() - link.Invited < s_minInvitationInterval)
         {
             return await outbox.SendPendingAsync(meeting, link);
         }
@@ -172,7 +167,7 @@ internal sealed class PersonalLinks(
 
     private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)
     {
-        var next = link with
+        var next = link.RenewIfSpent() with
         {
             Invited = time.GetUtcNow(),
             Sequence = link.Invited is null ? 0 : link.Sequence + 1,

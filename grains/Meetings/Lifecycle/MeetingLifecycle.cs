@@ -19,6 +19,10 @@ internal sealed partial class MeetingLifecycle(
 {
     private static readonly TimeSpan s_expiryCheckInterval = TimeSpan.FromDays(1);
 
+    private bool HasGuestAttended =>
+        tracker.Presence?.Participants > tracker.Presence?.Moderators
+        || saved.Attendance.Any(entry => !entry.IsModerator);
+
     public async Task<CreateMeetingOutcome> CreateAsync(CreateMeeting command)
     {
         if (saved.Meeting is { } existing)
@@ -118,6 +122,11 @@ internal sealed partial class MeetingLifecycle(
                 return RescheduleStatus.OpensTooLate;
             }
 
+            if (move.ChangesRecording && !await TryEndEmptyConferenceAsync(meeting))
+            {
+                return RescheduleStatus.ConferenceNotEnded;
+            }
+
             await StoreMoveAsync(meeting, move);
         }
 
@@ -153,6 +162,12 @@ internal sealed partial class MeetingLifecycle(
         if (close)
         {
             await CloseAsync(meeting);
+        }
+        else if (saved.Links.Any(link => link.UsedBy is not null))
+        {
+            // A single-use link must not admit its browser to the next conference.
+            var links = saved.Links.Select(link => link with { UsedBy = null });
+            await saved.StoreAsync(saved.State with { Links = [.. links] });
         }
 
         return await conferences.EndAsync(meeting);
@@ -190,6 +205,13 @@ internal sealed partial class MeetingLifecycle(
         await pushReminders.SendDueAsync();
     }
 
+    /// <summary>BigBlueButton keeps a conference's parameters until it ends, even if it is empty.</summary>
+    private async Task<bool> TryEndEmptyConferenceAsync(StoredMeeting meeting)
+    {
+        await tracker.RefreshPresenceAsync();
+        return !tracker.IsRunning && await conferences.EndAsync(meeting) is MeetingStatus.Done;
+    }
+
     private async Task StoreMoveAsync(StoredMeeting meeting, MeetingMove move)
     {
         await saved.Grain.RegisterRetryReminderAsync(MeetingGrain.RescheduleReminderName);
@@ -205,6 +227,7 @@ internal sealed partial class MeetingLifecycle(
             Content = move.Content,
             Original = meeting.Original ?? meeting.Content,
             Revision = meeting.Revision + 1,
+            IsAdjourned = move.ChangesStart ? HasGuestAttended : meeting.IsAdjourned,
             Updated = now,
         };
         var links = saved.Links.Select(link => move.Apply(link, now));
@@ -235,13 +258,11 @@ internal sealed partial class MeetingLifecycle(
         await saved.Grain.UnregisterReminderIfExistsAsync(MeetingGrain.NotifyReminderName);
     }
 
-    /// <summary>A meeting that a guest has attended has taken place, except for links that open later.</summary>
+    /// <summary>An attended meeting has taken place, unless it is adjourned or the link opens later.</summary>
     private bool IsStillAhead(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        var hasGuestAttended =
-            tracker.Presence?.Participants > tracker.Presence?.Moderators
-            || saved.Attendance.Any(entry => !entry.IsModerator);
-        var start = hasGuestAttended ? link.Content.NotBefore : meeting.GetStartTime(organisation.Value.Zone, link);
+        var isHeld = HasGuestAttended && !meeting.IsAdjourned;
+        var start = isHeld ? link.Content.NotBefore : meeting.GetStartTime(organisation.Value.Zone, link);
         return start > now;
     }
 
@@ -262,7 +283,9 @@ internal sealed partial class MeetingLifecycle(
             meeting.IsCancelled,
             meeting.Revision,
             meeting.UsedServers,
-            saved.IsInvitationOnly
+            saved.IsInvitationOnly,
+            saved.HasInvitees,
+            meeting.IsAdjourned
         );
 
     [LoggerMessage(

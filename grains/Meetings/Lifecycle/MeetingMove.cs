@@ -21,9 +21,12 @@ internal sealed class MeetingMove
         // If the opening time serves as the start, keep it so. A start in the metadata would override the different
         // times that personal links can have.
         var startsWhenItOpens = plan.Start is null && current.NotBefore is not null && command.NotBefore is null;
+        ChangesRecording = command.AllowsRecording is { } allows && allows != current.AllowsRecording();
         Content = current with
         {
             Name = command.Name ?? current.Name,
+            WaitsForAgent = command.WaitsForAgent ?? current.WaitsForAgent,
+            CreateParameters = ChangesRecording ? ToggleRecording(current) : current.CreateParameters,
             Metadata = UpdateMetadata(current.Metadata, startsWhenItOpens ? null : Start, command),
             NotBefore = command.NotBefore ?? Shift(current.NotBefore, _previousStart),
             NotAfter = command.NotAfter ?? ShiftClosingTime(current.NotAfter, _previousStart),
@@ -32,12 +35,16 @@ internal sealed class MeetingMove
         var next = MeetingPlan.Parse(Content.Metadata, zone);
         ChangesInvitation =
             ChangesStart
+            || ChangesRecording
             || next.DurationMinutes != plan.DurationMinutes
             || next.Place != plan.Place
             || Content.Name != current.Name
             || !next.ItemsToPrepare.SequenceEqual(plan.ItemsToPrepare, StringComparer.Ordinal);
         ChangesAnything =
-            ChangesInvitation || Content.NotBefore != current.NotBefore || Content.NotAfter != current.NotAfter;
+            ChangesInvitation
+            || Content.NotBefore != current.NotBefore
+            || Content.NotAfter != current.NotAfter
+            || Content.WaitsForAgent != current.WaitsForAgent;
     }
 
     /// <summary>The meeting's new definition.</summary>
@@ -51,6 +58,8 @@ internal sealed class MeetingMove
 
     /// <summary>Whether anything changes that invitations show.</summary>
     public bool ChangesInvitation { get; }
+
+    public bool ChangesRecording { get; }
 
     public bool ChangesAnything { get; }
 
@@ -81,6 +90,12 @@ internal sealed class MeetingMove
         var moved = ChangesStart ? link.Move(content) : link.Extend(content.NotAfter);
         return ChangesInvitation ? moved.AnnounceChange(now) : moved;
     }
+
+    private static ImmutableArray<MeetingParameter> ToggleRecording(MeetingDefinition meeting) =>
+        meeting
+            .CreateParameters.RemoveAll(parameter => parameter.Name is "record")
+            .Add(new("record", meeting.AllowsRecording() ? "false" : "true"))
+            .Sort((left, right) => string.CompareOrdinal(left.Name, right.Name));
 
     private static string UpdateMetadata(string json, DateTimeOffset? start, RescheduleMeeting command)
     {

@@ -3,6 +3,9 @@ namespace Actors.Meetings;
 /// <summary>Derives and checks the keys, passwords and opaque IDs of one meeting.</summary>
 internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
 {
+    /// <summary>How many replaced keys of a link are reported as used. Older ones are unknown.</summary>
+    private const int MaxReplacedKeys = 10;
+
     /// <summary>Derives the key of the link that all participants with this role share.</summary>
     public ValueTask<string> DeriveJoinKeyAsync(MeetingRole role) =>
         DeriveAsync(role is MeetingRole.Agent ? "join-agent" : "join-user");
@@ -25,8 +28,16 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
         var link = isNumber ? links.FirstOrDefault(link => link.Number == number) : null;
 
         // Derive a key even if the link does not exist, so that timing does not reveal which links exist.
-        var expected = await DeriveLinkKeyAsync(number, link?.Created ?? default);
-        return SecretText.AreEqual(expected, key) ? link : null;
+        var current = link?.Renewals ?? 0;
+        for (var renewals = current; renewals >= Math.Max(0, current - MaxReplacedKeys); renewals--)
+        {
+            if (SecretText.AreEqual(await DeriveLinkKeyAsync(number, link?.Created ?? default, renewals), key))
+            {
+                return renewals == current ? link : link?.AsReplaced(renewals);
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Derives the <c>userID</c> under which BigBlueButton reports a link's holder.</summary>
@@ -46,15 +57,17 @@ internal sealed class MeetingKeys(Guid meetingId, MeetingSecrets secrets)
     /// <summary>Returns a hash that recognizes a repeated request for the same person's link.</summary>
     public ValueTask<string> HashLinkAsync(LinkDefinition link) => DeriveAsync($"erased-link\n{link.Id}\n{link.Name}");
 
-    public Task<string> DeriveLinkKeyAsync(StoredLink link) => DeriveLinkKeyAsync(link.Number, link.Created);
+    public Task<string> DeriveLinkKeyAsync(StoredLink link) =>
+        DeriveLinkKeyAsync(link.Number, link.Created, link.Renewals);
 
     /// <summary>
     /// Derives the secret key in a link's URL. A meeting that is deleted and recreated reuses its link numbers. The key
     /// therefore also depends on the link's creation time, so that old URLs stay invalid.
     /// </summary>
-    private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created)
+    private async Task<string> DeriveLinkKeyAsync(int number, DateTimeOffset created, int renewals)
     {
-        var purpose = $"link-{number}-{created.UtcTicks}";
+        var suffix = renewals == 0 ? "" : $"-{renewals}";
+        var purpose = $"link-{number}-{created.UtcTicks}{suffix}";
         return $"{number}-{await DeriveAsync(purpose)}";
     }
 

@@ -30,6 +30,9 @@ internal sealed class SavedMeeting(MeetingSecrets secrets)
 
     public bool IsInvitationOnly { get; private set; }
 
+    /// <summary>Whether a personal link was ever created, except by staff joining from the console.</summary>
+    public bool HasInvitees { get; private set; }
+
     /// <summary>Takes over the loaded state. The grain calls this on activation, before any other member.</summary>
     public void Attach(Grain grain, IPersistentState<MeetingState> state)
     {
@@ -55,9 +58,13 @@ internal sealed class SavedMeeting(MeetingSecrets secrets)
         Publish(new MeetingState());
     }
 
+    private static bool IsOwnHostLink(LinkDefinition link) =>
+        link is { Role: MeetingRole.Agent, Email: null } && link.Id == LinkDefinition.GetOwnHostId(link.Name);
+
     private void Publish(MeetingState stored)
     {
         IsInvitationOnly = stored.IsInvitationOnly;
+        HasInvitees = stored.LastLink > stored.Links.Count(link => IsOwnHostLink(link.Content));
         Meeting = stored.Meeting;
         Links = [.. stored.Links];
         Attendance = [.. stored.Attendance ?? []];

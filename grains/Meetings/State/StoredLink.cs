@@ -1,8 +1,8 @@
 namespace Actors.Meetings;
 
 /// <summary>
-/// A persisted personal link. The secret key in the link's URL is not stored. It is derived from the link's number and
-/// creation time.
+/// A persisted personal link. The secret key in the link's URL is not stored. It is derived from the link's number,
+/// creation time and number of renewals.
 /// </summary>
 /// <param name="Number">The link's number within the meeting. Numbers start at 1 and are never reused.</param>
 /// <param name="UsedBy">For a single-use link, the hash of the browser that used it. Otherwise null.</param>
@@ -21,6 +21,8 @@ namespace Actors.Meetings;
 /// <param name="Rescheduled">The time of the change that the latest invitation announces, or null.</param>
 /// <param name="Moves">How many times the start has changed. Each start has its own push reminder.</param>
 /// <param name="Account">The ID of the staff account that holds this host link, or null.</param>
+/// <param name="Renewals">How many times the used key of a single-use link has been replaced.</param>
+/// <param name="RenewalUsed">When the key of the latest renewal was first used, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.stored-link")]
 internal sealed record StoredLink(
     int Number,
@@ -38,11 +40,40 @@ internal sealed record StoredLink(
     LinkDefinition? Original = null,
     DateTimeOffset? Rescheduled = null,
     int Moves = 0,
-    string? Account = null
+    string? Account = null,
+    int Renewals = 0,
+    DateTimeOffset? RenewalUsed = null
 )
 {
     /// <summary>Whether the latest invitation or cancellation still has to be queued.</summary>
     public bool HasToNotify => Invited is not null && Mailed <= Sequence;
+
+    /// <summary>Returns when the current key was first used, or null.</summary>
+    public DateTimeOffset? GetKeyUseTime() => Renewals == 0 ? FirstUsed : RenewalUsed;
+
+    public bool IsSpent() => Content.IsSingle && GetKeyUseTime() is not null;
+
+    public StoredLink Use(string? visitor, DateTimeOffset now) =>
+        this with
+        {
+            FirstUsed = FirstUsed ?? now,
+            RenewalUsed = Renewals == 0 ? null : RenewalUsed ?? now,
+            UsedBy = Content.IsSingle ? visitor : null,
+            Joined = Joined + 1,
+        };
+
+    /// <summary>Gives a spent link a new key. The used key never works again, because it may be stolen.</summary>
+    public StoredLink RenewIfSpent() =>
+        IsSpent() ? this with { Renewals = Renewals + 1, RenewalUsed = null, UsedBy = null } : this;
+
+    /// <summary>Returns the link as the holder of a replaced key sees it: spent, and with that key.</summary>
+    public StoredLink AsReplaced(int renewals) =>
+        this with
+        {
+            Renewals = renewals,
+            RenewalUsed = Created,
+            UsedBy = null,
+        };
 
     /// <summary>
     /// Returns a revoked copy of the link. If an invitation was requested, also increments the sequence number, which
@@ -55,16 +86,14 @@ internal sealed record StoredLink(
             Sequence = Invited is null ? Sequence : Sequence + 1,
         };
 
-    /// <summary>Returns a copy for a new start. The reminder is sent again, and a single-use link works again.</summary>
+    /// <summary>Returns a copy for a new start. The reminder is sent again, and a spent link is renewed.</summary>
     public StoredLink Move(LinkDefinition content) =>
-        this with
+        RenewIfSpent() with
         {
             Content = content,
             Original = Original ?? Content,
             Moves = Moves + 1,
             IsReminded = false,
-            FirstUsed = Content.IsSingle ? null : FirstUsed,
-            UsedBy = null,
         };
 
     /// <summary>Returns the link with a later expiry. Unlike after a move, a used link stays used.</summary>
@@ -81,5 +110,5 @@ internal sealed record StoredLink(
     public StoredLink AnnounceChange(DateTimeOffset now) =>
         Invited is null ? this : this with { Sequence = Sequence + 1, Rescheduled = now };
 
-    public LinkInfo ToInfo(string key) => new(Content, key, Created, FirstUsed, Revoked, Invited, Joined);
+    public LinkInfo ToInfo(string key) => new(Content, key, Created, FirstUsed, Revoked, Invited, Joined, IsSpent());
 }

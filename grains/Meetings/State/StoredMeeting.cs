@@ -21,7 +21,8 @@ internal sealed record StoredMeeting(
     bool IsCancelled = false,
     int Revision = 0,
     MeetingDefinition? Original = null,
-    DateTimeOffset? RecordingsExpiredUntil = null
+    DateTimeOffset? RecordingsExpiredUntil = null,
+    bool IsAdjourned = false
 )
 {
     /// <summary>Returns a copy whose conference is on the given BigBlueButton server.</summary>

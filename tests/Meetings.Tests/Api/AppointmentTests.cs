@@ -107,9 +107,7 @@ public sealed class AppointmentTests(MeetingApi api)
             await MeetingApi.AssertErrorAsync(join, HttpStatusCode.Gone, "Cancelled");
         }
 
-        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
-            (bool)lobby["cancelled"]!
-        );
+        await api.WaitForLobbyAsync(meeting, lobby => (bool)lobby["cancelled"]!);
     }
 
     [Fact]
@@ -135,14 +133,10 @@ public sealed class AppointmentTests(MeetingApi api)
 
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);
 
-        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
-            (bool)lobby["waitsForAgent"]! && (bool)lobby["agentPresent"]!
-        );
+        await api.WaitForLobbyAsync(meeting, lobby => (bool)lobby["waitsForAgent"]! && (bool)lobby["agentPresent"]!);
         await api.JoinConferenceAsync(link["url"]!);
 
         await api.PostAsync($"{meeting["url"]}end");
-        await api.AnonymousClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/lobby", lobby =>
-            (bool)lobby["agentHasLeft"]!
-        );
+        await api.WaitForLobbyAsync(meeting, lobby => (bool)lobby["agentHasLeft"]!);
     }
 }

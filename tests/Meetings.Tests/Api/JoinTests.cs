@@ -107,7 +107,8 @@ public sealed class JoinTests(MeetingApi api)
             await jsonResponse.Content.ReadAsStringAsync(Cancellation),
             StringComparison.Ordinal
         );
-        Assert.Equal($"/meeting/{meeting["guid"]}#name=Ada", browser.Headers.Location!.OriginalString);
+        var key = $"{meeting["join_user_url"]}".Split('/')[^2];
+        Assert.Equal($"/meeting/{meeting["guid"]}#link={key}&name=Ada", browser.Headers.Location!.OriginalString);
         var lobby = await api.AnonymousClient.GetStringAsync($"/api/meetings/{meeting["guid"]}/lobby", Cancellation);
         Assert.Equal(
             new DateTimeOffset(2127, 7, 1, 8, 0, 0, TimeSpan.Zero),

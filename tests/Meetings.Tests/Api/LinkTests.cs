@@ -431,7 +431,8 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateMeetingAsync();
         var link = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
-        var anonymous = (await api.GetDataAsync(meeting["url"]!)).ToJsonString();
+        using var details = await api.AnonymousClient.GetAsync($"{meeting["url"]}", Cancellation);
+        var anonymous = await details.Content.ReadAsStringAsync(Cancellation);
         using var list = await api.AnonymousClient.GetAsync($"{meeting["url"]}links/", Cancellation);
         using var add = await api.AnonymousClient.PostAsJsonAsync(
             $"{meeting["url"]}links/",
@@ -495,6 +496,148 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         await MeetingApi.AssertErrorAsync(revoke, HttpStatusCode.NotFound, "UnknownLink");
         await MeetingApi.AssertErrorAsync(invite, HttpStatusCode.NotFound, "UnknownLink");
     }
+
+    [Theory]
+    [InlineData("user", "single")]
+    [InlineData("user", "multi")]
+    [InlineData("agent", "single")]
+    public async Task PersonalLink_WithoutItsKey_DoesNotLeadToTheSharedLink(string role, string use)
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                role,
+                use,
+            }
+        );
+        var sharedKey = $"{meeting["join_user_url"]}".Split('/')[^2];
+
+        Assert.DoesNotContain(sharedKey, $"{await GetLobbyAsync(meeting, link)}", StringComparison.Ordinal);
+        await AssertIdOpensNothingAsync();
+        using var revoked = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m", Cancellation);
+        await AssertIdOpensNothingAsync();
+
+        var shared = await GetLobbyAsync(meeting, new JsonObject { ["url"] = $"{meeting["join_user_url"]}" });
+        await api.JoinConferenceAsync(shared["joinUrl"]!);
+
+        async Task AssertIdOpensNothingAsync()
+        {
+            var path = $"/api/meetings/{meeting["guid"]}/lobby";
+            using var lobby = await api.AnonymousClient.GetAsync(path, Cancellation);
+            using var visit = await api.AnonymousClient.PutAsync(
+                $"{path}/{Guid.NewGuid()}",
+                content: null,
+                Cancellation
+            );
+            using var details = await api.AnonymousClient.GetAsync($"{meeting["url"]}", Cancellation);
+            Assert.All([lobby, visit, details], response =>
+                Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode)
+            );
+        }
+    }
+
+    [Theory]
+    [InlineData("links/m/invitation")]
+    [InlineData("reschedule")]
+    public async Task StolenLink_AfterEachRenewal_StaysUsedAndDoesNotRevealTheNewOne(string renewal)
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
+            meeting,
+            new
+            {
+                id = "m",
+                name = "Marie",
+                use = "single",
+                email = "m@example.org",
+            }
+        );
+        var stolen = link;
+        for (var day = 1; day <= 2; day++)
+        {
+            using var theft = await ConfirmJoinAsync(link, "actors-visitor=thief");
+            Assert.Equal(HttpStatusCode.Redirect, theft.StatusCode);
+
+            await api.PostAsync($"{meeting["url"]}{renewal}", new { start = $"2099-01-0{day}T10:00:00Z" });
+
+            using var sameBrowser = await ConfirmJoinAsync(link, "actors-visitor=thief");
+            using var otherBrowser = await ConfirmJoinAsync(stolen, cookie: null);
+            await MeetingApi.AssertErrorAsync(sameBrowser, HttpStatusCode.Gone, "Used");
+            await MeetingApi.AssertErrorAsync(otherBrowser, HttpStatusCode.Gone, "Used");
+            link = Assert.Single(await ListLinksAsync(meeting))!;
+            Assert.NotNull(link["first_used"]);
+        }
+
+        await api.PostAsync($"{meeting["url"]}cancel");
+        Assert.Equal((string?)stolen["url"], (string?)(await GetLobbyAsync(meeting, stolen))["joinUrl"]);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task SingleUseLink_InTheSameBrowser_DoesNotOpenTheNextConference(bool isEndedByStaff)
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(
+            meeting,
+            new
+            {
+                id = "j",
+                name = "Jayden",
+                use = "single",
+            }
+        );
+        using var first = await ConfirmJoinAsync(link, "actors-visitor=phone");
+        if (isEndedByStaff)
+        {
+            await api.PostAsync($"{meeting["url"]}end");
+        }
+        else
+        {
+            await api.AnonymousClient.GetStringAsync(first.Headers.Location, Cancellation);
+            await WaitForAttendanceAsync(meeting);
+            await api.StandaloneBbb.EndAsync((string)meeting["guid"]!);
+        }
+
+        using var again = await ConfirmJoinAsync(link, "actors-visitor=phone");
+
+        await MeetingApi.AssertErrorAsync(again, HttpStatusCode.Gone, "Used");
+    }
+
+    [Theory]
+    [InlineData("168", false, true)]
+    [InlineData("168", true, true)]
+    [InlineData("1", false, true)]
+    [InlineData("1", true, false)]
+    public async Task Close_AnAdjournedMeeting_CancelsInvitationsUnlessItResumed(
+        string hours,
+        bool rejoins,
+        bool cancels
+    )
+    {
+        var meeting = await api.CreateMeetingAsync();
+        var link = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
+        await api.JoinConferenceAsync(link["url"]!);
+        await WaitForAttendanceAsync(meeting);
+        await api.PostAsync($"{meeting["url"]}reschedule", new { start = FormatTimeHoursFromNow(hours) });
+        if (rejoins)
+        {
+            await api.JoinConferenceAsync(link["url"]!);
+        }
+
+        await api.PostAsync($"{meeting["url"]}end?close=true");
+
+        Assert.Equal(cancels, Assert.Single(await ListLinksAsync(meeting))!["revoked"] is not null);
+    }
+
+    private async Task WaitForAttendanceAsync(JsonNode meeting) =>
+        await api.AdminClient.GetUntilAsync($"/api/meetings/{meeting["guid"]}/attendance", attendance =>
+            attendance["history"]!.AsArray().Count > 0
+        );
 
     private async Task<JsonNode> AddLinkAsync(JsonNode meeting, object body)
     {

@@ -43,7 +43,7 @@ public sealed class MeetingStaffTests(MeetingApi api)
             "409",
             (string?)(await api.AdminClient.WaitForAuditRecordAsync("links+late"))["items"]![0]!["outcome"]
         );
-        Assert.True((bool)(await GetAsync($"/api/meetings/{meeting["guid"]}/lobby"))["over"]!);
+        await api.WaitForLobbyAsync(meeting, lobby => (bool)lobby["over"]!);
         Assert.NotNull((await GetAsync("/api/meetings?search=cloture"))["items"]![0]!["closed"]);
     }
 

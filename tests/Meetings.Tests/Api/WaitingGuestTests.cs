@@ -89,6 +89,7 @@ public sealed class WaitingGuestTests(MeetingApi api)
             Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
         }
 
+        await ReportVisitAsync(meeting, $"{meeting["join_user_url"]}".Split('/')[^2]);
         await ReportVisitAsync(meeting);
         Assert.Null(await FindWaitingAsync(meeting));
         await api.JoinConferenceAsync(meeting["join_agent_url"]!);

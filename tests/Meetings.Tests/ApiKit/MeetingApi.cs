@@ -102,6 +102,16 @@ public sealed class MeetingApi : IAsyncLifetime
         return json["data"];
     }
 
+    /// <summary>Waits until the lobby, opened with the shared link, meets a condition.</summary>
+    public Task WaitForLobbyAsync(JsonNode meeting, Func<JsonNode, bool> condition) =>
+        Eventually.TrueAsync(async () =>
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, $"/api/meetings/{meeting["guid"]}/lobby");
+            request.Headers.Add("X-Meeting-Link", $"{meeting["join_user_url"]}".Split('/')[^2]);
+            using var response = await AnonymousClient.SendAsync(request, Cancellation);
+            return condition(await response.ReadJsonAsync());
+        });
+
     public Task WaitForRunningStateAsync(JsonNode meeting, bool running) =>
         AnonymousClient.GetUntilAsync((string)meeting["is_running_url"]!, response =>
             (bool)response["data"]! == running

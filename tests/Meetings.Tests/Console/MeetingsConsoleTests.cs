@@ -64,6 +64,8 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         page.ShouldShow("/join/link/");
         await page.ClickAndConfirmAsync("Revoke", "Revoke the link for Omar Haddad?");
         page.ShouldHaveRow("Omar Haddad", "Revoked");
+        page.ShouldShow("#link=");
+        await page.ClickAndConfirmAsync("Disable shared link", "All guests will need a personal link");
         page.ShouldShow("This meeting is by invitation only");
         Assert.False(page.ShowsText("/join/link/"));
 
@@ -75,6 +77,7 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("End conference");
         Assert.False(page.FindField("Also close the meeting").HasAttribute("checked"));
         await page.SetCheckboxAsync("Also close the meeting");
+        page.ShouldShow("closing does not tell the invitees");
         await page.SubmitAsync();
         var links = await host.ListItemsAsync($"/api/meetings/{booked["id"]}/links?search=marie");
         Assert.Null(Assert.Single(links)["revoked"]);
@@ -129,6 +132,35 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=hoarau"));
         var links = await host.ListItemsAsync($"/api/meetings/{meeting["id"]}/links?sort=name");
         Assert.Equal(["Anne Hoarau", "Léo Hoarau"], links.Select(link => (string)link["name"]!));
+    }
+
+    [Fact]
+    public async Task Mistakes_InTheOptionsAndAPastedList_DoNotLast()
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Hearing");
+        await page.SetCheckboxAsync("Allow recording");
+        await page.SubmitAsync();
+        Assert.Equal("Yes", page.GetDefinitionValue("Allow recording"));
+
+        await page.ClickAsync("Edit or reschedule");
+        await page.SetCheckboxAsync("Allow recording", false);
+        await page.SetCheckboxAsync("Wait for the host", false);
+        await page.SubmitAsync();
+        await page.ClickAsync("Invite participants");
+        await page.FillAsync(
+            "Participants",
+            "Sam sw@example.org 07700 900123\nAl <a@example.org>; Desk 4 <d@example.org>"
+        );
+        await page.SubmitAsync();
+
+        Assert.Equal("No", page.GetDefinitionValue("Allow recording"));
+        Assert.Equal("No", page.GetDefinitionValue("Wait for the host"));
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=hearing"));
+        Assert.False(Bbb.Conferences.ContainsKey((string)meeting["id"]!));
+        var links = await host.ListItemsAsync($"/api/meetings/{meeting["id"]}/links?sort=name");
+        Assert.Equal(["Al", "Desk 4", "Sam"], links.Select(link => (string)link["name"]!));
     }
 
     [Fact]

@@ -42,18 +42,31 @@ public sealed class InvitationTests
     }
 
     [Fact]
-    public async Task Resend_AUsedSingleUseLink_MakesItWorkOnceMore()
+    public async Task Resend_AUsedSingleUseLink_ReplacesItOnce()
     {
         await using var world = await MeetingWorld.StartAsync();
         var link = await world.AddLinkAsync(s_linkWithEmail with { IsSingle = true }, invites: true);
         await world.JoinAsync(link, "phone");
 
-        await world.ResendInvitationAsync();
+        var renewed = await world.ResendInvitationAsync();
         await world.ResendInvitationAsync();
 
         Assert.Equal(["PUBLISH 0", "PUBLISH 1"], await world.DequeueInvitationMailsAsync());
-        Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(link, "laptop")).Status);
-        Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(link, "tablet")).Status);
+        Assert.Equal(MeetingStatus.Done, (await world.JoinAsync(renewed, "laptop")).Status);
+        Assert.Equal(MeetingStatus.Used, (await world.JoinAsync(renewed, "tablet")).Status);
+    }
+
+    [Fact]
+    public async Task RevokeLink_WithoutNotifying_NeverSendsMail()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var link = await world.AddLinkAsync(s_linkWithEmail, invites: true);
+
+        await world.Meeting.RevokeLinkAsync("marie", notifies: false);
+
+        Assert.Equal(MeetingStatus.Revoked, (await world.JoinAsync(link)).Status);
+        await world.Meeting.CancelAsync();
+        Assert.Equal(["PUBLISH 0"], await world.DequeueInvitationMailsAsync());
     }
 
     [Fact]

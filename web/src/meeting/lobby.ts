@@ -85,7 +85,7 @@ export const applyLobbyChange = (lobby: Lobby, change: LobbyChange): Lobby =>
     ? { ...lobby, ...change, revision: lobby.revision }
     : { ...lobby, ...change, revision: lobby.revision, opens: lobby.opens, closes: lobby.closes };
 
-/** Returns the secret key of a personal join link, which is in the URL fragment: `#link=…`. */
+/** Returns the secret key of the visitor's join link, which is in the URL fragment: `#link=…`. */
 export const parseLinkKey = (fragment: string): string =>
   new URLSearchParams(fragment.replace(/^#/, '')).get('link') ?? '';
 
