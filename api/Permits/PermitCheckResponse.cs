@@ -40,8 +40,8 @@ internal sealed record PermitCheckResponse(
 /// <summary>A valid permit, in the format of work-in-france.</summary>
 /// <param name="Type"><c>autorisation</c>, or <c>introduction</c> for a permit without validity dates.</param>
 /// <param name="Siret">The employer's SIRET (French establishment number), or an empty string.</param>
-/// <param name="FirstName">The holder's first name, masked.</param>
-/// <param name="LastName">The holder's last name, masked.</param>
+/// <param name="FirstName">The holder's first name, masked if the permit has a birth date.</param>
+/// <param name="LastName">The holder's last name, masked if the permit has a birth date.</param>
 /// <param name="BirthDate">Empty if the permit was checked with its check code.</param>
 /// <param name="HasExpired">Always false, because expired permits are reported as invalid.</param>
 /// <param name="Starts">The first valid day as <c>yyyy-MM-dd</c>. Empty for an introduction permit.</param>

@@ -76,11 +76,18 @@ internal static class PermitProblems
         409,
         Translatable("A permit with this holder or reference was withdrawn. Reinstate it, or confirm the new one.")
     );
+    public static readonly Problem PermitOverlaps = new(
+        "permit_overlaps",
+        409,
+        Translatable("Another permit has this holder or reference on some of these days.")
+    );
     public static readonly Problem NumberRetired = new(
         "permit_number_retired",
         409,
         Translatable("The permit with this number was erased on request or at the end of its retention period.")
     );
+
+    public static bool IsDuplicate(Problem problem) => problem == PermitWithdrawn || problem == PermitOverlaps;
 
     /// <summary>Returns why an entered permit was not stored, or null if it was.</summary>
     public static Problem? FindRefusal(SaveDossierStatus status) =>

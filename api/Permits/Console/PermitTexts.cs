@@ -29,12 +29,12 @@ internal static class PermitTexts
             _ => name,
         };
 
-    public static string GetStatusName(this ConsoleState state, PermitStatus status) =>
+    public static string GetStatusName(this Language language, PermitStatus status) =>
         status switch
         {
-            PermitStatus.Valid => state.PageLanguage.P("permit status", "Valid"),
-            PermitStatus.Upcoming => state.PageLanguage.P("permit status", "Not valid yet"),
-            PermitStatus.Expired => state.PageLanguage.P("permit status", "Expired"),
-            _ => state.PageLanguage.P("permit status", "Withdrawn"),
+            PermitStatus.Valid => language.P("permit status", "Valid"),
+            PermitStatus.Upcoming => language.P("permit status", "Not valid yet"),
+            PermitStatus.Expired => language.P("permit status", "Expired"),
+            _ => language.P("permit status", "Withdrawn"),
         };
 }

@@ -15,6 +15,8 @@ internal static class PermitsAuditPhrases
             "GET /api/permits/*",
             "GET /api/permits/*/handout.pdf"
         ),
+        new(Translatable("Exported permits"), "ExportPermits", "GET /api/permits.xlsx"),
+        new(Translatable("Ran a public check that found no valid permit"), "guess permits"),
         new(Translatable("Entered a permit"), "EnterPermit", "POST /api/permits"),
         new(Translatable("Corrected a permit"), "CorrectPermit", "PUT /api/permits/*"),
         new(Translatable("Withdrew a permit"), "WithdrawPermit", "POST /api/permits/*/withdraw"),

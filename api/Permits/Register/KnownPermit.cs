@@ -1,10 +1,15 @@
 namespace Actors.Api.Permits;
 
-/// <summary>A stored permit with which entered or imported values are compared.</summary>
+/// <summary>A permit with which entered or imported values are compared.</summary>
 internal sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdrawn)
 {
+    /// <summary>The line of an import that adds the permit, or null if it is already stored.</summary>
+    public int? NewOnLine { get; init; }
+
     public static KnownPermit From(RegisteredPermit permit) =>
         new(permit.Number, ManualPermits.ToEntry(permit.Record), permit.WithdrawnAt is not null);
+
+    public bool MayBeBornOn(DateOnly? day) => Entry.BirthDate is null || day is null || Entry.BirthDate == day;
 
     public bool Overlaps(PermitEntry other) => Entry.Starts <= other.Ends && other.Starts <= Entry.Ends;
 

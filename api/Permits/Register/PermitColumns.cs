@@ -11,9 +11,18 @@ internal static class PermitColumns
         "surname, last name, family name, nom de famille, nom, nom d’usage, nom de naissance, nom du "
             + "titulaire, titulaire, bénéficiaire, nom complet, nom et prénom, nom prénom, holder, holder name, "
             + "permit holder, licence holder, license holder, licensee, full name, name, owner, owner name, "
-            + "propriétaire, applicant, demandeur, organisation, organization, company, company name, business name, "
-            + "raison sociale, organisme, entreprise, société, association"
+            + "propriétaire, applicant, demandeur"
     );
+
+    public static readonly ImportField Organisation = new(
+        "organisation",
+        Translatable("Organisation, for rows without a surname"),
+        "organisation, organization, company, company name, business name, raison sociale, dénomination, "
+            + "organisme, entreprise, société, association"
+    )
+    {
+        ReplacesName = true,
+    };
 
     public static readonly ImportField FirstName = new(
         "firstName",
@@ -77,7 +86,7 @@ internal static class PermitColumns
     private const int MaxYearsAhead = 50;
 
     public static IReadOnlyList<ImportField> All { get; } =
-    [LastName, FirstName, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference];
+    [LastName, FirstName, Organisation, BirthDate, Starts, Ends, Number, Purpose, Siret, Reference];
 
     /// <remarks>An office's own number, such as AT-26-042, becomes the reference.</remarks>
     public static PermitRequest Read(ImportTable table, SheetRow row, DateOnly today)
@@ -88,11 +97,14 @@ internal static class PermitColumns
         // An unreadable date must be refused, and not be taken for an empty cell.
         var birthText = table.GetCell(row, BirthDate);
         var birthDate = PermitDates.Parse(birthText, table.Dates, today.Year) ?? DateOnly.MinValue;
+
+        // A person whose surname is missing must not get the name of an employer.
+        var isPerson = table.GetCell(row, LastName).Length > 0 || table.GetCell(row, FirstName).Length > 0;
         return new PermitRequest
         {
             Number = number,
             FirstName = table.GetCell(row, FirstName),
-            LastName = table.GetCell(row, LastName),
+            LastName = table.GetCell(row, isPerson ? LastName : Organisation),
             BirthDate = birthText.Length == 0 ? null : birthDate,
             Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, today.Year + MaxYearsAhead),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),

@@ -40,6 +40,12 @@ internal sealed class PermitHandoutPdf(FontLibrary fonts, OrganisationProvider o
             Draw(value, strong, Gap);
         }
 
+        if (PermitReferences.GetKey(permit.Reference) is not null)
+        {
+            Draw(language.L("Reference"), plain, gap: 0);
+            Draw(PermitReferences.GetNumber(permit.Reference), strong, Gap);
+        }
+
         var address = permit.CheckUrl.Split('#')[0];
         Draw(
             permit.BirthDate is null

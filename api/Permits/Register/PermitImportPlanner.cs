@@ -6,7 +6,7 @@ namespace Actors.Api.Permits;
 /// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
 internal sealed class PermitImportPlanner(
     ImportTable table,
-    PermitMatcher stored,
+    IReadOnlyList<KnownPermit> stored,
     IReadOnlySet<long> sourceNumbers,
     DateOnly today
 )
@@ -14,6 +14,10 @@ internal sealed class PermitImportPlanner(
     private static readonly ImportProblem s_numberTaken = new(
         PermitProblems.NumberTaken.Code,
         PermitProblems.NumberTaken.Title
+    );
+    private static readonly ImportProblem s_fromSource = new(
+        PermitProblems.PermitFromSource.Code,
+        PermitProblems.PermitFromSource.Title
     );
     private static readonly ImportProblem s_numberAssigned = new(
         "number_assigned",
@@ -42,11 +46,22 @@ internal sealed class PermitImportPlanner(
 
     /// <summary>The first line of each permit. A permit without a number is identified by its values.</summary>
     private readonly Dictionary<(long? Number, PermitEntry? Entry), int> _lines = [];
+    private readonly PermitMatcher _matcher = new(stored);
+    private readonly ExportedPermitColumns? _export = ExportedPermitColumns.Find(table);
 
     public PlannedPermit[] Plan(QuestionList questions)
     {
-        var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
-        return [.. table.Rows.Select(row => PlanRow(row, screening))];
+        var screening = new RowScreening(_export?.Table ?? table, questions, StatusChoices.ForMembers, (_, text) =>
+            text
+        );
+        var plan = table.Rows.Select(row => PlanRow(row, screening)).ToArray();
+        var corrections = PermitCorrections.Ask(plan, stored, questions);
+        return PermitDuplicateWarnings.Add(Array.ConvertAll(plan, Correct), stored);
+
+        PlannedPermit Correct(PlannedPermit planned) =>
+            corrections.TryGetValue(planned.Row.Source.Line, out var known)
+                ? PlanUpdate(planned.Row with { Problem = null, Warnings = [] }, known, planned.Entry)
+                : planned;
     }
 
     /// <summary>An empty cell or a missing column keeps the stored value.</summary>
@@ -83,54 +98,42 @@ internal sealed class PermitImportPlanner(
             return request;
         }
 
+        // In an export, the office's own number is the reference, and must go on passing the check.
         var entry = request.ToEntry();
-        var renewal = request with { Number = null, Reference = ImportRow.JoinDetails($"{number}", entry.Reference) };
+        var prefix = _export is null || entry.Reference is null ? $"{number}" : null;
+        var renewal = request with { Number = null, Reference = ImportRow.JoinDetails(prefix, entry.Reference) };
 
         // Retention deletes the renewed permit before its renewal.
-        var isRenewal = stored.Find(number, entry) is { } known
+        var isRenewal = _matcher.Find(number, entry) is { } known
             ? PermitMatcher.HasSameHolder(known.Entry, entry) && !known.HasSameTerm(entry)
-            : stored.Find(number: null, renewal.ToEntry())?.Entry.Reference == renewal.Reference;
+            : _matcher.Find(number: null, renewal.ToEntry())?.Entry.Reference == renewal.Reference;
         return isRenewal ? renewal : request;
     }
-
-    private ImportProblem? FindDuplicate(PermitEntry entry) =>
-        stored.ListRelated(entry).FirstOrDefault(permit => permit.IsWithdrawn || permit.Overlaps(entry)) switch
-        {
-            null => null,
-            { IsWithdrawn: true } permit => new(
-                "other_withdrawn",
-                Translatable(
-                    "Permit {number} has this holder or reference, and was withdrawn. This row adds a new one.",
-                    $"{permit.Number}"
-                )
-            ),
-            var permit => new(
-                "overlaps",
-                Translatable(
-                    "Permit {number} has this holder or reference on some of these days. Both will be valid.",
-                    $"{permit.Number}"
-                )
-            ),
-        };
 
     private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
     {
         var read = PermitColumns.Read(table, source, today);
         var request = ResolveRenewal(read);
         var entry = request.ToEntry();
-        var known = stored.Find(request.Number, entry);
+        var known = _matcher.Find(request.Number, entry);
         var number = known?.Number ?? request.Number;
         var period = request is { Starts: { } starts, Ends: { } ends } ? $"{starts:O} – {ends:O}" : null;
         var born = request.BirthDate > DateOnly.MinValue ? $"{request.BirthDate:O}" : null;
         var details = ImportRow.JoinDetails($"{number}", entry.Reference, born, period);
         var row = new ImportRow(source, $"{entry.FirstName} {entry.LastName}".Trim(), details, ImportOutcome.New);
 
-        var status = screening.GetStatus(source);
+        if (_export?.IsFromSource(source) == true)
+        {
+            return new(row.WarnIfProblem(s_fromSource) with { Outcome = ImportOutcome.Skipped }, number, entry);
+        }
+
+        var status = _export?.IsWithdrawn(source) == true ? RowStatus.Cancelled : screening.GetStatus(source);
         if (status is not RowStatus.Valid)
         {
             var outcome = status is RowStatus.Undecided ? ImportOutcome.Undecided : ImportOutcome.Skipped;
             var isStillListed = outcome is ImportOutcome.Skipped && known is { IsWithdrawn: false };
             row = row.WarnIfProblem(screening.FindReason(source)).WarnIfProblem(isStillListed ? s_notWithdrawn : null);
+            row = row.WarnIfProblem(known is { IsWithdrawn: true } ? s_staysWithdrawn : null);
             return new(row with { Outcome = outcome }, number, entry);
         }
 
@@ -145,7 +148,7 @@ internal sealed class PermitImportPlanner(
         }
 
         var hasOwnNumber = number is null && table.GetCell(source, PermitColumns.Number).Length > 0;
-        row = row.WarnIfProblem(FindDuplicate(entry)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
+        row = row.WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
 

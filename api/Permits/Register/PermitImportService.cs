@@ -110,7 +110,7 @@ internal sealed class PermitImportService(
         );
         var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
-        return new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today).Plan(questions);
+        return new PermitImportPlanner(table, stored, sourceNumbers, today).Plan(questions);
     }
 
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)

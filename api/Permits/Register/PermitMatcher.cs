@@ -4,7 +4,7 @@ namespace Actors.Api.Permits;
 internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 {
     /// <summary>Bounds the work for a file in which thousands of rows have the same holder or reference.</summary>
-    private const int MaxCandidates = 100;
+    public const int MaxCandidates = 100;
 
     private readonly Dictionary<long, KnownPermit> _byNumber = permits.ToDictionary(permit => permit.Number);
     private readonly ILookup<PermitEntry, KnownPermit> _byValues = permits.ToLookup(permit => permit.Entry);
@@ -45,11 +45,6 @@ internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
                 );
     }
 
-    /// <summary>Returns the permits with the same reference or holder, which a new one may duplicate.</summary>
-    public IEnumerable<KnownPermit> ListRelated(PermitEntry entry) =>
-        ListWithReference(entry)
-            .Concat(ListWithHolder(entry).Where(permit => AreCompatible(permit.Entry.Reference, entry.Reference)));
-
     private IEnumerable<KnownPermit> ListWithReference(PermitEntry entry) =>
         entry.Reference is null ? [] : _byReference[entry.Reference].Take(MaxCandidates);
 
@@ -58,9 +53,7 @@ internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
         _byHolder[GetHolderAndStart(entry)]
             .Concat(_byName[GetName(entry)])
             .Take(MaxCandidates)
-            .Where(permit =>
-                permit.Entry.BirthDate is null || entry.BirthDate is null || permit.Entry.BirthDate == entry.BirthDate
-            );
+            .Where(permit => permit.MayBeBornOn(entry.BirthDate));
 
     private static bool AreCompatible(string? one, string? other) =>
         one is null || other is null || NameKey.AreSame(one, other);

@@ -1,4 +1,5 @@
 using System.Net.Mime;
+using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Permits;
@@ -16,9 +17,15 @@ internal static class PermitRegisterEndpoints
             .RequireScope(PermitScopes.Read)
             .WithName("listPermits")
             .WithSummary(
-                "Searches permits by name, number, reference or purpose. `status` is `valid`, `upcoming`,"
+                "Searches permits by name, number, reference, purpose or SIRET. `status` is `valid`, `upcoming`,"
                     + " `expired` or `withdrawn`. Sort by `number`, `lastName` or `ends`."
             );
+        app.MapGet("/api/permits.xlsx", ExportAsync)
+            .RequireScope(PermitScopes.Read)
+            .ProducesFile(Workbook.ContentType)
+            .ProducesProblem(StatusCodes.Status429TooManyRequests)
+            .WithName("exportPermits")
+            .WithSummary("Downloads all permits with their check codes and links. The file can be imported again.");
         app.MapPost("/api/permits", EnterAsync)
             .RequireScope(PermitScopes.Write)
             .WithExample(Example)
@@ -76,6 +83,25 @@ internal static class PermitRegisterEndpoints
             ),
         };
         return permits.SearchPermitsAsync(caller, wanted, query, cancellationToken);
+    }
+
+    private static async Task<PushStreamHttpResult> ExportAsync(
+        HttpContext http,
+        Caller caller,
+        PermitRegisterService permits,
+        string? language,
+        CancellationToken cancellationToken
+    )
+    {
+        var book = new PermitWorkbook(
+            await permits.ExportPermitsAsync(caller, cancellationToken),
+            http.GetDocumentLanguage(language, PermitLanguage.TranslationArea)
+        );
+        return TypedResults.Stream(
+            output => book.WriteAsync(output, cancellationToken),
+            Workbook.ContentType,
+            "permits.xlsx"
+        );
     }
 
     private static async Task<Results<Created<PermitResponse>, Ok<PermitResponse>>> EnterAsync(

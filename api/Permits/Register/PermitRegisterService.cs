@@ -7,6 +7,7 @@ internal sealed class PermitRegisterService(
     PermitNumbers permitNumbers,
     PermitService dossiers,
     WorkCalendar calendar,
+    ActionLimiter actions,
     AuditTrail audit,
     TimeProvider time
 )
@@ -26,6 +27,20 @@ internal sealed class PermitRegisterService(
         var page = await register.SearchAsync(status, today, query, cancellationToken);
         return page.Select(permit => PermitResponse.From(permit, today, caller.BaseUrl));
     }
+
+    /// <summary>Returns all permits but the samples, which an import would turn into real ones.</summary>
+    public Task<IAsyncEnumerable<PermitResponse>> ExportPermitsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    ) => audit.DoAsync(caller, PermitScopes.Read, about: "", async () =>
+        {
+            await actions.CountExportAsync(caller, cancellationToken);
+            var today = Today;
+            return register
+                .ReadAllAsync(cancellationToken)
+                .Select(permit => PermitResponse.From(permit, today, caller.BaseUrl))
+                .Where(permit => !permit.IsSample);
+        });
 
     public async Task<PermitResponse> GetPermitAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
@@ -55,12 +70,14 @@ internal sealed class PermitRegisterService(
                     throw new ProblemException(PermitProblems.NumberTaken);
                 }
 
-                if (!request.ReplacesWithdrawn && await OverlapsWithdrawnAsync(entry, cancellationToken))
+                // A number in use means a repeated request or a conflict, and the grain tells them apart.
+                var id = ManualPermits.GetKey(number);
+                var isInUse = await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null };
+                if (!request.AllowsDuplicate && !isInUse)
                 {
-                    throw new ProblemException(PermitProblems.PermitWithdrawn);
+                    await RejectDuplicateAsync(number, entry, old: null, cancellationToken);
                 }
 
-                var id = ManualPermits.GetKey(number);
                 var isNew = await SaveAsync(id, new EnterPermit(entry));
                 return (Permit: await ReadAsync(caller, id, cancellationToken), IsNew: isNew);
             },
@@ -83,7 +100,15 @@ internal sealed class PermitRegisterService(
                 );
             }
 
-            await SaveAsync(id, new EnterPermit(Validate(request), MayReplace: true));
+            var entry = Validate(request);
+            if (
+                !request.AllowsDuplicate && await register.FindAsync(id, cancellationToken) is { WithdrawnAt: null } old
+            )
+            {
+                await RejectDuplicateAsync(old.Number, entry, ManualPermits.ToEntry(old.Record), cancellationToken);
+            }
+
+            await SaveAsync(id, new EnterPermit(entry, MayReplace: true));
             return await ReadAsync(caller, id, cancellationToken);
         });
 
@@ -121,19 +146,45 @@ internal sealed class PermitRegisterService(
             ? throw ProblemException.ForField(error.Field, error.Text)
             : request.ToEntry();
 
-    private async Task<bool> OverlapsWithdrawnAsync(PermitEntry entry, CancellationToken cancellationToken)
+    /// <param name="old">The values before a correction. Their duplicates need no second confirmation.</param>
+    private async Task RejectDuplicateAsync(
+        long number,
+        PermitEntry entry,
+        PermitEntry? old,
+        CancellationToken cancellationToken
+    )
     {
-        var withdrawn = new List<KnownPermit>();
-        string?[] searches = [$"{entry.LastName} {entry.FirstName}", entry.Reference];
+        var found = new List<KnownPermit>();
+        string?[] searches = [$"{entry.LastName} {entry.FirstName}", RelatedPermits.GetReferenceKey(entry)];
         foreach (var search in searches.OfType<string>())
         {
             var query = new ListQuery(ColumnText.Truncate(search), Limit: 1_000);
-            var page = await register.SearchAsync(PermitStatus.Withdrawn, Today, query, cancellationToken);
-            withdrawn.AddRange(page.Items.Select(KnownPermit.From));
+            var page = await register.SearchAsync(status: null, Today, query, cancellationToken);
+            found.AddRange(
+                page.Items.Where(permit => !ManualPermits.IsSampleKey(permit.Record.Key)).Select(KnownPermit.From)
+            );
         }
 
-        var matcher = new PermitMatcher([.. withdrawn.DistinctBy(permit => permit.Number)]);
-        return matcher.ListRelated(entry).Any(permit => permit.Overlaps(entry));
+        var related = new RelatedPermits([.. found.Distinct()]);
+        var duplicates = related
+            .ListOverlapping(entry)
+            .Except(old is null ? [] : related.ListOverlapping(old))
+            .ToList();
+        if (duplicates.Exists(permit => permit.IsWithdrawn))
+        {
+            throw new ProblemException(PermitProblems.PermitWithdrawn);
+        }
+
+        if (duplicates.Find(permit => permit.Number != number) is { } other)
+        {
+            throw new ProblemException(
+                PermitProblems.PermitOverlaps,
+                Translatable(
+                    "Permit {number} has this holder or reference on some of these days. Confirm to keep both.",
+                    $"{other.Number}"
+                )
+            );
+        }
     }
 
     /// <remarks>A withdrawn permit does not count, because staff may be replacing it.</remarks>

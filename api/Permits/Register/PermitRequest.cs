@@ -29,6 +29,6 @@ public sealed record PermitRequest
     /// <summary>The office's own identifier. The public check accepts it, but never shows it.</summary>
     public string? Reference { get; set; }
 
-    /// <summary>Confirms a new permit although one with its holder or reference is withdrawn for these days.</summary>
-    public bool ReplacesWithdrawn { get; set; }
+    /// <summary>Confirms the permit although another one has its holder or reference on some of its days.</summary>
+    public bool AllowsDuplicate { get; set; }
 }

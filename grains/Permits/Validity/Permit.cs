@@ -1,6 +1,6 @@
 namespace Actors.Permits;
 
-/// <summary>A granted permit, as the public validity check shows it. The holder's names are masked.</summary>
+/// <summary>A granted permit, as the public check shows it. Names are masked if it has a birth date.</summary>
 /// <param name="IsIntroduction">
 /// Whether the permit is for a worker recruited outside France. Such a permit has no validity dates.
 /// </param>

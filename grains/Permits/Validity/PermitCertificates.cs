@@ -26,8 +26,8 @@ internal sealed class PermitCertificates(
         ImmutableArray<TextPair> data =
         [
             new("Autorisation", $"{permit.Number}"),
-            new("Prénom", permit.FirstName),
-            new("Nom", permit.LastName),
+            new("Prénom", PermitRules.MaskName(permit.FirstName)),
+            new("Nom", PermitRules.MaskName(permit.LastName)),
             new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
         ];
         var command = new SaveCertificate(

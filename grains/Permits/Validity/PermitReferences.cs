@@ -8,11 +8,13 @@ public static class PermitReferences
 
     private const int MaxKeyLength = 40;
 
+    /// <summary>An import puts the office's number first, and any other reference after a middle dot.</summary>
+    public static string GetNumber(string? reference) => (reference ?? "").Split('·')[0].Trim();
+
     /// <summary>Ignores case, punctuation and leading zeros. Returns null for text that is not a number.</summary>
     public static string? GetKey(string? reference)
     {
-        // An import puts the office's number first, and any other reference after a middle dot.
-        var number = (reference ?? "").Split('·')[0].Replace("n°", "", StringComparison.OrdinalIgnoreCase);
+        var number = GetNumber(reference).Replace("n°", "", StringComparison.OrdinalIgnoreCase);
         var key = NameKey.From(number).TrimStart('0');
         return key.Length <= MaxKeyLength && key.Any(char.IsAsciiDigit) ? key : null;
     }

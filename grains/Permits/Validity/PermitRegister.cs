@@ -8,7 +8,7 @@ public sealed class PermitRegister(Tables tables)
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
     private const int MaxSearchedLength = 100;
 
-    /// <summary>Searches by name, number, reference or purpose. The permit that changed last comes first.</summary>
+    /// <summary>Searches by name, number, reference, purpose or SIRET. The latest change comes first.</summary>
     public async Task<ListPage<RegisteredPermit>> SearchAsync(
         PermitStatus? status,
         DateOnly today,
@@ -49,6 +49,21 @@ public sealed class PermitRegister(Tables tables)
             Decode,
             cancellationToken
         );
+
+    public IAsyncEnumerable<RegisteredPermit> ReadAllAsync(CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<RecordRow>(last =>
+                tables.ListAsync<RecordRow>(
+                    """
+                    SELECT key, record FROM permit_case
+                    WHERE key > @after AND permit_number IS NOT NULL ORDER BY key LIMIT @PageSize
+                    """,
+                    new { after = last?.Key ?? "", PageSize },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Select(row => Decode(row.Record)))
+            .OfType<RegisteredPermit>();
 
     /// <summary>Reads the permits that staff have entered or imported, without samples.</summary>
     public IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>
@@ -123,7 +138,15 @@ public sealed class PermitRegister(Tables tables)
     {
         var identifier = ManualPermits.IsKey(dossier.Key) ? dossier.Reference : dossier.Key;
         var purpose = ManualPermits.ToEntry(dossier).Purpose;
-        string?[] parts = [dossier.LastName, dossier.FirstName, $"{dossier.Number}", identifier, purpose];
+        string?[] parts =
+        [
+            dossier.LastName,
+            dossier.FirstName,
+            $"{dossier.Number}",
+            identifier,
+            purpose,
+            dossier.Siret,
+        ];
         return string.Join(' ', parts.Select(part => ColumnText.Truncate(NameKey.From(part ?? ""), MaxSearchedLength)));
     }
 

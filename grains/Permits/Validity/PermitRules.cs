@@ -33,11 +33,14 @@ public static class PermitRules
             starts,
             ends,
             dossier.Siret,
-            MaskName(dossier.FirstName ?? ""),
-            MaskName(dossier.LastName ?? ""),
+            Show(dossier.FirstName ?? ""),
+            Show(dossier.LastName ?? ""),
             dossier.Fields,
             CheckCode: dossier.CheckCode
         );
+
+        // A birth date can be guessed. A check code cannot, and leaves only the name to identify the holder.
+        string Show(string name) => dossier.BirthDate is null ? name : MaskName(name);
     }
 
     /// <summary>

@@ -1,10 +1,12 @@
 using Actors.Privacy;
+using ClosedXML.Excel;
 
 namespace Actors.Permits.Tests.Api;
 
 [Collection(PermitCollection.Name)]
 public sealed class PermitRegisterTests(PermitApi api)
 {
+    private const string Term = ",,2020-01-31,2098-01-31\n";
     private const string Header = "Permit number,Last name,DOB,Valid from,Expiry date\n";
 
     private IGrainFactory Grains => api.Services.GetRequiredService<IGrainFactory>();
@@ -109,7 +111,7 @@ public sealed class PermitRegisterTests(PermitApi api)
     [Fact]
     public async Task Enter_WithoutANumber_ReplacesAWithdrawnPermitOnce()
     {
-        var body = Describe("Wojcik", replacesWithdrawn: true);
+        var body = Describe("Wojcik", allowsDuplicate: true);
         var old = await SendAsync("/api/permits", body);
         using var withdrawn = await api.SendAsync(HttpMethod.Post, $"/api/permits/{old["id"]}/withdraw");
 
@@ -182,6 +184,8 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.True(await IsValidAsync(720_051, code));
         Assert.False(await IsValidAsync(720_051, "0001-01-01"));
         Assert.False(await IsValidAsync(720_051, "0000000000"));
+        var named = await api.GetJsonAsync($"/api/v1/apt_validity_check/720051/{code}");
+        Assert.Equal("Sailing Club", (string?)named["data"]![0]!["nom"]);
         var stranger = await ImportAsync(Header + "720051,Rowing Club,,2020-01-31,2098-01-31");
         Assert.Equal("permit_number_taken", (string?)stranger["refused"]![0]!["code"]);
 
@@ -189,6 +193,7 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.True(await IsValidAsync(720_051));
         var check = await api.GetJsonAsync($"/api/v1/apt_validity_check/720051/{code}");
         Assert.Equal("", (string?)check["data"]![0]!["date_de_naissance"]);
+        Assert.Equal("*a***** ****", (string?)check["data"]![0]!["nom"]);
     }
 
     [Theory]
@@ -213,13 +218,101 @@ public sealed class PermitRegisterTests(PermitApi api)
         Assert.Equal("valid", (string?)check["status"]);
     }
 
-    private static string Describe(string lastName, long? number = null, bool replacesWithdrawn = false) =>
+    [Theory]
+    [InlineData("AF-071,Abel", "af 071,Baron")]
+    [InlineData("AF-072,Caron", "AF-073,CARON")]
+    [InlineData("720074,Luc Denis", "720075,DENIS Luc")]
+    public async Task Import_OfADuplicate_WarnsWhetherTheOtherIsInTheFileOrStored(string first, string second)
+    {
+        var together = await ImportAsync(Header + first + Term + second + Term, "&preview=true");
+        await ImportAsync(Header + first + Term);
+        var later = await ImportAsync(Header + second + Term, "&preview=true");
+
+        Assert.Equal("overlaps", (string?)together["warnings"]![0]!["code"]);
+        Assert.Equal("overlaps", (string?)later["warnings"]![0]!["code"]);
+    }
+
+    [Theory]
+    [InlineData("AF-081,Lebœuf", "AF-081,Lebeuf")]
+    [InlineData("AF-082,Evrard", "AF-083,Evrard")]
+    [InlineData("720084,Fabre", "720084,Favre")]
+    public async Task Import_OfASimilarRow_CorrectsThePermitOnRequest(string first, string second)
+    {
+        await ImportAsync(Header + first + Term);
+
+        var result = await ImportAsync(Header + second + Term, "&answers=corrections:correct");
+
+        Assert.Equal("""{"updated":1}""", result["counts"]!.ToJsonString());
+        Assert.Empty(result["warnings"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Import_OfPeopleAndFirms_TakesEitherName()
+    {
+        const string Rows =
+            $"Nom,Prénom,Raison sociale,DDN,Du,Au\nGarnier,Léa,{Term},,SARL Bois{Term},Luc,Scierie{Term}";
+
+        var result = await ImportAsync(Rows, "&preview=true");
+
+        Assert.Equal("""{"new":2,"refused":1}""", result["counts"]!.ToJsonString());
+        Assert.Empty(result["questions"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task EnterOrCorrect_ADuplicate_NeedsOneConfirmation()
+    {
+        await SendAsync("/api/permits", Describe("Hamon"));
+        var path = $"/api/permits/{(await SendAsync("/api/permits", Describe("Jamon")))["id"]}";
+
+        var entered = await SendAsync("/api/permits", Describe("HAMON"));
+        using var refused = await api.SendAsync(HttpMethod.Put, path, Describe("HAMON"));
+        using var confirmed = await api.SendAsync(HttpMethod.Put, path, Describe("HAMON", allowsDuplicate: true));
+        using var later = await api.SendAsync(HttpMethod.Put, path, Describe("hamon"));
+
+        Assert.Equal("permit_overlaps", (string?)entered["code"]);
+        Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, later.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("en", 720_091)]
+    [InlineData("fr", 720_095)]
+    public async Task Export_HasWorkingCodes_IsAudited_AndImportsWithoutAChange(string language, int number)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await ImportAsync($"{Header}{number},Imbert{Term}{number + 1},Joubert{Term}");
+        await api.PutDossierAsync(new SampleDossier().WithNumber(number + 2).WithDates(api.Today, api.Today));
+        var path = $"/api/permits/{ManualPermits.GetKey(number + 1)}";
+        using var withdrawn = await api.SendAsync(HttpMethod.Post, $"{path}/withdraw");
+
+        var file = await api.StaffClient.GetByteArrayAsync(
+            $"/api/permits.xlsx?language={language}".ToUri(),
+            cancellation
+        );
+
+        using var stream = new MemoryStream(file);
+        using var book = new XLWorkbook(stream);
+        var row = book.Worksheet(1).RowsUsed().Single(used => used.Cell("A").GetString() == $"{number}");
+        var code = row.Cell("K").GetString();
+        Assert.True(await IsValidAsync(number, code));
+        Assert.EndsWith($"#{number}/{code}", row.Cell("L").GetString(), StringComparison.Ordinal);
+        var log = await api.GetJsonAsync("/api/audit?descending=true");
+        Assert.Contains("GET /api/permits.xlsx", log.ToJsonString(), StringComparison.Ordinal);
+
+        using var deleted = await api.SendAsync(HttpMethod.Delete, path);
+        using var body = new ByteArrayContent(file) { Headers = { ContentType = new("application/octet-stream") } };
+        using var response = await api.StaffClient.PostAsync("/api/permits/import".ToUri(), body, cancellation);
+        var counts = (await response.ReadJsonAsync())["counts"]!.AsObject();
+        Assert.Equal(["skipped", "unchanged"], counts.Select(count => count.Key).Order(StringComparer.Ordinal));
+    }
+
+    private static string Describe(string lastName, long? number = null, bool allowsDuplicate = false) =>
         JsonSerializer.Serialize(
             new
             {
                 number,
                 lastName,
-                replacesWithdrawn,
+                allowsDuplicate,
                 birthDate = "1965-02-03",
                 starts = "2020-01-01",
                 ends = "2098-01-01",

@@ -65,7 +65,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.FillAsync("Last day of the permit", "2097-01-01");
 
         await page.SubmitExpectingErrorAsync("was withdrawn");
-        await page.SetCheckboxAsync("Issue a new permit despite the withdrawal");
+        await page.SetCheckboxAsync("Save despite the other permit");
         await page.SubmitAsync();
 
         await page.WaitUntilAsync(() => page.ShowsText("Check code"));
@@ -93,7 +93,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
             """
             Licence No,Owner,DOB,Purpose,Start date,Expiry date
             730021,Orr,1961-06-05,Kayak,2020-01-01,2021-01-01
-            ,Orr,1970-01-01,Canoe,2020-01-01,2098-01-01
+            ,Orr,1961-06-05,Canoe,2020-01-01,2098-01-01
             """u8.ToArray()
         );
 

@@ -16,6 +16,7 @@ public sealed partial class AuditDescriptionTests
     [InlineData("GET /api/push/users/{id}", "", "Viewed notification recipients", "")]
     [InlineData("Revoke /console/tokens", "k1", "Revoked an API key", "k1")]
     [InlineData("Revoke /console/campaigns/gala/people", "t1", "Revoked a ticket", "t1")]
+    [InlineData("guess permits", "", "Ran a public check that found no valid permit", "")]
     [InlineData("guess pins", "", "Entered a wrong password, key or code", "")]
     [InlineData("/console/team", "", "Used a console page", "")]
     [InlineData("GET /unknown", "", "Requested data", "")]

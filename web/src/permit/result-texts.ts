@@ -51,7 +51,7 @@ function describeValidPermit(permit: Permit): ResultTexts {
   const from = permit.date_de_debut_apt ? formatCalendarDate(permit.date_de_debut_apt) : '';
   const to = permit.date_de_fin_apt ? formatCalendarDate(permit.date_de_fin_apt) : '';
   const steps = [
-    L('Compare the details with an identity document. For privacy, asterisks hide most of the name.'),
+    L('Compare the details with an identity document. For privacy, asterisks may hide the name.'),
   ];
   if (permit.siret) steps.push(L('Check the SIRET number: the permit is only valid for this establishment.'));
   const meaning = to

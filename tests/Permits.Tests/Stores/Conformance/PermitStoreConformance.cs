@@ -106,6 +106,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
             day,
             day,
             "A3 Puffin",
+            "12345678900012",
             Reference: "AT-26/7"
         );
         var manual = ManualPermits.ToDossier(ManualPermits.GetKey(100_001), entry);
@@ -125,6 +126,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Upcoming, daysLater: -1));
         Assert.Equal([fetched.Key], await SearchAsync("", PermitStatus.Withdrawn));
         Assert.Equal(PermitSample.Noon, (await register.FindAsync(fetched.Key, Cancellation))?.WithdrawnAt);
+        Assert.Equal([manual.Key], await SearchAsync("lefevre 123 456 789"));
+        Assert.Equal(2, await register.ReadAllAsync(Cancellation).CountAsync(Cancellation));
         Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
         Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
         Assert.Equal(

@@ -9,7 +9,7 @@ internal sealed class PermitsPersonalData : ModulePersonalData
     public override StorageDeclaration[] Tables =>
         [
             new("permit_case", Deleted, "Dossiers"),
-            new("permit", Deleted, "Masked name, birth date and form fields"),
+            new("permit", Deleted, "Name, birth date and form fields"),
             new("permit_alert", Deleted, "Dossier key, comment and instructors"),
             new("permit_lookup", Deleted, "Dossier number and IP address of a check"),
             new("permit_report", Blanked, "Dossier keys"),

@@ -25,6 +25,7 @@ internal sealed class PermitsFacts : ModuleFacts
             permits.read              GET    /api/mails/{template}/preview
             permits.read              GET    /api/mails/{template}/preview.txt
             permits.read              GET    /api/permits
+            permits.read              GET    /api/permits.xlsx
             permits.write             POST   /api/permits
             permits.read              GET    /api/permits/{id}
             permits.write             PUT    /api/permits/{id}

@@ -1,0 +1,37 @@
+namespace Actors.Api.Permits;
+
+/// <summary>Finds the permits with the same holder or reference. Forms and imports share this rule.</summary>
+internal sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
+{
+    private readonly ILookup<string?, KnownPermit> _byReference = permits.ToLookup(
+        permit => GetReferenceKey(permit.Entry),
+        StringComparer.Ordinal
+    );
+    private readonly ILookup<string, KnownPermit> _byName = permits.ToLookup(
+        permit => GetNameKey(permit.Entry),
+        StringComparer.Ordinal
+    );
+
+    /// <summary>References are the same if the public check does not tell them apart.</summary>
+    public static string? GetReferenceKey(PermitEntry entry) =>
+        entry.Reference is { } reference ? PermitReferences.GetKey(reference) ?? NameKey.From(reference) : null;
+
+    public IEnumerable<KnownPermit> List(PermitEntry entry)
+    {
+        var namesakes = _byName[GetNameKey(entry)]
+            .Take(PermitMatcher.MaxCandidates)
+            .Where(permit => permit.MayBeBornOn(entry.BirthDate));
+        return GetReferenceKey(entry) is { } key
+            ? _byReference[key].Take(PermitMatcher.MaxCandidates).Concat(namesakes)
+            : namesakes;
+    }
+
+    public IEnumerable<KnownPermit> ListOverlapping(PermitEntry entry) =>
+        List(entry).Where(permit => permit.Overlaps(entry));
+
+    /// <summary>Ignores the order of the words, because lists write both "Luc Durand" and "DURAND Luc".</summary>
+    private static string GetNameKey(PermitEntry entry) =>
+        string.Concat(
+            $"{entry.FirstName} {entry.LastName}".Split(' ', '-').Select(NameKey.From).Order(StringComparer.Ordinal)
+        );
+}
