@@ -10,11 +10,11 @@ internal static class PageRangeSyntax
 {
     public const int MaxTextLength = 1_000;
 
-    /// <summary>The hyphens, dashes and minus signs that keyboards and word processors put in a range.</summary>
-    private const string Dashes = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uff0d";
+    /// <summary>The hyphens, dashes and minus signs of keyboards and word processors, and the French "à".</summary>
+    private const string Dashes = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uff0dà";
 
-    /// <summary>The Arabic, ideographic and full-width commas.</summary>
-    private const string Commas = "\u060c\u3001\uff0c";
+    /// <summary>The Arabic, ideographic and full-width commas, and the semicolon.</summary>
+    private const string Commas = "\u060c\u3001\uff0c;";
 
     /// <summary>The zeros of the Arabic, Persian, Devanagari and full-width digits.</summary>
     private const string Zeros = "\u0660\u06f0\u0966\uff10";

@@ -9,10 +9,10 @@ export interface PageRange {
 const maxTextLength = 1_000;
 /** Larger numbers are read as this one, which is beyond the end of every file. */
 const maxPage = 2 ** 31 - 1;
-/** The hyphens, dashes and minus signs that keyboards and word processors put in a range. */
-const dashes = /[-\u2010-\u2015\u2212\uff0d]/;
-/** The ASCII, Arabic, ideographic and full-width commas. */
-const commas = /[,\u060c\u3001\uff0c]/;
+/** The hyphens, dashes and minus signs of keyboards and word processors, and the French "à". */
+const dashes = /[-\u2010-\u2015\u2212\uff0dà]/;
+/** The ASCII, Arabic, ideographic and full-width commas, and the semicolon. */
+const commas = /[,\u060c\u3001\uff0c;]/;
 /** The zeros of the ASCII, Arabic, Persian, Devanagari and full-width digits. */
 const zeros = [0x30, 0x660, 0x6f0, 0x966, 0xff10];
 
