@@ -43,7 +43,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<TerminalQrCodes>();
         services.AddSingleton<PrinterFaults>();
         services.AddSingleton<PrintService>();
-        services.AddSingleton<MemberService>();
+        services.AddSingleton<MemberService>().AddSingleton<MemberLimitService>();
         services.AddSingleton<TerminalService>();
         services.AddSingleton<PrintStatisticsService>();
         services.AddSingleton<HelpDeskService>();

@@ -27,7 +27,7 @@ public interface IPrintQuotaGrain : IGrainWithStringKey
     [Alias("get-allowance"), Idempotent, ReadOnly]
     Task<SheetAllowance?> GetAllowanceAsync(Guid file);
 
-    /// <summary>Sets the member's monthly limit. Null restores the default, <c>Print:MonthlySheets</c>.</summary>
+    /// <summary>Sets the member's monthly limit. Null restores the general limit.</summary>
     [Alias("set-limit"), Idempotent]
     Task SetLimitAsync(int? sheets);
 

@@ -15,29 +15,15 @@ internal sealed class PrintQuotaGrain(
 
     private readonly PrintingOptions _options = options.Value;
 
-    /// <summary>
-    /// The member's monthly limit, or null if there is none. It is cached so that members without a limit can print
-    /// without a database query.
-    /// </summary>
-    private int? _monthlySheetLimit;
-
     private long MemberId => long.Parse(this.GetId(), CultureInfo.InvariantCulture);
 
     private long ReservedSheets => GetActiveReservations(time.GetUtcNow()).Sum(reservation => (long)reservation.Sheets);
-
-    public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
-        _monthlySheetLimit = (await ReadMonthlyUsageAsync()).GetLimit(_options);
 
     public async Task<QuotaOutcome> ReserveAsync(ImmutableArray<SheetReservation> prints)
     {
         if (MemberId == GuestAccount.Id)
         {
             return await ReserveForGuestsAsync(prints);
-        }
-
-        if (_monthlySheetLimit is null)
-        {
-            return new(IsReserved: true, long.MaxValue);
         }
 
         var month = await ReadMonthlyUsageAsync();
@@ -51,11 +37,11 @@ internal sealed class PrintQuotaGrain(
         var requested = added.Sum(print => (long)print.Sheets);
         if (requested > left || held.Length + added.Length > MaxReservations)
         {
-            return new(IsReserved: false, Math.Max(0, left), _monthlySheetLimit);
+            return new(IsReserved: false, Math.Max(0, left), month.GetLimit(_options));
         }
 
         await AddReservationsAsync(held, added);
-        return new(IsReserved: true, left - requested, _monthlySheetLimit);
+        return new(IsReserved: true, left - requested, month.GetLimit(_options));
     }
 
     public async Task ReleaseAsync(ImmutableArray<Guid> prints)
@@ -79,20 +65,12 @@ internal sealed class PrintQuotaGrain(
             return allowance;
         }
 
-        if (_monthlySheetLimit is not { } limit)
-        {
-            return null;
-        }
-
         var month = await ReadMonthlyUsageAsync();
-        return month.GetRemainingSheets(_options, ReservedSheets) is { } left ? new(limit, Math.Max(0, left)) : null;
+        var left = month.GetRemainingSheets(_options, ReservedSheets) ?? 0;
+        return month.GetLimit(_options) is { } limit ? new(limit, Math.Max(0, left)) : null;
     }
 
-    public async Task SetLimitAsync(int? sheets)
-    {
-        await this.WriteOrDeactivateAsync(() => store.SetLimitAsync(MemberId, sheets, CancellationToken.None));
-        _monthlySheetLimit = sheets ?? _options.MonthlySheets;
-    }
+    public Task SetLimitAsync(int? sheets) => store.SetLimitAsync(MemberId, sheets, CancellationToken.None);
 
     public async Task<bool> GrantSheetsAsync(Guid id, int sheets)
     {

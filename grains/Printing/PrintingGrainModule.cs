@@ -58,6 +58,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<StorageUsageStore>()
             .AddSingleton<FileExpiryStore>()
             .AddSingleton<PrintFileList>()
+            .AddSingleton<MemberNameCopies>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()

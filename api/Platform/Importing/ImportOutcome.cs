@@ -10,11 +10,6 @@ public enum ImportOutcome
     Transferred,
     Unchanged,
 
-    /// <summary>
-    /// The row was imported as a print member. It replaces any member with the same union or student number.
-    /// </summary>
-    Accepted,
-
     /// <summary>The file marks the ticket as cancelled, unpaid or blocked, and it has no valid certificate.</summary>
     Cancelled,
 
@@ -22,7 +17,7 @@ public enum ImportOutcome
     Revoked,
     Refused,
 
-    /// <summary>The file says that the ticket is no longer valid, and the import blocks its certificate.</summary>
+    /// <summary>The file says that the record is no longer valid, and the import blocks it.</summary>
     Blocked,
 
     /// <summary>The row is left out because of the answer to a question, for example as a total.</summary>

@@ -19,6 +19,8 @@ internal static class PrintingAuditPhrases
             "GET /api/print/members/*/*"
         ),
         new(Translatable("Added a member"), "AddMember", "POST /api/print/members"),
+        new(Translatable("Edited a member"), "UpdateMember", "PUT /api/print/members/*/*"),
+        new(Translatable("Set the general print limit"), "SetGeneralLimit", "PUT /api/print/member-limit"),
         new(Translatable("Previewed an import"), "POST /api/print/members/import/refused.xlsx"),
         new(Translatable("Imported members"), "PutMembers", "POST /print/is_union_member", "POST /api/print/members/*"),
         new(
@@ -28,7 +30,12 @@ internal static class PrintingAuditPhrases
             "DELETE /api/print/members/*",
             "DELETE /api/print/members/*/*"
         ),
-        new(Translatable("Set a member’s monthly limit"), "SetMemberLimit", "PUT /api/print/members/*/*/limit"),
+        new(
+            Translatable("Set a member’s monthly limit"),
+            "SetMemberLimit",
+            "SetMemberLimits",
+            "PUT /api/print/members/*/*/limit"
+        ),
         new(Translatable("Adjusted a member’s quota"), "GrantSheets", "POST /api/print/members/*/*/grants"),
         new(
             Translatable("Revoked a member’s printer links"),

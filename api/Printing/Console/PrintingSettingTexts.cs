@@ -37,7 +37,7 @@ internal static class PrintingSettingTexts
                 new(
                     "Print:MonthlySheets",
                     Translatable("Sheets per member and month"),
-                    Translatable("Without it, there is no limit. A member’s own limit comes first.")
+                    Translatable("Applies only if no limit is set on the page of members.")
                 ),
                 new(
                     "Print:ALLOW_STUDENT_NUMBER",

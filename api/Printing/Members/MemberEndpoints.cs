@@ -62,6 +62,17 @@ internal static class MemberEndpoints
             .WithSummary("Adds a member. Fails if the union or student number is already in use.")
             .Produces<MemberQuota>(StatusCodes.Status201Created)
             .ProducesProblem(StatusCodes.Status409Conflict);
+        api.MapGet("/member-limit", (Caller caller, MemberLimitService limits, CancellationToken cancellationToken) =>
+                limits.GetGeneralLimitAsync(caller, cancellationToken)
+            )
+            .RequireScope(PrintScopes.UserUpdate)
+            .WithName("getGeneralLimit")
+            .WithSummary("Returns the monthly sheet limit of members without their own. Null means unlimited.");
+        api.MapPut("/member-limit", SetGeneralLimitAsync)
+            .RequireScope(PrintScopes.UserUpdate)
+            .WithName("setGeneralLimit")
+            .WithSummary("Sets the monthly sheet limit of members without their own.")
+            .Produces(StatusCodes.Status204NoContent);
         // A number cannot address a member: it is a credential, it is optional, and one member's union number can be
         // another's student number. IDs look like numbers, so they need a path of their own.
         var member = api.MapGroup("/members/by-id/{memberId}");
@@ -70,6 +81,13 @@ internal static class MemberEndpoints
             .RequireScope(PrintScopes.UserUpdate)
             .WithName("getMember")
             .WithSummary("Returns a member with this month's quota.");
+        member
+            .MapPut("", UpdateAsync)
+            .RequireScope(PrintScopes.UserUpdate)
+            .WithName("updateMember")
+            .WithSummary("Replaces a member's surname and numbers. Fails if another member has one of the numbers.")
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status409Conflict);
         member
             .MapDelete("", DeleteByIdAsync)
             .RequireScope(PrintScopes.UserDelete)
@@ -199,6 +217,29 @@ internal static class MemberEndpoints
         MemberService members,
         CancellationToken cancellationToken
     ) => members.GetMemberAsync(caller, memberId, cancellationToken);
+
+    private static async Task<IResult> UpdateAsync(
+        long memberId,
+        AddMemberRequest body,
+        Caller caller,
+        MemberService members,
+        CancellationToken cancellationToken
+    )
+    {
+        await members.UpdateMemberAsync(caller, memberId, body, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> SetGeneralLimitAsync(
+        MemberLimit body,
+        Caller caller,
+        MemberLimitService limits,
+        CancellationToken cancellationToken
+    )
+    {
+        await limits.SetGeneralLimitAsync(caller, body, cancellationToken);
+        return Results.NoContent();
+    }
 
     private static async Task<IResult> DeleteByIdAsync(
         long memberId,

@@ -3,7 +3,13 @@ using Actors.Api.Importing;
 namespace Actors.Api.Printing;
 
 /// <summary>Imports members from the rows of a spreadsheet.</summary>
-internal sealed class MemberImport(MemberService memberService, MemberDirectory directory)
+internal sealed class MemberImport(
+    MemberService memberService,
+    MemberLimitService limits,
+    MemberDirectory directory,
+    MemberNameCopies nameCopies,
+    QuotaStore quotas
+)
 {
     private static readonly ImportField s_surnameField = new(
         "surname",
@@ -38,34 +44,71 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table)
     {
         var questions = new QuestionList(table);
-        var (result, matcher) = await PlanAsync(table, questions, CancellationToken.None);
+        var plan = await PlanAsync(table, questions, CancellationToken.None);
         questions.ThrowIfOpen();
-        IEnumerable<NewMember> members = ReadAcceptedByLine(table, result.Rows).Values;
-        if (!(table.Columns[UnionNumberField] > 0 && table.Columns[s_studentNumberField] > 0))
+        await memberService.PutMembersAsync(caller, plan.Members, CancellationToken.None);
+        await nameCopies.UpdateAsync(plan.Updates, CancellationToken.None);
+        if (plan.Limits.Count > 0)
         {
-            members = FillMissingNumbers(members, matcher);
+            await limits.SetMemberLimitsAsync(caller, plan.Limits, CancellationToken.None);
         }
 
-        await memberService.PutMembersAsync(caller, [.. members], CancellationToken.None);
-        return result;
+        return plan.Result;
     }
 
-    private async Task<(ImportResult Result, MemberMatcher Matcher)> PlanAsync(
-        ImportTable table,
-        QuestionList questions,
-        CancellationToken cancellationToken
-    )
+    private async Task<Plan> PlanAsync(ImportTable table, QuestionList questions, CancellationToken cancellationToken)
     {
-        var rows = ValidateRows(table, questions);
-        var members = ReadAcceptedByLine(table, rows);
-        var numbers = members.Values.SelectMany(member => (string?[])[member.UnionNumber, member.StudentNumber]);
-        var known = await directory.FindByNumberAsync([.. numbers.OfType<string>()], cancellationToken);
+        var known = await directory.ListAllAsync(cancellationToken);
         var matcher = new MemberMatcher(known);
+        var rows = ValidateRows(table, questions, matcher);
+        var members = rows.Where(row => row.Outcome is ImportOutcome.New)
+            .ToDictionary(row => row.Source.Line, row => matcher.Respell(ReadMember(table, row.Source)));
         var conflicts = matcher.FindConflicts(members, questions);
-        rows = rows.ConvertAll(row =>
-            conflicts.TryGetValue(row.Source.Line, out var holder) ? row.RejectIfProblem(NumberTaken(holder)) : row
+        members = members.Where(member => !conflicts.ContainsKey(member.Key)).ToDictionary();
+        var replaced = matcher.FindReplaced(members);
+        foreach (var (line, old) in replaced)
+        {
+            members[line] = FillMissingNumber(table, members[line], old);
+        }
+
+        var matches = rows.ConvertAll(Match);
+        var review = new MembershipReview(questions, [.. await quotas.ListBlockedAsync(cancellationToken)]);
+        review.Ask(known, matches);
+        rows = matches.ConvertAll(match => review.Describe(match.Row, match.Member));
+        var changedLines = rows.Where(row => !row.Changes.IsEmpty).Select(row => row.Source.Line);
+        return new Plan(
+            new ImportResult(table, rows) { Questions = questions.Questions },
+            [.. members.Values],
+            [.. changedLines.Select(line => (replaced[line], members[line]))],
+            review.Limits
         );
-        return (new ImportResult(table, rows) { Questions = questions.Questions }, matcher);
+
+        (ImportRow Row, PrintOwner? Member) Match(ImportRow row)
+        {
+            if (replaced.TryGetValue(row.Source.Line, out var stored))
+            {
+                return (Compare(row, stored, members[row.Source.Line]), stored);
+            }
+
+            var problem = conflicts.TryGetValue(row.Source.Line, out var holder) ? NumberTaken(holder) : null;
+            return (row.RejectIfProblem(problem), matcher.Find(ReadMember(table, row.Source)));
+        }
+    }
+
+    private static ImportRow Compare(ImportRow row, PrintOwner old, NewMember member)
+    {
+        ImmutableArray<ImportChange> values =
+        [
+            new(s_surnameField.Label, old.Surname, member.Surname),
+            new(UnionNumberField.Label, old.UnionNumber ?? "", member.UnionNumber ?? ""),
+            new(s_studentNumberField.Label, old.StudentNumber ?? "", member.StudentNumber ?? ""),
+        ];
+        var changes = values.RemoveAll(value => value.Old == value.New);
+        return row with
+        {
+            Outcome = changes.IsEmpty ? ImportOutcome.Unchanged : ImportOutcome.Updated,
+            Changes = changes,
+        };
     }
 
     private static ImportProblem NumberTaken(PrintOwner holder) =>
@@ -77,19 +120,15 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
             )
         );
 
-    private static Dictionary<int, NewMember> ReadAcceptedByLine(ImportTable table, IEnumerable<ImportRow> rows) =>
-        rows.Where(row => row.Outcome is ImportOutcome.Accepted)
-            .ToDictionary(row => row.Source.Line, row => ReadMember(table, row.Source));
-
-    private static List<ImportRow> ValidateRows(ImportTable table, QuestionList questions)
+    private static List<ImportRow> ValidateRows(ImportTable table, QuestionList questions, MemberMatcher matcher)
     {
-        var linesByNumber = new Dictionary<(ImportField, string), int>();
+        var linesByNumber = new Dictionary<(ImportField, string?), int>();
         var screening = new RowScreening(table, questions, StatusChoices.ForMembers, (_, text) => text);
         var rows = new List<ImportRow>();
         foreach (var row in table.Rows)
         {
             var (surname, union, student) = ReadMember(table, row);
-            var result = new ImportRow(row, surname, ImportRow.JoinDetails(union, student), ImportOutcome.Accepted);
+            var result = new ImportRow(row, surname, ImportRow.JoinDetails(union, student), ImportOutcome.New);
             var status = screening.GetStatus(row);
             if (status is not RowStatus.Valid)
             {
@@ -98,12 +137,13 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
                 continue;
             }
 
-            (ImportField Field, string Text)[] cells =
+            var keys = matcher.GetNumberKeys(new(surname, union, student));
+            List<(ImportField Field, string? Key)> numbers =
             [
-                (UnionNumberField, union ?? ""),
-                (s_studentNumberField, student ?? ""),
+                (UnionNumberField, keys.Union),
+                (s_studentNumberField, keys.Student),
             ];
-            var numbers = cells.Where(cell => cell.Text.Length > 0).ToList();
+            numbers.RemoveAll(number => number.Key is null);
             var problem = table.Validate(row, UnionNumberField, s_studentNumberField)
                 ?? ValidateRow(table, row, surname, numbers, linesByNumber);
             if (problem is null)
@@ -121,8 +161,8 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
         ImportTable table,
         SheetRow row,
         string surname,
-        List<(ImportField Field, string Text)> numbers,
-        Dictionary<(ImportField, string), int> linesByNumber
+        List<(ImportField Field, string? Key)> numbers,
+        Dictionary<(ImportField, string?), int> linesByNumber
     )
     {
         if (surname.Length == 0)
@@ -149,20 +189,13 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
         return null;
     }
 
-    /// <summary>
-    /// If the spreadsheet has no column for union numbers or for student numbers, copies the missing numbers from the
-    /// existing members, so that the import does not erase them.
-    /// </summary>
-    private static IEnumerable<NewMember> FillMissingNumbers(IEnumerable<NewMember> members, MemberMatcher matcher)
-    {
-        var copied = new HashSet<long>();
-        foreach (var member in members)
-        {
-            yield return matcher.Find(member) is { } old && copied.Add(old.Id)
-                ? new(member.Surname, member.UnionNumber ?? old.UnionNumber, member.StudentNumber ?? old.StudentNumber)
-                : member;
-        }
-    }
+    /// <summary>Keeps the member's union or student number if the spreadsheet has no column for it.</summary>
+    private static NewMember FillMissingNumber(ImportTable table, NewMember member, PrintOwner old) =>
+        new(
+            member.Surname,
+            table.Columns[UnionNumberField] > 0 ? member.UnionNumber : old.UnionNumber,
+            table.Columns[s_studentNumberField] > 0 ? member.StudentNumber : old.StudentNumber
+        );
 
     private static NewMember ReadMember(ImportTable table, SheetRow row)
     {
@@ -175,4 +208,11 @@ internal sealed class MemberImport(MemberService memberService, MemberDirectory 
         string? ReadNumber(ImportField field) =>
             table.GetCell(row, field) is [_, ..] text ? MemberRules.NormalizeNumber(text) : null;
     }
+
+    private sealed record Plan(
+        ImportResult Result,
+        ImmutableArray<NewMember> Members,
+        List<(PrintOwner Old, NewMember New)> Updates,
+        Dictionary<long, int?> Limits
+    );
 }

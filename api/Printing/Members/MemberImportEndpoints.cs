@@ -19,7 +19,9 @@ internal static class MemberImportEndpoints
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription(
                 "A row replaces the existing member with the same union or student number. "
-                    + "A different surname raises a question. With `preview=true`, nothing is stored."
+                    + "A different surname raises a question. The answers `leftOut:block` and `absent:block` set the "
+                    + "limit of former members to 0, and `blocked:unblock` removes it for imported members. "
+                    + "With `preview=true`, nothing is stored."
             );
         members
             .MapPost("import/refused.xlsx", ExportRefusedAsync)

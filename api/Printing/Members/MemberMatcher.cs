@@ -6,7 +6,7 @@ namespace Actors.Api.Printing;
 /// Finds the existing members whom the rows of an import replace. A row inherits that member's files and history, so it
 /// must be about the same person.
 /// </summary>
-internal sealed class MemberMatcher(ImmutableArray<PrintOwner> known)
+internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
 {
     private const string SamePerson = "same";
     private const string OtherPerson = "other";
@@ -22,6 +22,30 @@ internal sealed class MemberMatcher(ImmutableArray<PrintOwner> known)
     );
 
     public PrintOwner? Find(NewMember row) => FindByUnionNumber(row) ?? FindByStudentNumber(row);
+
+    /// <summary>Spells a row's numbers as they are stored, because spreadsheets drop leading zeros.</summary>
+    public NewMember Respell(NewMember row) =>
+        new(
+            row.Surname,
+            FindByUnionNumber(row)?.UnionNumber ?? row.UnionNumber,
+            FindByStudentNumber(row)?.StudentNumber ?? row.StudentNumber
+        );
+
+    /// <summary>Returns a row's numbers in a form that is the same for all their spellings.</summary>
+    public (string? Union, string? Student) GetNumberKeys(NewMember row) =>
+        (
+            FindByUnionNumber(row)?.UnionNumber ?? MemberDirectory.NormalizeNumber(row.UnionNumber),
+            FindByStudentNumber(row)?.StudentNumber ?? MemberDirectory.NormalizeNumber(row.StudentNumber)
+        );
+
+    /// <summary>Returns the member whom each line replaces. Union numbers come first, as they do in storage.</summary>
+    public Dictionary<int, PrintOwner> FindReplaced(Dictionary<int, NewMember> rowsByLine) =>
+        rowsByLine
+            .OrderBy(row => FindByUnionNumber(row.Value) is null)
+            .Select(row => (Line: row.Key, Member: Find(row.Value)))
+            .Where(match => match.Member is not null)
+            .DistinctBy(match => match.Member)
+            .ToDictionary(match => match.Line, match => match.Member!);
 
     /// <summary>Returns the lines that would take another person's number, each with that person.</summary>
     public Dictionary<int, PrintOwner> FindConflicts(Dictionary<int, NewMember> rowsByLine, QuestionList questions)
@@ -103,7 +127,7 @@ internal sealed class MemberMatcher(ImmutableArray<PrintOwner> known)
         return renamed.Where((_, index) => answers[index] != SamePerson);
     }
 
-    /// <summary>Matches as <see cref="MemberDirectory"/> does: 7 is 007 only if the surname is the same.</summary>
+    /// <summary>Treats 7 as 007. If print-api's route stored both, the surname decides, then the spelling.</summary>
     private static PrintOwner? Match(
         ILookup<string?, PrintOwner> members,
         string? number,
@@ -112,8 +136,7 @@ internal sealed class MemberMatcher(ImmutableArray<PrintOwner> known)
     )
     {
         var similar = number is null ? [] : members[MemberDirectory.NormalizeNumber(number)].ToList();
-        return similar.Find(old => getNumber(old) == number)
-            ?? similar.Find(old => NameKey.AreSame(old.Surname, surname));
+        return similar.MaxBy(old => (NameKey.AreSame(old.Surname, surname), getNumber(old) == number));
     }
 
     private PrintOwner? FindByUnionNumber(NewMember row) =>

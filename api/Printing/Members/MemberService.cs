@@ -6,6 +6,7 @@ namespace Actors.Api.Printing;
 internal sealed class MemberService(
     IGrainFactory grains,
     MemberDirectory members,
+    MemberNameCopies nameCopies,
     MemberRemover remover,
     AuditTrail audit,
     QuotaStore quotas,
@@ -53,27 +54,8 @@ internal sealed class MemberService(
             about: "",
             async () =>
             {
-                var member = new NewMember(
-                    MemberRules.Normalize(body.Surname),
-                    NormalizeNumberOrNull(body.UnionNumber),
-                    NormalizeNumberOrNull(body.StudentNumber)
-                );
-                if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
-                {
-                    throw ProblemException.ForField(
-                        member.Surname.Length == 0 ? "surname" : "unionNumber",
-                        Translatable("Enter a surname and at least one number.")
-                    );
-                }
-
-                ProblemException.ThrowIfInvalid(body);
-                var id = await members.AddAsync(member, cancellationToken)
-                    ?? throw new ProblemException(
-                        Problem.Conflict,
-                        Translatable(
-                            "Another member already has this number. Check the number, or search the list for it."
-                        )
-                    );
+                var member = ReadMember(body);
+                var id = await members.AddAsync(member, cancellationToken) ?? throw CreateNumberTakenException();
                 var withQuota = await LoadMemberQuotasAsync(
                     [new(id, member.Surname, member.UnionNumber, member.StudentNumber)],
                     cancellationToken
@@ -81,6 +63,26 @@ internal sealed class MemberService(
                 return withQuota[0];
             },
             static added => $"member {added.Id} {added.Surname}"
+        );
+
+    /// <summary>Changes the surname and numbers. The member keeps their files, printers, quota and history.</summary>
+    public Task UpdateMemberAsync(Caller caller, long id, AddMemberRequest body, CancellationToken cancellationToken) =>
+        WithMemberAsync(
+            caller,
+            PrintScopes.UserUpdate,
+            id,
+            change: "",
+            async old =>
+            {
+                var member = ReadMember(body);
+                if (!await members.UpdateAsync(old, member, cancellationToken))
+                {
+                    throw CreateNumberTakenException();
+                }
+
+                await nameCopies.UpdateAsync([(old, member)], CancellationToken.None);
+            },
+            cancellationToken
         );
 
     /// <summary>Adds members atomically. Each replaces any member with the same union or student number.</summary>
@@ -147,7 +149,7 @@ internal sealed class MemberService(
             PrintScopes.UserUpdate,
             id,
             change: "",
-            async () =>
+            async _ =>
                 await printerEraser.EraseAsync(await printers.ListAsync([id], cancellationToken), cancellationToken),
             cancellationToken
         );
@@ -159,7 +161,7 @@ internal sealed class MemberService(
             PrintScopes.UserUpdate,
             id,
             body.MonthlySheets is null ? ": the general limit" : $": {body.MonthlySheets} sheets a month",
-            () =>
+            _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
                 return grains.GetPrintQuotaGrain(id).SetLimitAsync(body.MonthlySheets);
@@ -173,7 +175,7 @@ internal sealed class MemberService(
             PrintScopes.UserUpdate,
             id,
             $": {body.Sheets:+0;-0} sheets",
-            async () =>
+            async _ =>
             {
                 ProblemException.ThrowIfInvalid(body);
                 var months = await quotas.ListMonthlyUsageAsync([id], organisation.Zone, cancellationToken);
@@ -200,6 +202,31 @@ internal sealed class MemberService(
 
     private static ProblemException CreateUnknownMemberException() =>
         new(Problem.NotFound, Translatable("This member is no longer in the list."));
+
+    private static ProblemException CreateNumberTakenException() =>
+        new(
+            Problem.Conflict,
+            Translatable("Another member already has this number. Check the number, or search the list for it.")
+        );
+
+    private static NewMember ReadMember(AddMemberRequest body)
+    {
+        var member = new NewMember(
+            MemberRules.Normalize(body.Surname),
+            NormalizeNumberOrNull(body.UnionNumber),
+            NormalizeNumberOrNull(body.StudentNumber)
+        );
+        if (member.Surname.Length == 0 || (member.UnionNumber ?? member.StudentNumber) is null)
+        {
+            throw ProblemException.ForField(
+                member.Surname.Length == 0 ? "surname" : "unionNumber",
+                Translatable("Enter a surname and at least one number.")
+            );
+        }
+
+        ProblemException.ThrowIfInvalid(body);
+        return member;
+    }
 
     private static string? NormalizeNumberOrNull(string? text) =>
         MemberRules.NormalizeNumber(text) is { Length: > 0 } number ? number : null;
@@ -243,7 +270,7 @@ internal sealed class MemberService(
         string scope,
         long id,
         string change,
-        Func<Task> act,
+        Func<PrintOwner, Task> act,
         CancellationToken cancellationToken,
         [CallerMemberName] string action = ""
     )
@@ -258,7 +285,7 @@ internal sealed class MemberService(
                 throw CreateUnknownMemberException();
             }
 
-            await act();
+            await act(member);
             return true;
         }
     }

@@ -10,12 +10,14 @@ public sealed class PrintFileList(Tables tables, TimeProvider time)
 
     private const string Columns = "id, pin, name, owner, sheets, expires_at, at, stage, state, reason, terminal, job";
 
+    internal static string GetSearchKey(string surname, string name) => $"{NameKey.From(surname)} {NameKey.From(name)}";
+
     /// <summary>Inserts a file's row. If the row exists, updates only its sheet count.</summary>
     internal async Task UpsertAsync(PrintFileInfo file, DateTimeOffset at, CancellationToken cancellationToken)
     {
         var name = ColumnText.Truncate(file.Name);
         var owner = file.Owner is null ? null : MemberDirectory.GetDisplayName(file.Owner);
-        var key = $"{NameKey.From(file.Owner?.Surname ?? "")} {NameKey.From(name)}";
+        var key = GetSearchKey(file.Owner?.Surname ?? "", name);
         await tables.WriteAsync(
             $"""
             INSERT INTO print_file (id, pin, name, owner, search_key, sheets, expires_at, at, stage)

@@ -24,18 +24,12 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     }
 
     /// <summary>Adds a member and returns the new ID.</summary>
-    /// <returns>
-    /// Null if another member has the same union or student number. For a member with the same surname, numbers that
-    /// differ only in spaces, dashes or leading zeros count as the same.
-    /// </returns>
+    /// <returns>Null if another member has one of the numbers, ignoring spaces, dashes and leading zeros.</returns>
     public async Task<long?> AddAsync(NewMember member, CancellationToken cancellationToken)
     {
-        foreach (var number in new[] { member.UnionNumber, member.StudentNumber }.OfType<string>())
+        if (await IsNumberTakenAsync(member, old: null, cancellationToken))
         {
-            if (await FindAsync(member.Surname, number, includeStudents: true, cancellationToken) is not null)
-            {
-                return null;
-            }
+            return null;
         }
 
         var ids = await tables.WriteAsync<long?>(
@@ -55,6 +49,36 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             cancellationToken
         );
         return ids.FirstOrDefault();
+    }
+
+    /// <summary>Changes a member's surname and numbers.</summary>
+    /// <returns>False if another member has one of the numbers, or if the member no longer exists.</returns>
+    public async Task<bool> UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken)
+    {
+        if (await IsNumberTakenAsync(member, old, cancellationToken))
+        {
+            return false;
+        }
+
+        var updated = await tables.WriteAsync<long>(
+            $"""
+            {tables.AdvisoryLockSql(ReplaceLockId)} UPDATE print_member
+            SET surname = @Surname, union_number = @UnionNumber, student_number = @StudentNumber, search_key = @key
+            WHERE id = @Id AND NOT EXISTS (SELECT 1 FROM print_member other
+              WHERE other.id <> @Id AND (other.union_number = @UnionNumber OR other.student_number = @StudentNumber))
+            RETURNING id
+            """,
+            new
+            {
+                old.Id,
+                member.Surname,
+                member.UnionNumber,
+                member.StudentNumber,
+                key = GetSearchKey(member),
+            },
+            cancellationToken
+        );
+        return !updated.IsEmpty;
     }
 
     /// <summary>
@@ -177,6 +201,25 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     {
         var first = await tables.ListAsync<PrintOwner>($"{SelectSql} LIMIT 2", new { }, cancellationToken);
         return first.All(member => SampleIds.IsSample(member.UnionNumber));
+    }
+
+    /// <summary>Returns all members, for comparison with an imported list.</summary>
+    public async Task<List<PrintOwner>> ListAllAsync(CancellationToken cancellationToken)
+    {
+        var all = new List<PrintOwner>();
+        while (await ReadPageAsync(after: all.Count > 0 ? all[^1].Id : 0) is [_, ..] page)
+        {
+            all.AddRange(page);
+        }
+
+        return all;
+
+        ValueTask<ImmutableArray<PrintOwner>> ReadPageAsync(long after) =>
+            tables.ListAsync<PrintOwner>(
+                $"{SelectSql} WHERE id > @after ORDER BY id LIMIT 5000",
+                new { after },
+                cancellationToken
+            );
     }
 
     /// <summary>Returns the members with these IDs. Unknown IDs are ignored.</summary>
@@ -308,6 +351,31 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
             },
             cancellationToken
         );
+
+    /// <remarks>Unchanged numbers are not checked, because print-api's route can store both 7 and 007.</remarks>
+    private async Task<bool> IsNumberTakenAsync(NewMember member, PrintOwner? old, CancellationToken cancellationToken)
+    {
+        return await IsTakenAsync(member.UnionNumber, owner => owner.UnionNumber)
+            || await IsTakenAsync(member.StudentNumber, owner => owner.StudentNumber);
+
+        async Task<bool> IsTakenAsync(string? number, Func<PrintOwner, string?> getNumber)
+        {
+            if (number is null || (old is not null && getNumber(old) == number))
+            {
+                return false;
+            }
+
+            // A union number can be another member's student number, as long as their surnames differ.
+            var holders = await FindByNumberAsync(number, cancellationToken);
+            return holders.Any(other =>
+                other.Id != old?.Id
+                && (
+                    NormalizeNumber(getNumber(other)) == NormalizeNumber(number)
+                    || NameKey.AreSame(other.Surname, member.Surname)
+                )
+            );
+        }
+    }
 
     private static string GetSearchKey(NewMember member)
     {

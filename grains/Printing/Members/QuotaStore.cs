@@ -2,7 +2,7 @@ namespace Actors.Printing;
 
 /// <summary>
 /// Stores each member's monthly sheet limit and grants (one-off additions or deductions of sheets). Only the member's
-/// <see cref="PrintQuotaGrain"/> writes them, except that the grants of past months expire.
+/// <see cref="PrintQuotaGrain"/> adds grants.
 /// </summary>
 public sealed class QuotaStore(Tables tables, TimeProvider time)
 {
@@ -18,7 +18,8 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
         return tables.ListAsync<MemberMonthlyUsage>(
             $"""
             SELECT item.id AS member, (SELECT sheets FROM print_limit WHERE member = item.id) AS own_limit,
-              {SumSql("print_grant")} AS granted, {SumSql("print_fact")} AS printed
+              {SumSql("print_grant")} AS granted, {SumSql("print_fact")} AS printed,
+              (SELECT sheets FROM print_general_limit) AS general_limit
             FROM {tables.JsonRowsSql("@rows", "id bigint")}
             """,
             new
@@ -37,15 +38,37 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
                 """;
     }
 
-    internal async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+    public ValueTask<int?> ReadGeneralLimitAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<int?>("SELECT sheets FROM print_general_limit", parameters: null, cancellationToken);
+
+    public async Task SetGeneralLimitAsync(int? sheets, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             """
-            INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets)
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            INSERT INTO print_general_limit (id, sheets) VALUES (1, @sheets)
+            ON CONFLICT (id) DO UPDATE SET sheets = excluded.sheets
             """,
-            new { member, sheets },
+            new { sheets },
             cancellationToken
         );
+
+    /// <summary>Returns the IDs of the members whose own limit is 0.</summary>
+    public ValueTask<ImmutableArray<long>> ListBlockedAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<long>("SELECT member FROM print_limit WHERE sheets = 0", new { }, cancellationToken);
+
+    /// <summary>Sets individual limits by member ID. Null restores the general limit.</summary>
+    public async Task SetLimitsAsync(IReadOnlyDictionary<long, int?> limits, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO print_limit (member, sheets)
+            SELECT id, sheets FROM {tables.JsonRowsSql("@rows", "id bigint, sheets integer")} WHERE true
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            """,
+            new { rows = ColumnTypes.ToJson(limits.Select(limit => new { Id = limit.Key, Sheets = limit.Value })) },
+            cancellationToken
+        );
+
+    internal Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+        SetLimitsAsync(new Dictionary<long, int?> { [member] = sheets }, cancellationToken);
 
     /// <summary>
     /// Adds sheets to a member's quota for the current month. Repeating a call with the same ID has no effect.

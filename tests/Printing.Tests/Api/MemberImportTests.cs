@@ -23,7 +23,7 @@ public sealed class MemberImportTests(PrintApi shared)
         using var response = await staff.PostAsync("/api/print/members/import".ToUri(), file, Cancellation);
 
         Assert.Equal(
-            "2 accepted, 2 refused, line 3 duplicate, line 4 number_missing",
+            "2 new, 2 refused, line 3 duplicate, line 4 number_missing",
             await ReadImportSummaryAsync(response)
         );
 
@@ -37,7 +37,7 @@ public sealed class MemberImportTests(PrintApi shared)
                 new StringContent(text),
                 Cancellation
             );
-            Assert.Equal("1 accepted", await ReadImportSummaryAsync(again));
+            Assert.Equal("1 updated", await ReadImportSummaryAsync(again));
         }
 
         Assert.True(
@@ -46,11 +46,15 @@ public sealed class MemberImportTests(PrintApi shared)
     }
 
     [Theory]
-    [InlineData("Newcomer;#1;", "1 accepted, 1 refused, line 2 number_taken")]
-    [InlineData("Newcomer;#9;#2", "1 accepted, 1 refused, line 2 number_taken")]
-    [InlineData("Aubry;#1;#4", "1 accepted, 1 refused, line 2 number_taken")]
-    [InlineData("Aubry;#1;#4\nNewcomer;#3;", "1 accepted, 2 refused, line 2 number_taken, line 3 number_taken")]
-    [InlineData("Aubry;#1;#4\nBlanc;#3;#2", "3 accepted")]
+    [InlineData("Newcomer;#1;", "1 new, 1 refused, line 2 number_taken")]
+    [InlineData("Newcomer;#9;#2", "1 new, 1 refused, line 2 number_taken")]
+    [InlineData("Aubry;#1;#4", "1 new, 1 refused, line 2 number_taken")]
+    [InlineData("Aubry;#1;#4\nNewcomer;#3;", "1 new, 2 refused, line 2 number_taken, line 3 number_taken")]
+    [InlineData("Aubry;#1;#4\nBlanc;#3;#2", "1 new, 2 updated")]
+    [InlineData("Newcomer;00#1;", "1 new, 1 refused, line 2 number_taken")]
+    [InlineData("Newcomer;#9;#-2", "1 new, 1 refused, line 2 number_taken")]
+    [InlineData("Newcomer;0#5;", "1 new, 1 refused, line 3 duplicate")]
+    [InlineData("Aubry;0#1;#2", "1 new, 1 unchanged")]
     public async Task ImportMembers_WithAnotherMembersNumber_RefusesTheRowUnlessThatMemberGivesItUp(
         string rows,
         string expected
@@ -72,7 +76,38 @@ public sealed class MemberImportTests(PrintApi shared)
         using var answered = await ImportAsync("Aubrey;#1;#2", "?answers=surname:same");
 
         await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
-        Assert.Equal("1 accepted", await ReadImportSummaryAsync(answered));
+        Assert.Equal("1 updated", await ReadImportSummaryAsync(answered));
+    }
+
+    [Fact]
+    public async Task ImportMembers_WithLeavers_BlocksAndUnblocksThemOnlyOnRequest()
+    {
+        const string All = "Aubry;41;Payé\nBlanc;42;Payé\nCaron;43;Payé";
+        const string Later = "Aubry;41;Payé\nBlanc;42;Annulé";
+        await using var api = new ApiFactory();
+        using var staff = api.CreateClientWithToken();
+        using var limit = await staff.PutAsJsonAsync(
+            "/api/print/member-limit",
+            new { monthlySheets = 10 },
+            Cancellation
+        );
+
+        Assert.Equal("3 new: 10 10 10", await ImportAndListLimitsAsync(All));
+        Assert.Equal("1 unchanged, 1 skipped, line 3 still_member: 10 10 10", await ImportAndListLimitsAsync(Later));
+        Assert.Equal("1 unchanged, 1 blocked: 10 0 10", await ImportAndListLimitsAsync(Later, "leftOut:block"));
+        Assert.Equal("3 unchanged, line 3 still_blocked: 10 0 10", await ImportAndListLimitsAsync(All));
+        Assert.Equal("1 unchanged, 1 skipped: 10 0 0", await ImportAndListLimitsAsync(Later, "absent:block"));
+        Assert.Equal("2 updated, 1 unchanged: 10 10 10", await ImportAndListLimitsAsync(All, "blocked:unblock"));
+
+        async Task<string> ImportAndListLimitsAsync(string rows, string answers = "")
+        {
+            using var file = new StringContent($"Nom;N° adhérent;Statut\n{rows}");
+            var path = $"/api/print/members/import?suggestions=true&answers={answers}";
+            using var response = await staff.PostAsync(path.ToUri(), file, Cancellation);
+            using var list = await staff.GetAsync("/api/print/members".ToUri(), Cancellation);
+            var limits = (await list.ReadJsonAsync())["items"]!.AsArray().Select(member => member!["monthlySheets"]);
+            return $"{await ReadImportSummaryAsync(response)}: {string.Join(' ', limits)}";
+        }
     }
 
     private async Task<HttpResponseMessage> ImportAsync(string rows, string query = "")

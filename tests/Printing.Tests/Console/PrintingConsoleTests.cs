@@ -13,7 +13,17 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
         await page.FillAsync("Member number", "9000017");
         await page.SubmitAsync();
 
+        await page.ClickAsync("Set general limit");
+        await page.FillAsync("Sheets a month", "900");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("9000017", "900 sheets left");
+
         await page.ClickAsync("NGUESSAN", within: "9000017");
+        await page.ClickAsync("Edit");
+        await page.FillAsync("Surname", "Kouassi");
+        await page.SubmitAsync();
+        page.ShouldHaveRow("9000017", "KOUASSI");
+
         await page.ClickAsync("Set limit");
         await page.FillAsync("Sheets a month", "5");
         await page.SubmitAsync();

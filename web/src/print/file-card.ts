@@ -127,7 +127,7 @@ export class FileCard {
       ? L('Waiting to upload')
       : describeProblem(problem ?? file.guestLimitWarning ?? file.quotaWarning);
     this.setElementText('.problem', message);
-    this.setElementText('.expiry', isReady ? this.describeExpiry() : '');
+    this.setElementText('.expiry', isReady ? this.describeValidity() : '');
     this.setElementText('.copy-label', this.isCopied ? L('Copied') : L('Copy'));
     this.setElementText('[name=refit]', file.fill ? L('Fit to page') : L('Fill page'));
     const visibility = {
@@ -240,11 +240,12 @@ export class FileCard {
     return phase === 'sending' ? L('Uploading… {percent}', { percent }) : '';
   }
 
-  private describeExpiry(): string {
-    const { expiresAt } = this.file;
+  private describeValidity(): string {
+    const { expiresAt, monthlySheetsLeft: sheets } = this.file;
     if (expiresAt === null) return '';
     if (expiresAt <= Date.now()) return L('This file has expired.');
-    return L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
+    const expiry = L('Valid until {date}', { date: formatDateTime(new Date(expiresAt)) });
+    return sheets === null ? expiry : `${expiry} · ${L('Sheets left this month: {sheets}', { sheets })}`;
   }
 
   private async copyPin(): Promise<void> {

@@ -158,6 +158,11 @@ export class FileUpload {
     return createProblem(this.context.getOwner() ? 'sent-as-guest' : 'guest-file-too-long', { sheets });
   }
 
+  /** The sheets that the member has left this month. Null for a guest, or if there is no limit. */
+  get monthlySheetsLeft(): number | null {
+    return this.isGuestFile ? null : this.sheetsLeft;
+  }
+
   /** A warning that too few sheets are left for the next print, or null. The PIN may still work later. */
   get quotaWarning(): Problem | null {
     const { sheetsLeft, job } = this;

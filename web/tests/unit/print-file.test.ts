@@ -146,6 +146,14 @@ describe('counting sheets', () => {
     expect(file.sheetCount).toBe(sheets);
   });
 
+  it('knows the sheets that a member has left, although the file fits', async () => {
+    server.allowance = { limit: 100, left: 93 };
+    const file = chosen();
+    await file.upload();
+    expect(file.quotaWarning).toBeNull();
+    expect(file.monthlySheetsLeft).toBe(93);
+  });
+
   it('counts one sheet per page if the terminal cannot print double-sided', async () => {
     const file = chosen();
     await file.upload();

@@ -22,6 +22,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
             new("print_deleted_member", NotPlanted, "Surname and numbers, only while an erasure runs"),
             new("print_guest_file", NotPlanted, "Device hash and IP address of a guest, whom no request can name"),
             new("print_guest_setting", NotPersonal, "The limits of guest printing"),
+            new("print_general_limit", NotPersonal, "The monthly limit of all members"),
             new("print_content", Pseudonymous, "Size and random name of a document"),
             new("print_badge", Pseudonymous, "Which ticket's badge was printed, until the ticket is erased"),
             new("print_badge_pairing", NotPersonal, "Which scanner prints badges at which terminal"),

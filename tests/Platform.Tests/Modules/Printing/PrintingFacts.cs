@@ -24,10 +24,13 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    DELETE /api/print/files/{pin}/job
             print.user.update         GET    /api/print/guests
             print.user.update         PUT    /api/print/guests
+            print.user.update         GET    /api/print/member-limit
+            print.user.update         PUT    /api/print/member-limit
             print.user.update         GET    /api/print/members
             print.user.create         POST   /api/print/members
             print.user.delete         DELETE /api/print/members/by-id/{memberId}/
             print.user.update         GET    /api/print/members/by-id/{memberId}/
+            print.user.update         PUT    /api/print/members/by-id/{memberId}/
             print.user.update         POST   /api/print/members/by-id/{memberId}/grants
             print.user.update         PUT    /api/print/members/by-id/{memberId}/limit
             print.user.update         DELETE /api/print/members/by-id/{memberId}/printers

@@ -36,6 +36,22 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
         );
     }
 
+    [Theory]
+    [InlineData("0044", null)]
+    [InlineData("4 4", null)]
+    [InlineData("9", "S1")]
+    public async Task AddAndUpdate_WithAnotherSpellingOfATakenNumber_AreRefused(string union, string? student)
+    {
+        await Members.AddAsync(new("ROY", "44", "S-1"), Cancellation);
+        await Members.AddAsync(new("MARTIN", "45", null), Cancellation);
+        var martin = (await Members.ListAllAsync(Cancellation))[1];
+
+        Assert.Null(await Members.AddAsync(new("OTHER", union, student), Cancellation));
+        Assert.False(await Members.UpdateAsync(martin, new("MARTIN", union, student), Cancellation));
+        Assert.True(await Members.UpdateAsync(martin, new("BIHAN", "045", null), Cancellation));
+        Assert.Equal(martin.Id, Assert.Single((await Members.SearchAsync(new("bihan"), Cancellation)).Items).Id);
+    }
+
     [Fact]
     public async Task Find_BySurnameAndUnionOrStudentNumber_ReturnsTheMember()
     {

@@ -76,9 +76,55 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         Assert.True(await quotas.HasGrantAsync(grant, member: 1, Cancellation));
         Assert.False(await quotas.HasGrantAsync(grant, member: 2, Cancellation));
         Assert.Equal(
-            [new(1, 10, -3, 6), new(3, null, 5, 0)],
+            [new(1, 10, -3, 6, null), new(3, null, 5, 0, null)],
             await quotas.ListMonthlyUsageAsync([1, 3], paris, Cancellation)
         );
+    }
+
+    [Fact]
+    public async Task GeneralLimit_AppliesToMembersWithoutTheirOwn_UntilItIsCleared()
+    {
+        var quotas = Storage.GetService<QuotaStore>();
+        var options = new PrintingOptions { MonthlySheets = 5 };
+        await quotas.SetLimitsAsync(new Dictionary<long, int?> { [1] = 0, [2] = null }, Cancellation);
+        await quotas.SetGeneralLimitAsync(10, Cancellation);
+
+        var usage = await quotas.ListMonthlyUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
+        Assert.Equal([0, 10, 10], usage.Select(month => month.GetLimit(options)));
+        Assert.Equal(1, Assert.Single(await quotas.ListBlockedAsync(Cancellation)));
+        Assert.Equal(10, await quotas.ReadGeneralLimitAsync(Cancellation));
+
+        await quotas.SetGeneralLimitAsync(null, Cancellation);
+        Assert.Null(await quotas.ReadGeneralLimitAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Files_OfARenamedMember_AreFoundByTheNewName()
+    {
+        var list = Storage.GetService<PrintFileList>();
+        var expiry = Storage.Clock.GetUtcNow().AddDays(1);
+        var owner = new PrintOwner(7, "TANGUY", "10047", null);
+        var file = new PrintFileInfo(
+            Guid.NewGuid(),
+            "AB12CD",
+            "acte.pdf",
+            owner,
+            PrintOptions.Default,
+            "stored",
+            2,
+            2,
+            expiry,
+            null,
+            null,
+            null
+        );
+        await Storage.GetService<FileExpiryStore>().AddNewAsync(file.Pin, expiry, owner.Id, Cancellation);
+        await list.UpsertAsync(file, s_noon, Cancellation);
+
+        await Storage.GetService<MemberNameCopies>().UpdateAsync([(owner, new("BIHAN", "10099", null))], Cancellation);
+
+        var found = await list.SearchAsync(new("bihan acte"), stage: null, Cancellation);
+        Assert.Equal("BIHAN …99", Assert.Single(found.Items).Owner);
     }
 
     [Fact]

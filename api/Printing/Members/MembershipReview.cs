@@ -1,0 +1,96 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Printing;
+
+/// <summary>
+/// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking sets the member's
+/// limit to 0, so it erases nothing. Without an answer, no limit changes.
+/// </summary>
+/// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
+internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked)
+{
+    private const int MaxNames = 20;
+
+    private static readonly ImportChoice s_keep = new("keep", Translatable("Change nothing"));
+    private static readonly ImportChoice s_block = new("block", Translatable("Block them (limit of 0 sheets)"));
+    private static readonly ImportChoice s_unblock = new("unblock", Translatable("Give them the general limit"));
+
+    private readonly HashSet<PrintOwner> _listed = [];
+
+    /// <summary>The new individual limits, by member ID.</summary>
+    public Dictionary<long, int?> Limits { get; } = [];
+
+    /// <param name="rows">The rows of the file, each with the existing member whom it is about.</param>
+    public void Ask(IEnumerable<PrintOwner> known, IReadOnlyList<(ImportRow Row, PrintOwner? Member)> rows)
+    {
+        _listed.UnionWith(MembersOf(row => row.Outcome is not ImportOutcome.Skipped));
+        var leftOut = MembersOf(row => row.Outcome is ImportOutcome.Skipped).Except(_listed).ToList();
+        var absent = known.Except(_listed).Except(leftOut).Where(member => !SampleIds.IsSample(member.UnionNumber));
+        AskAbout("leftOut", leftOut, s_block, names => Translatable("Members whose rows are left out: {names}", names));
+        AskAbout("absent", absent, s_block, names => Translatable("Members who are not in the file: {names}", names));
+        AskAbout("blocked", MembersOf(IsImported), s_unblock, names =>
+            Translatable("Blocked members who are in the file: {names}", names)
+        );
+
+        IEnumerable<PrintOwner> MembersOf(Func<ImportRow, bool> filter) =>
+            rows.Where(pair => filter(pair.Row)).Select(pair => pair.Member).OfType<PrintOwner>();
+    }
+
+    /// <summary>Adds the effect of the answers to a row.</summary>
+    public ImportRow Describe(ImportRow row, PrintOwner? member)
+    {
+        if (member is null)
+        {
+            return row;
+        }
+
+        var isChanged = Limits.ContainsKey(member.Id);
+        var wasBlocked = blocked.Contains(member.Id);
+        if (IsImported(row) && wasBlocked)
+        {
+            return isChanged
+                ? row with
+                {
+                    Outcome = ImportOutcome.Updated,
+                }
+                : row.WarnIfProblem(new("still_blocked", Translatable("This member’s limit remains 0 sheets.")));
+        }
+
+        if (row.Outcome is ImportOutcome.Skipped && !wasBlocked && !_listed.Contains(member))
+        {
+            return isChanged
+                ? row with
+                {
+                    Outcome = ImportOutcome.Blocked,
+                }
+                : row.WarnIfProblem(new("still_member", Translatable("This person remains a member and can print.")));
+        }
+
+        return row;
+    }
+
+    private static bool IsImported(ImportRow row) => row.Outcome is ImportOutcome.Updated or ImportOutcome.Unchanged;
+
+    private void AskAbout(
+        string id,
+        IEnumerable<PrintOwner> candidates,
+        ImportChoice change,
+        Func<string, LocalizableText> getText
+    )
+    {
+        var unblocks = change == s_unblock;
+        var members = candidates.Where(member => blocked.Contains(member.Id) == unblocks).ToList();
+        if (members.Count == 0)
+        {
+            return;
+        }
+
+        var names = string.Join(", ", members.Take(MaxNames).Select(member => member.Surname));
+        var text = getText(members.Count > MaxNames ? $"{names}, …" : names);
+        var question = new ImportQuestion(id, Translatable("Who may print?"), text, members.Count, [s_keep, change]);
+        if (questions.Ask(question with { Answer = s_keep.Value }) == change.Value)
+        {
+            members.ForEach(member => Limits[member.Id] = unblocks ? null : 0);
+        }
+    }
+}
