@@ -72,7 +72,8 @@ internal sealed class AttendeeCodeLookup(
             certificate.Type,
             certificate.Blocked,
             WalkInReaderName: null,
-            certificate.Erased
+            certificate.Erased,
+            Revoked: true
         );
     }
 }

@@ -14,6 +14,7 @@ namespace Actors.Api.Tallying;
 /// <param name="IsReplacement">
 /// Whether this ticket replaces a lost or transferred one. The bearer of that one can read its name and ticket number.
 /// </param>
+/// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
 public sealed record DeskAttendee(
     Guid Id,
     string Name,
@@ -24,7 +25,8 @@ public sealed record DeskAttendee(
     string? Note,
     bool Erased,
     bool Replaced,
-    bool IsReplacement
+    bool IsReplacement,
+    bool Revoked = false
 )
 {
     /// <summary>
@@ -48,7 +50,8 @@ public sealed record DeskAttendee(
             ticket.Note,
             ticket.Erased,
             Replaced: false,
-            IsReplacement: attendee.Rows.Any(row => row.Certificate != ticket.Id)
+            IsReplacement: attendee.Rows.Any(row => row.Certificate != ticket.Id),
+            ticket.Revoked
         );
     }
 
@@ -66,7 +69,8 @@ public sealed record DeskAttendee(
             current?.Certificate.Note,
             line.Erased,
             Replaced: current is null,
-            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Id) is true
+            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Id) is true,
+            line.Revoked
         );
     }
 

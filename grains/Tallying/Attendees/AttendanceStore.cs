@@ -182,7 +182,8 @@ public sealed class AttendanceStore(Tables tables)
             a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {WalkInStore.ReaderNameSql} AS walk_in_reader_name,
-            EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased
+            EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
+            a.revoked
             """;
 
         // The order by surname must match its index, which has no name_key.
@@ -249,7 +250,8 @@ public sealed class AttendanceStore(Tables tables)
         var rows = await tables.ListAsync<AttendeeStatusCounts>(
             $"""
             SELECT count(*) AS total, count(*) FILTER (WHERE has_entered) AS came,
-              count(*) FILTER (WHERE is_inside AND NOT is_revoked) AS inside,
+              count(*) FILTER (WHERE is_inside) AS inside,
+              count(*) FILTER (WHERE has_entered AND NOT (is_inside OR is_revoked)) AS checked_out,
               count(*) FILTER (WHERE NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
               count(*) FILTER (WHERE is_blocked AND NOT (has_entered OR is_inside OR is_revoked)) AS blocked,
               count(*) FILTER (WHERE is_revoked) AS revoked

@@ -80,14 +80,14 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// <summary>Returns one of <see cref="AttendeeStatuses"/>. An attendee in any zone is inside.</summary>
     public string GetStatus(DateTimeOffset now)
     {
-        if (Certificate.Revoked)
-        {
-            return AttendeeStatuses.Revoked;
-        }
-
         if (State.Zones.Any(visit => visit.IsInsideAt(now)))
         {
             return AttendeeStatuses.Inside;
+        }
+
+        if (Certificate.Revoked)
+        {
+            return AttendeeStatuses.Revoked;
         }
 
         if (FirstEntry is not null)

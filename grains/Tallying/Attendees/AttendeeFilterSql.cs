@@ -51,7 +51,7 @@ internal sealed class AttendeeFilterSql
 
     public string Status =>
         $"""
-            CASE WHEN a.revoked THEN '{AttendeeStatuses.Revoked}' WHEN {IsInside} THEN '{AttendeeStatuses.Inside}'
+            CASE WHEN {IsInside} THEN '{AttendeeStatuses.Inside}' WHEN a.revoked THEN '{AttendeeStatuses.Revoked}'
               WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' WHEN a.blocked THEN '{AttendeeStatuses.Blocked}'
               ELSE '{AttendeeStatuses.Expected}' END
             """;
@@ -119,7 +119,7 @@ internal sealed class AttendeeFilterSql
             (AttendeeStatuses.Blocked, false) => $"{Status} = '{AttendeeStatuses.Blocked}'",
             (AttendeeStatuses.Blocked, true) => $"{Status} = '{AttendeeStatuses.Blocked}' AND {_isEntitled}",
             (AttendeeStatuses.Came, _) => $"CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1",
-            (AttendeeStatuses.Inside, _) => $"NOT a.revoked AND {IsInside}",
+            (AttendeeStatuses.Inside, _) => IsInside,
             (AttendeeStatuses.Left, _) => $"{Status} = '{AttendeeStatuses.Left}'",
             (AttendeeStatuses.Revoked, false) => "a.revoked",
             (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",

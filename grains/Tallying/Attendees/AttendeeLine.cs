@@ -14,6 +14,7 @@ namespace Actors.Tallying;
 /// <param name="Blocked">Whether staff have blocked the certificate.</param>
 /// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
+/// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
 public sealed record AttendeeLine(
     Guid Id,
     string Name,
@@ -25,5 +26,6 @@ public sealed record AttendeeLine(
     string? Type,
     bool Blocked,
     string? WalkInReaderName,
-    bool Erased
+    bool Erased,
+    bool Revoked
 );

@@ -148,7 +148,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await Expect(desk.Row("Sud").Locator("td")).ToHaveTextAsync(["Sud", "1", "1"]);
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-campaign-reports");
         Assert.StartsWith(
-            "start,seen",
+            "\uFEFFDébut (Europe/Paris);Scans à l’entrée;Entrées",
             Encoding.UTF8.GetString(await desk.DownloadAsync("Scans par quart d’heure, CSV")),
             StringComparison.Ordinal
         );
@@ -196,7 +196,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
 
         await desk.ClickAsync("Revoke ticket");
         await desk.SubmitDialogAsync();
-        await Expect(desk.DetailValue("Status")).ToHaveTextAsync("Ticket revoked");
+        await Expect(desk.DetailValue("Status").Locator(".tag")).ToHaveTextAsync(["Checked in", "Ticket revoked"]);
         Assert.Equal("revoked", await _campaign.ScanAsync(reader, (string)typed["certificate"]!, Cancellation));
     }
 

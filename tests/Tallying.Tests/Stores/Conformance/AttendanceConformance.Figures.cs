@@ -43,6 +43,24 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Theory]
+    [InlineData(null)]
+    [InlineData(Zone.MainId)]
+    public async Task Inside_WithARevokedOrBlockedTicket_IsListedCountedAndExported(string? zone)
+    {
+        await AddWithdrawnTicketsAsync();
+        var filter = Everybody with { Now = AtParis(Friday, 11), Status = "inside", ZoneId = zone };
+
+        var list = await Store.ListAsync("expo", new(), filter, certificate: null, Cancellation);
+        var counts = await Store.CountByStatusAsync("expo", filter, Cancellation);
+        var revoked = Assert.Single(list.Items, line => line.Revoked);
+        var attendee = Assert.Single(await Store.FindAsync("expo", [revoked.Id], Cancellation));
+
+        Assert.Equal(("inside", "inside"), (revoked.Status, attendee.GetStatus(filter.Now)));
+        Assert.Equal((2, 0, 1), (counts.Inside, counts.CheckedOut, counts.Revoked));
+        Assert.Equal(2, await CountExportedAsync(filter));
+    }
+
+    [Theory]
     [InlineData(18, 0)]
     [InlineData(20, 2)]
     public async Task NoShows_OfAnEveningTalk_CountFromItsStart(int hour, long noShows)

@@ -58,8 +58,8 @@ public abstract partial class AttendanceConformance<THarness>
             var left = filter with { Status = AttendeeStatuses.Left };
             var list = await Store.ListAsync("expo", new(), left, certificate: null, Cancellation);
 
-            Assert.Equal(new(Total: 5, Came: 2, Inside: 1, Expected: 2, Blocked: 1, Revoked: 0), counts);
-            Assert.Equal(list.Total, counts.GetLeft());
+            Assert.Equal(new(Total: 5, Came: 2, Inside: 1, CheckedOut: 1, Expected: 2, Blocked: 1, Revoked: 0), counts);
+            Assert.Equal(list.Total, counts.CheckedOut);
         }
     }
 
