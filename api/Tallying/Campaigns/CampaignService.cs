@@ -48,7 +48,7 @@ internal sealed class CampaignService(
                 var created = await grains.GetCampaignGrain(slug).CreateAsync(Guid.NewGuid(), change)
                     ?? throw new ProblemException(TallyProblems.CampaignExists);
                 Zone[]? zones = checksOutNightly
-                    ? [new(Zone.MainId, DayEnds: RulePresets.NightlyCheckOut, CheckOut: true)]
+                    ? [new(Zone.MainId, DayEnds: EventHours.SuggestDayEnd(details), CheckOut: true)]
                     : null;
                 await UpdateEntryRulesAsync(slug, details, campaign.Capacity, zones);
                 cache.Invalidate(caller);

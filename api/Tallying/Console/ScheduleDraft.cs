@@ -22,6 +22,8 @@ public sealed record ScheduleDraft(
     internal bool EndsNextDay =>
         EndsNextMorning || (EndTime <= StartTime && EndTime > TimeOnly.MinValue && !HasSeveralDays);
 
+    internal TimeOnly DayEnd => EventHours.SuggestDayEnd(new(TimeZone ?? "", StartTime: StartTime, EndTime: EndTime));
+
     private bool EndsNextMorning =>
         EndTime <= StartTime && EndTime > TimeOnly.MinValue && EndTime <= EventHours.NightEnds;
 

@@ -44,7 +44,7 @@ internal sealed class EventMoveService(
             command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
             (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
             [
-                .. texts.ListWarnings(counts.Stranded),
+                .. texts.ListWarnings(counts.Stranded, time.GetUtcNow()),
                 .. texts.ListRevivals(counts, command),
                 .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
             ],

@@ -36,22 +36,32 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
     {
         foreach (var (former, moved) in before.Zones.Zip(after.Zones))
         {
-            if (Differ(former.Windows, moved.Windows))
+            var movesDayEnd = former.DayEnds != moved.DayEnds;
+            if (movesDayEnd || Differ(former.Windows, moved.Windows))
             {
                 var name = AdmissionTexts.GetZoneName(language, before, former.Id);
                 yield return new(
                     former.Id,
                     name,
                     name,
-                    _before.DescribeOpeningTimes(former),
-                    _after.DescribeOpeningTimes(moved)
+                    _before.DescribeOpeningTimes(former) + (movesDayEnd ? DescribeDayEnd(former) : ""),
+                    _after.DescribeOpeningTimes(moved) + (movesDayEnd ? DescribeDayEnd(moved) : "")
                 );
             }
         }
     }
 
-    public IEnumerable<string> ListWarnings(int strandedTickets)
+    public IEnumerable<string> ListWarnings(int strandedTickets, DateTimeOffset now)
     {
+        var main = before.Zones[0];
+        if (main.CheckOut && main.DayEnds != after.Zones[0].DayEnds && new EventCalendar(before).Span.Contains(now))
+        {
+            yield return language.L(
+                "Attendees who are inside now are still checked out at {time}. Check them in again after that.",
+                language.FormatTime(main.DayEnds)
+            );
+        }
+
         foreach (var type in after.Types.Where(type => MovedRules.IsOutsideEvent(type.Windows, after)))
         {
             yield return language.L(
@@ -94,6 +104,9 @@ internal sealed class MoveTexts(EntryRules before, EntryRules after, Language la
             );
         }
     }
+
+    private string DescribeDayEnd(Zone zone) =>
+        " " + language.L("A new day starts at {time}.", language.FormatTime(zone.DayEnds));
 
     private static bool Differ(TimeWindow[]? former, TimeWindow[]? moved) => !(former ?? []).SequenceEqual(moved ?? []);
 }

@@ -53,7 +53,7 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
         // With the nightly check-out, the default policy would let a single ticket in again every day.
         var main = rules.Zones[0];
         var policy = main.Policy == EntryPolicy.AfterExit ? EntryPolicy.Once : main.Policy;
-        main = main with { Policy = policy, CheckOut = true, DayEnds = RulePresets.NightlyCheckOut };
+        main = main with { Policy = policy, CheckOut = true, DayEnds = EventHours.SuggestDayEnd(rules.Event) };
         return new EntryRulesChange(Zones: [main], Types: [.. types]);
 
         void AddIfUnused(TicketType type)

@@ -18,8 +18,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
 
     private const int WorkshopCapacity = 30;
 
-    /// <summary>Late enough that an evening which runs past midnight still belongs to its day.</summary>
-    public static readonly TimeOnly NightlyCheckOut = new(4, 0);
+    private TimeOnly NightlyCheckOut => EventHours.SuggestDayEnd(rules.Event);
 
     private Zone MainZone => rules.Zones[0];
 

@@ -7,6 +7,8 @@ public static class MovedRules
     {
         var current = history.GetCurrent();
         var timeline = new EventTimeline(history, command.Schedule);
+        var latest = timeline.Latest;
+        var dayEnds = command.Zones ? MoveDayEnd(current.Zones[0]) : current.Zones[0].DayEnds;
         var moved = current with
         {
             Event = command.Schedule with { Place = current.Event.Place, Description = current.Event.Description },
@@ -16,12 +18,28 @@ public static class MovedRules
         return command.Types ? moved with { Types = DayTypeNames.Update(current, moved) } : moved;
 
         Zone MoveZone(Zone zone) =>
-            zone.Windows is [] ? zone : zone with { Windows = MoveOpeningTimes(history, timeline, zone.Id) };
+            zone with
+            {
+                DayEnds = MoveDayEnd(zone),
+                Windows = zone.Windows is []
+                    ? []
+                    : MoveDayLimits(MoveOpeningTimes(history, timeline, zone.Id), latest, dayEnds),
+            };
+
+        // An end of the day that staff have chosen stays.
+        TimeOnly MoveDayEnd(Zone zone) =>
+            zone.DayEnds == EventHours.UsualDayEnd || zone.DayEnds == EventHours.SuggestDayEnd(current.Event)
+                ? EventHours.SuggestDayEnd(latest.Event)
+                : zone.DayEnds;
 
         TicketType MoveType(TicketType type) =>
             type with
             {
-                Windows = Move(timeline, MovedItem.Type, history.Versions, rules => rules.FindType(type.Id)?.Windows),
+                Windows = MoveDayLimits(
+                    Move(timeline, MovedItem.Type, history.Versions, rules => rules.FindType(type.Id)?.Windows),
+                    latest,
+                    dayEnds
+                ),
             };
     }
 
@@ -41,6 +59,35 @@ public static class MovedRules
         return TimeZones.Find(after.TimeZone).ToInstant(local.AddDays(days));
     }
 
+    /// <summary>Keeps windows of whole days whole when the day ends at another time than in the rules.</summary>
+    private static TimeWindow[]? MoveDayLimits(TimeWindow[]? windows, EntryRules rules, TimeOnly dayEnds)
+    {
+        var main = rules.Zones[0];
+        if (windows is null || main.DayEnds == dayEnds)
+        {
+            return windows;
+        }
+
+        return Array.ConvertAll(windows, window =>
+            MoveLimit(window.From) is { } start && MoveLimit(window.Until) is { } end
+                ? new TimeWindow(start, end)
+                : window
+        );
+
+        DateTimeOffset? MoveLimit(DateTimeOffset time)
+        {
+            if (EventDays.IsUnlimited(time))
+            {
+                return time;
+            }
+
+            var day = ZoneDays.GetDay(rules, main, time);
+            return ZoneDays.GetPeriod(rules, main, day).From == time
+                ? ZoneDays.GetPeriod(rules.Event, dayEnds, day).From
+                : null;
+        }
+    }
+
     private static TimeWindow[]? MoveOpeningTimes(EntryRulesHistory history, EventTimeline timeline, string zoneId)
     {
         var whileOpen = history.Versions.Where(rules => rules.GetZone(zoneId).Windows is not []);
@@ -54,6 +101,14 @@ public static class MovedRules
         Func<EntryRules, TimeWindow[]?> getWindows
     ) =>
         versions is [.., var last] && getWindows(last) is not null
-            ? timeline.Move(item, [.. versions.Select(rules => new DatedWindows(rules.From, getWindows(rules) ?? []))])
+            ? timeline.Move(
+                item,
+                [
+                    .. versions.Select(rules => new DatedWindows(
+                        rules.From,
+                        MoveDayLimits(getWindows(rules), rules, timeline.Latest.Zones[0].DayEnds) ?? []
+                    )),
+                ]
+            )
             : null;
 }

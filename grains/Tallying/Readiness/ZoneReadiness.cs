@@ -17,8 +17,22 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
 
         ReadinessFinding?[] findings =
             zone.Id == Zone.MainId ? [CheckEmptyDay(), CheckNextDay(), CheckCapacity()] : [CheckRoom(), CheckNextDay()];
-        return findings.OfType<ReadinessFinding>();
+        return findings.Append(CheckDayEnd()).OfType<ReadinessFinding>();
     }
+
+    private ReadinessFinding? CheckDayEnd() =>
+        (zone.CheckOut || zone.Policy == EntryPolicy.Daily)
+        && new EventHours(forecast.Rules.Event, zone.DayEnds).IsCutByDayEnd
+            ? Create(
+                "day_ends_during_event",
+                language.L(
+                    "The day ends at {time} in “{zone}”, while the event is running.",
+                    language.FormatTime(zone.DayEnds),
+                    _name
+                ),
+                language.L("Let the day end outside the event’s hours, and then check the days of the ticket types.")
+            )
+            : null;
 
     private ReadinessFinding? CheckRoom()
     {

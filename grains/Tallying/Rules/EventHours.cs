@@ -11,6 +11,9 @@ public sealed class EventHours(EventDetails details, TimeOnly dayEnds)
     /// <summary>An end up to this time of the morning is the end of the previous evening.</summary>
     public static readonly TimeOnly NightEnds = new(8, 0);
 
+    /// <summary>Late enough that an evening which runs past midnight still belongs to its day.</summary>
+    public static readonly TimeOnly UsualDayEnd = new(4, 0);
+
     private readonly TimeZoneInfo _timeZone = TimeZones.Find(details.TimeZone);
 
     public EventHours(EntryRules rules)
@@ -21,6 +24,27 @@ public sealed class EventHours(EventDetails details, TimeOnly dayEnds)
     private bool HasSeveralDates => details.EndDate > details.StartDate;
 
     private bool IsContinuous => HasSeveralDates && EndsAfterMidnight && details.EndTime > NightEnds;
+
+    /// <summary>Whether the day ends during the daily hours of an event of several days.</summary>
+    public bool IsCutByDayEnd =>
+        HasSeveralDates
+        && !IsContinuous
+        && details is { StartTime: { } start, EndTime: { } end }
+        && dayEnds != start
+        && dayEnds.IsBetween(start, end);
+
+    /// <summary>Returns when days should end. After a long night, attendees get up to an hour to leave.</summary>
+    public static TimeOnly SuggestDayEnd(EventDetails? schedule)
+    {
+        if (schedule is not { StartTime: { } start, EndTime: { } end } || end > start || end > NightEnds)
+        {
+            return UsualDayEnd;
+        }
+
+        TimeOnly[] limits = [end.AddHours(1), start, NightEnds];
+        var earliest = limits.Min();
+        return earliest > UsualDayEnd ? earliest : UsualDayEnd;
+    }
 
     /// <summary>Returns the period of the whole event, or null if it has no dates.</summary>
     public TicketPeriod? GetPeriod()

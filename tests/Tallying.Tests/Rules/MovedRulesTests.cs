@@ -9,6 +9,38 @@ public sealed class MovedRulesTests
     private EntryRules Current => _history.GetCurrent();
 
     [Theory]
+    [InlineData("19:30", "06:00", 7)]
+    [InlineData("22:00", "06:00", 7)]
+    [InlineData("19:00", "04:00", 5)]
+    [InlineData("20:00", "08:00", 8)]
+    [InlineData("18:00", "16:00", 4)]
+    public void Move_ToLongerNightsAndBack_TheDayAndItsTicketsFollow(string start, string end, int dayEnds)
+    {
+        Start(Days(17, 19, "19:00", "03:00"), new TicketType("first", Windows: [Day(17)]));
+
+        Move(Days(18, 20, start, end));
+        Move(Days(18, 20, start, end));
+        Assert.Equal(new TimeOnly(dayEnds, 0), Current.Zones[0].DayEnds);
+        Assert.Equal([new TimeWindow(At(18, dayEnds), At(19, dayEnds))], Current.Types[0].Windows!);
+        Assert.False(new EventHours(Current).IsCutByDayEnd);
+
+        Move(Days(17, 19, "19:00", "03:00"));
+        Assert.Equal([Day(17)], Current.Types[0].Windows!);
+    }
+
+    [Fact]
+    public void Move_WithAChosenEndOfTheDay_KeepsIt()
+    {
+        Start(Days(17, 19, "19:00", "02:00"));
+        Store(Current with { Zones = [new Zone(Zone.MainId, DayEnds: new(3, 0))] });
+
+        Move(Days(17, 19, "19:00", "06:00"));
+
+        Assert.Equal(new TimeOnly(3, 0), Current.Zones[0].DayEnds);
+        Assert.True(new EventHours(Current).IsCutByDayEnd);
+    }
+
+    [Theory]
     [InlineData("Friday pass", "Saturday pass")]
     [InlineData("Vendredi 19 mars", "Samedi 20 mars")]
     [InlineData("FRIDAY", "SATURDAY")]
