@@ -60,7 +60,7 @@ internal sealed class TicketMail(
         {
             var notice = language.L(
                 "The date, time or place has changed. Please check it below, and update your calendar. "
-                    + "The QR codes that you already have still work."
+                    + "The QR codes that you already have still work, unless a ticket was replaced or cancelled."
             );
             sections.Insert(0, new(notice, $"<p style=\"margin:0 0 12px\"><b>{Encode(notice)}</b></p>"));
             mail = mail with { Subject = language.L("New date, time or place – {subject}", mail.Subject) };

@@ -11,12 +11,14 @@ internal record AddressRow
 
     public required string? BuyerEmail { get; init; }
 
-    public string GetAddress() =>
+    public string GetAddress() => GetAddress(Metadata, BuyerEmail);
+
+    public static string GetAddress(string metadata, string? buyerEmail) =>
         Attendee.GetRecipient(
-            TextPairColumn.Parse(Metadata).FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value,
+            TextPairColumn.Parse(metadata).FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value,
             Booking.None with
             {
-                BuyerEmail = BuyerEmail ?? "",
+                BuyerEmail = buyerEmail ?? "",
             }
         );
 }

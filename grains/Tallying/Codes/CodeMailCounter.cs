@@ -7,7 +7,10 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
 {
     private const int NoAddress = -2;
     private const int Unsent = CodeMailStore.CancelledState;
-    private const string TimesColumns = "c.ticket_type, c.validity_start, c.validity_end, m.times";
+    private const string TimesColumns =
+        "c.ticket_type, c.validity_start, c.validity_end, "
+        + $"CASE WHEN m.state > 0 AND {OutboxSql.IsCurrentAddress} THEN m.times "
+        + $"ELSE {CodeMailStore.KnownTimesSql} END AS times";
 
     private const string FromTicketsSql =
         "FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate "
@@ -51,7 +54,7 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
             new { campaign },
             cancellationToken
         );
-        var written = groups.Where(group => (MailState)group.State is MailState.Queued or MailState.Sent);
+        var written = groups.Where(group => group.State is Unsent or (int)MailState.Queued or (int)MailState.Sent);
         var expired = groups
             .Where(group => group.State == Unsent && group.ValidityEnd <= now)
             .Sum(group => group.Count);
@@ -106,10 +109,24 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
             new { campaign },
             cancellationToken
         );
+        var unsent = await tables.ListAsync<UnsentRow>(
+            $"""
+            SELECT {AddressRow.Columns}, {TimesColumns} {FromTicketsSql}
+              AND {StateSql} = {Unsent} AND {CodeMailStore.KnownTimesSql} IS NOT NULL
+            """,
+            new { campaign },
+            cancellationToken
+        );
         return
         [
             .. SelectOutdated(written, rules)
                 .Select(row => new OutdatedTicket(row.Certificate, row.Mail, row.Recipient)),
+            .. SelectOutdated(unsent, rules)
+                .Select(row => new OutdatedTicket(
+                    row.Certificate,
+                    Mail: null,
+                    Recipients.GetKey(AddressRow.GetAddress(row.Metadata, row.BuyerEmail))
+                )),
         ];
     }
 
@@ -164,6 +181,8 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
     }
 
     private sealed record CountRow(int State, int Count, int FromShop) : TimesRow;
+
+    private sealed record UnsentRow(Guid Certificate, string Metadata, string? BuyerEmail) : TimesRow;
 
     private sealed record WrittenRow(Guid Certificate, string Mail, string Recipient) : TimesRow;
 }

@@ -12,6 +12,6 @@ public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, 
     /// <summary>How many of the unsent tickets have a shop's barcode, so that they need no email.</summary>
     public int FromShop { get; init; }
 
-    /// <summary>How many of the sent and queued tickets now have another time or place than their email.</summary>
+    /// <summary>How many tickets now have another time or place than their attendee's last email.</summary>
     public int Outdated { get; init; }
 }

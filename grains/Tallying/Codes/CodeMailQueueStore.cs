@@ -76,7 +76,7 @@ public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeP
         {
             var tickets = await tables.ListAsync(
                 $"""
-                SELECT {HolderStore.Columns}, m.sent_times, m.language FROM {MailWithCertificateSql}
+                SELECT {HolderStore.Columns}, {KnownTimesSql} AS sent_times, m.language FROM {MailWithCertificateSql}
                 WHERE m.campaign = @Campaign AND m.recipient = @Recipient AND {RequestedCondition}
                 LIMIT {Recipients.MaxTicketsPerEmail}
                 """,

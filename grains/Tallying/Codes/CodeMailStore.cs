@@ -18,6 +18,17 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     private const int RowsPerWrite = 1_000;
     public const string MailWithCertificateSql =
         "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
+
+    /// <summary>The times that an attendee last got, even at a former address or on a ticket since replaced.</summary>
+    internal const string KnownTimesSql = """
+        coalesce(m.sent_times, m.former_times, (
+          SELECT coalesce(sent.sent_times, sent.former_times)
+          FROM tally_replacement lost CROSS JOIN tally_code_mail sent
+          WHERE lost.replacement = c.certificate AND lost.last_held IS NULL AND sent.certificate = lost.certificate
+            AND coalesce(sent.sent_times, sent.former_times) IS NOT NULL
+          ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
+        """;
+
     private const string InsertTemplateSql =
         "INSERT INTO tally_letter (campaign, subject, body, site, language) "
         + "VALUES (@Campaign, @Subject, @Text, @Site, @Language)";
@@ -124,6 +135,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             ON CONFLICT (certificate) DO UPDATE SET mail = '', recipient = excluded.recipient,
               name_key = excluded.name_key, address = excluded.address, entry = excluded.entry, state = excluded.state,
               error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END,
+              former_times = coalesce(m.sent_times, m.former_times),
               language = coalesce(excluded.language, m.language), is_awaited = excluded.is_awaited
             WHERE m.entry <> excluded.entry OR m.state IN ({resendStates})
               OR (excluded.is_awaited AND NOT m.is_awaited AND m.state = 0)
@@ -133,16 +145,25 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Requests new emails for outdated tickets, unless that has happened since they were listed.</summary>
-    public Task<MailingSize> RequestOutdatedAsync(
+    public async Task<MailingSize> RequestOutdatedAsync(
         string campaign,
-        IEnumerable<OutdatedTicket> tickets,
+        IReadOnlyList<OutdatedTicket> tickets,
         CancellationToken cancellationToken
     )
     {
-        var rowSource = tables.JsonRowsSql("@rows", "certificate uuid, mail text");
-        return RequestInBatchesAsync(
+        var unsent = tickets.Where(ticket => ticket.Mail is null).Select(ticket => ticket.Certificate).ToHashSet();
+        var holders =
+            unsent.Count == 0 ? [] : await new HolderStore(tables).ListAsync(campaign, since: null, cancellationToken);
+        var added = await RequestEmailsAsync(
             campaign,
-            Recipients.Batch(tickets, ticket => ticket.Recipient),
+            holders.Where(holder => unsent.Contains(holder.Id)),
+            statesToResend: [],
+            cancellationToken
+        );
+        var rowSource = tables.JsonRowsSql("@rows", "certificate uuid, mail text");
+        var repeated = await RequestInBatchesAsync(
+            campaign,
+            Recipients.Batch(tickets.Where(ticket => ticket.Mail is not null), ticket => ticket.Recipient),
             $"""
             {RecallSql($"(SELECT item.mail FROM {rowSource})")}
             UPDATE tally_code_mail AS m SET state = {RequestedState}, mail = '', error = NULL, is_awaited = FALSE
@@ -150,6 +171,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             """,
             cancellationToken
         );
+        return new(added.Tickets + repeated.Tickets, added.Emails + repeated.Emails);
     }
 
     /// <summary>Cancels the pending emails. Emails that are being sent right now are still sent.</summary>

@@ -3,3 +3,6 @@ ALTER TABLE tally_import ADD COLUMN choices text;
 
 -- The certificate's change when its email was written. A waiting email is written again after a later change.
 ALTER TABLE tally_code_mail ADD COLUMN ticket_change bigint;
+
+-- former_times: the last sent_times, which is kept when the address changes.
+ALTER TABLE tally_code_mail ADD COLUMN former_times text;

@@ -259,6 +259,40 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
         Assert.Equal(new(0, 0, 0, Sent: 1, 0) { Outdated = 1 }, await CountAsync(_july));
     }
 
+    [Theory]
+    [InlineData("corrected", 1)]
+    [InlineData("replaced", 1)]
+    [InlineData("transferred", 0)]
+    public async Task RequestOutdated_TicketChangedSinceItsEmail_TellsTheSameAttendee(string change, int count)
+    {
+        await SendOneTicketAsync();
+        var id = Assert.Single(await Holders.ListAsync("expo", since: null, Cancellation)).Id;
+        var current = change == "corrected" ? id : Guid.NewGuid();
+        var attendees = new AttendanceStore(Storage.GetService<Tables>());
+        if (current != id)
+        {
+            await SaveCertificateAsync("Zoé", "zoe@example.org", id, revoked: true);
+            await attendees.SaveReplacementAsync(id, current, Cancellation);
+        }
+
+        if (change == "transferred")
+        {
+            await attendees.SaveTransferAsync(id, current, Cancellation);
+        }
+
+        await SaveCertificateAsync("Zoé", "roy@example.org", current);
+        Assert.Equal(0, (await CountAsync(_june)).Outdated);
+        Assert.Equal(count, (await CountAsync(_july)).Outdated);
+
+        var outdated = await Counter.ListOutdatedAsync("expo", _july, Cancellation);
+        Assert.Equal(new(count, count), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
+        Assert.Equal(new(0, 0), await Store.RequestOutdatedAsync("expo", outdated, Cancellation));
+        Assert.Equal(
+            count,
+            (await Outbox.ListRequestedAsync(10, Cancellation)).Count(mail => mail.ChangesTimes(_july))
+        );
+    }
+
     [Fact]
     public async Task Conversion_TicketSentByVersion1_IsOutdatedOnlyByALaterChange()
     {
