@@ -57,6 +57,14 @@ internal static class AttendanceEndpoints
                     + ExportStatusDescription
                     + FiltersDescription
             );
+        read.MapGet("stays.csv", ExportStaysAsync)
+            .ProducesFile("text/csv")
+            .WithName("exportStaysCsv")
+            .WithSummary("Exports each check-in with its check-out and the time between them, as CSV.")
+            .WithDescription(
+                "A missing scan leaves its cell and the duration empty. `language` is as for `attendance.csv`."
+            );
+
         read.MapGet("attendance.xlsx", ExportWorkbookAsync)
             .ProducesFile(Workbook.ContentType)
             .WithName("exportAttendanceXlsx")
@@ -138,6 +146,24 @@ internal static class AttendanceEndpoints
             output => file.WriteCsvAsync(output, cancellationToken),
             "text/csv; charset=utf-8",
             $"{slug}-attendance.csv"
+        );
+    }
+
+    private static async Task<IResult> ExportStaysAsync(
+        Caller caller,
+        AttendanceExportService people,
+        string slug,
+        string? language,
+        HttpResponse response,
+        CancellationToken cancellationToken
+    )
+    {
+        var file = await people.ExportAttendanceAsync(caller, slug, new(), ParseLanguage(language), cancellationToken);
+        response.RegisterForDispose(file);
+        return Results.Stream(
+            output => file.WriteStaysCsvAsync(output, slug, cancellationToken),
+            "text/csv; charset=utf-8",
+            $"{slug}-stays.csv"
         );
     }
 

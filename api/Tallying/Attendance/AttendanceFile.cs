@@ -9,6 +9,7 @@ namespace Actors.Api.Tallying;
 
 /// <summary>The attendance export: one row per attendee, one column per certificate field.</summary>
 internal sealed class AttendanceFile(
+    AttendanceStore store,
     AttendeeSnapshot attendees,
     IDisposable lease,
     EntryRules rules,
@@ -85,7 +86,7 @@ internal sealed class AttendanceFile(
             var fields = ListFields(attendees, cancellationToken);
             var questions = attendees.HasBookings ? ListQuestions(attendees, cancellationToken) : [];
             questions.RemoveAll(question => fields.Exists(column => IsColumnFor(question, column)));
-            return new AttendanceFile(attendees, lease, filter.Rules, language, fields, questions);
+            return new AttendanceFile(store, attendees, lease, filter.Rules, language, fields, questions);
         }
         catch
         {
@@ -112,7 +113,22 @@ internal sealed class AttendanceFile(
     /// Writes a CSV file for Excel, in UTF-8 with a byte order mark. The delimiter depends on the language.
     /// Values that Excel would evaluate as formulas are prefixed with an apostrophe.
     /// </summary>
-    public async Task WriteCsvAsync(Stream output, CancellationToken cancellationToken)
+    public Task WriteCsvAsync(Stream output, CancellationToken cancellationToken) =>
+        WriteRowsAsync(output, ReadRows(cancellationToken).Prepend([.. Header]).ToAsyncEnumerable(), cancellationToken);
+
+    /// <summary>Writes the same attendees in the same format, but with one row per stay.</summary>
+    public Task WriteStaysCsvAsync(Stream output, string slug, CancellationToken cancellationToken)
+    {
+        var ids = attendees.Read(cancellationToken).Select(line => line.Uuid);
+        var rows = new StayTable(store, rules, language).ReadAsync(slug, ids, cancellationToken);
+        return WriteRowsAsync(output, rows, cancellationToken);
+    }
+
+    private async Task WriteRowsAsync(
+        Stream output,
+        IAsyncEnumerable<object?[]> rows,
+        CancellationToken cancellationToken
+    )
     {
         var format = new CsvConfiguration(CultureInfo.InvariantCulture)
         {
@@ -120,7 +136,7 @@ internal sealed class AttendanceFile(
             ShouldQuote = static _ => true,
         };
         await using var csv = new CsvWriter(new StreamWriter(output, Encoding.UTF8, leaveOpen: true), format);
-        foreach (var row in ReadRows(cancellationToken).Prepend([.. Header]))
+        await foreach (var row in rows.WithCancellation(cancellationToken))
         {
             foreach (var value in row)
             {

@@ -70,10 +70,14 @@ public sealed class AttendeeHistory
     /// </summary>
     /// <param name="current">The attendee's current certificate.</param>
     internal IEnumerable<AttendeeEntry> GetEntries(Guid current) =>
+        GetPassages(current).Where(scan => scan.Type == TallyEventType.Seen).Select(AttendeeEntry.From);
+
+    /// <summary>Returns the scans of <see cref="GetEntries"/>, and the exits.</summary>
+    internal IEnumerable<Scan> GetPassages(Guid current) =>
         _rows
-            .Where(row => row.Scan.Type == TallyEventType.Seen && IsLive(row.Scan))
+            .Where(row => IsLive(row.Scan))
             .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
-            .Select(row => AttendeeEntry.From(row.Scan));
+            .Select(row => row.Scan);
 
     /// <summary>Returns the certificate that was shown for an entry, or an empty UUID if it is unknown.</summary>
     internal Guid GetScannedCertificate(AttendeeEntry entry)

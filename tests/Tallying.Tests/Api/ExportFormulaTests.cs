@@ -8,6 +8,23 @@ public sealed class ExportFormulaTests(SharedApiFactory api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task StaysExport_OfAnAttendeeStillInside_EscapesTheNameAndHasNoDuration()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var scan = TallyCampaign.CreateScan(await campaign.NewCertificateAsync(new { data = new { name = "=1+1" } }));
+        await campaign.SyncAsync(await campaign.NewReaderAsync(), new { events = new[] { scan } });
+
+        var text = await campaign.StaffClient.GetStringAsync(
+            $"/api/campaigns/{campaign.Slug}/stays.csv".ToUri(),
+            Cancellation
+        );
+
+        var cells = text.Split('\n')[1].Split(',').Select(cell => cell.Trim('"')).ToList();
+        Assert.Equal(("'=1+1", "", ""), (cells[0], cells[6], cells[7]));
+        Assert.NotEmpty(cells[5]);
+    }
+
+    [Fact]
     public async Task CsvExport_HasNoCellThatStartsWithAFormula_WhateverTheSeparator()
     {
         using var campaign = await api.NewCampaignAsync();

@@ -122,6 +122,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/readers/{readerId}/void
             tally.read                GET    /api/campaigns/{slug}/statistics
             tally.read                GET    /api/campaigns/{slug}/statistics.csv
+            tally.read                GET    /api/campaigns/{slug}/stays.csv
             tally.read                GET    /api/campaigns/{slug}/ticket-types
             tally.admin               DELETE /api/campaigns/{slug}/ticket-types/{type}
             tally.read                GET    /api/campaigns/{slug}/ticket-types/{type}

@@ -42,6 +42,24 @@ public abstract partial class AttendanceConformance<THarness>
         }
     }
 
+    [Fact]
+    public async Task Stays_WithMissingAndUndoneScans_PairOnlyWhatWasScanned()
+    {
+        var ada = await SaveCertificateAsync(Guid.NewGuid());
+        await Scans.ExitAsync(ada);
+        await Scans.EnterAsync(ada);
+        await Scans.ExitAsync(ada);
+        await Scans.EnterAsync(ada);
+        await Scans.UndoAsync(await Scans.ExitAsync(ada));
+
+        var stays = AttendeeStay.List(Assert.Single(await Store.FindAsync("expo", [ada], Cancellation)));
+
+        Assert.Equal(
+            [(false, true), (true, true), (true, false)],
+            stays.Select(stay => (stay.Entry.HasValue, stay.Exit.HasValue))
+        );
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData(Zone.MainId)]
