@@ -77,10 +77,12 @@ internal sealed class ImportPlanner(
         transfers.ResolveRemaining(matched);
         matched.RemoveAll(IsSkipped);
 
-        var absent = known
+        var notInFile = known
             .Where(holder => !holder.Revoked)
             .ExceptBy(people.Select(row => row.CertificateId), holder => holder.Id)
-            .ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
+            .ToList();
+        var absent = notInFile.ToLookup(holder => NameKey.From(holder.NameOrEmpty), holder => holder.Id);
+        var similar = new SimilarNames(notInFile.Select(holder => holder.NameOrEmpty));
         foreach (var row in matched)
         {
             row.Result = PersonRowOutcomes.DecideOutcome(row, table.RevokeCancelled);
@@ -89,7 +91,7 @@ internal sealed class ImportPlanner(
                 row.Result = row.Result with { Warnings = row.Result.Warnings.AddRange(transfers.ListWarnings(row)) };
             }
 
-            row.Result = row.Result.WarnIfProblem(PersonRowOutcomes.GetWarning(row, absent, walkIns));
+            row.Result = row.Result.WarnIfProblem(PersonRowOutcomes.GetWarning(row, absent, walkIns, similar));
             if (row.IsImported)
             {
                 row.Result = row.Result with

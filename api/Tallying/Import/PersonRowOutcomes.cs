@@ -91,7 +91,12 @@ internal static class PersonRowOutcomes
 
     /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
     /// <param name="notInFile">The tickets that have no row in the file, by their normalised name.</param>
-    public static ImportProblem? GetWarning(PersonRow row, ILookup<string, Guid> notInFile, HashSet<Guid> walkIns)
+    public static ImportProblem? GetWarning(
+        PersonRow row,
+        ILookup<string, Guid> notInFile,
+        HashSet<Guid> walkIns,
+        SimilarNames similar
+    )
     {
         if (row.KeptValues.Contains(ImportedValue.BlockedKey))
         {
@@ -132,6 +137,10 @@ internal static class PersonRowOutcomes
         else if (row.Key is { TicketNumber: "", Name: not "" } && notInFile.Contains(row.Key.Name))
         {
             warning = PersonRowProblems.SameNameExists;
+        }
+        else if (row is { HasUniqueKey: false, Key.Email: "" } && similar.HasOneLike(row.Result.Name))
+        {
+            warning = PersonRowProblems.SimilarNameExists;
         }
 
         return warning ?? (row.HasOmittedCell ? PersonRowProblems.BarcodeInCell : null);

@@ -97,6 +97,14 @@ internal static class PersonRowProblems
         )
     );
 
+    public static readonly ImportProblem SimilarNameExists = new(
+        "similar_name",
+        Translatable(
+            "An attendee with almost the same name already has a ticket. If it is the same attendee, "
+                + "first correct their name in the attendee list."
+        )
+    );
+
     public static readonly ImportProblem WalkInWithSameName = new(
         "walk_in_namesake",
         Translatable(

@@ -50,7 +50,7 @@ public static class HolderChangeRules
         return Array.Exists(SplitIntoWords(one), word => IsFoundIn(word, words));
     }
 
-    private static string[] SplitIntoWords(string name) =>
+    internal static string[] SplitIntoWords(string name) =>
         [.. name.Split([' ', ',', '-'], StringSplitOptions.RemoveEmptyEntries).Select(NameKey.From)];
 
     private static bool AreAllFoundIn(string[] words, string[] name) =>
@@ -60,7 +60,7 @@ public static class HolderChangeRules
         Array.Exists(name, other => word == other || DifferByOneTypo(word, other));
 
     /// <summary>Returns whether one letter was added, removed, changed or swapped with its neighbour.</summary>
-    private static bool DifferByOneTypo(string one, string other)
+    internal static bool DifferByOneTypo(string one, string other)
     {
         if (Math.Max(one.Length, other.Length) < MinLengthWithTypo)
         {

@@ -7,6 +7,17 @@ public sealed partial class ImportTests
     private const string Smiths = StaffHeader + "00102;John Smith;;Hall\n00103;John Smith;;Dinner";
 
     [Theory]
+    [InlineData("Amadou DIALLO", "1 new, line 2 similar_name")]
+    [InlineData("Amaodu Dialo", "1 new, line 2 similar_name")]
+    [InlineData("Fatou Dialo", "1 new")]
+    public async Task Reimport_WithoutAddresses_WarnsOfATypo(string name, string expected)
+    {
+        await ImportAsync("Name;Email\nAmadou DIALO;");
+
+        Assert.Equal(expected, await ImportAsync($"Name;Email\n{name};"));
+    }
+
+    [Theory]
     [InlineData("00107;Thomas Green;tom@example.org;Hall")]
     [InlineData("107;Tom Hart;;Hall")]
     [InlineData("00107;Tom Green;green@example.org;Hall")]
