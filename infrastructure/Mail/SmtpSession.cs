@@ -77,17 +77,11 @@ public sealed class SmtpSession : IDisposable
         }
         catch (NotSupportedException exception)
         {
-            throw new DependencyUnavailableException(
-                "The mail server offers no STARTTLS or no supported authentication mechanism.",
-                exception
-            );
+            throw new DependencyUnavailableException(DeliveryErrors.Unsupported, exception);
         }
         catch (SslHandshakeException exception)
         {
-            throw new DependencyUnavailableException(
-                "The mail server's certificate is not trusted, or the port does not use TLS.",
-                exception
-            );
+            throw new DependencyUnavailableException(DeliveryErrors.HandshakeFailed, exception);
         }
         // MailKit throws many unrelated exception types for connection problems. They are all outages.
         catch (Exception exception)

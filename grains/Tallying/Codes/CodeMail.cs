@@ -25,6 +25,6 @@ public sealed record CodeMail(Guid CertificateId, string Name, string Email, Mai
             _ when Error.StartsWith(NotQueuedErrorPrefix, StringComparison.Ordinal) => Translatable(
                 "The email could not be queued. Send it again, and check the log if it still fails."
             ),
-            _ => Verbatim(Error),
+            _ => DeliveryErrors.Describe(Error),
         };
 }

@@ -351,7 +351,7 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
   if (isAcceptedScan(result) && result.local && result.certificate.isAwaitingIssue)
     lines.push(L('The ticket will be issued at the next sync.'));
   if (result.tone === 'refused' && result.reason === 'absent')
-    lines.push(L('The check-out was recorded anyway.'));
+    lines.push(L('Scan saved, but not counted as a check-out.'));
   if (result.incomplete && !isAcceptedWithIncompleteData(result))
     lines.push(L('This scanner has not downloaded all tickets and scans yet.'));
   if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
