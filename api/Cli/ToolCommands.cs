@@ -92,7 +92,16 @@ internal static class ToolCommands
         bool lacksDatabase
     )
     {
-        if (!TryReadExpiry(parsed.GetValue(Commands.ExpiresOption), services, out var expiresAt))
+        var data = services.GetRequiredService<DataOptions>();
+        var expiry = parsed.GetValue(Commands.ExpiresOption);
+        if (expiry is not null && !lacksDatabase)
+        {
+            // Load the time zone that was chosen in the console.
+            DataFolder.EnsureWritable(data);
+            await services.GetRequiredService<OrganisationProvider>().RefreshAsync(CancellationToken.None);
+        }
+
+        if (!TryReadExpiry(expiry, services, out var expiresAt))
         {
             return Exit.WithMessage(
                 Exit.InvalidUsage,
@@ -100,7 +109,6 @@ internal static class ToolCommands
             );
         }
 
-        var data = services.GetRequiredService<DataOptions>();
         DataFolder.EnsureWritable(data);
         if (lacksDatabase)
         {

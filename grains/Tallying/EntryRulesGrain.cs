@@ -113,7 +113,7 @@ internal sealed partial class EntryRulesGrain(
     }
 
     private EntryRulesHistory CreateDefault(long revision) =>
-        new(revision, [EntryRules.CreateDefault(organisation.Value.TimeZone)], HighestLimit: 1);
+        new(revision, [EntryRules.CreateDefault(organisation.Value.Zone.Id)], HighestLimit: 1);
 
     /// <summary>Updates the copy of the dates and the place from which lists of campaigns are read.</summary>
     private async Task CopyDetailsAsync(EntryRulesChange change)

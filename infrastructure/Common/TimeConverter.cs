@@ -19,10 +19,10 @@ public class TimeConverter : JsonConverter<DateTimeOffset?>
     /// <summary>Whether a date without a time is invalid.</summary>
     private protected bool NeedsTimeOfDay { get; init; }
 
-    private TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+    private Func<TimeZoneInfo> GetZone { get; init; } = () => TimeZoneInfo.Utc;
 
     /// <summary>Returns a resolver whose converters interpret times without an offset in the given zone.</summary>
-    public static IJsonTypeInfoResolver WithTimeZone(TimeZoneInfo zone, IJsonTypeInfoResolver contracts) =>
+    public static IJsonTypeInfoResolver WithTimeZone(Func<TimeZoneInfo> getZone, IJsonTypeInfoResolver contracts) =>
         contracts.WithAddedModifier(type =>
         {
             foreach (var property in type.Properties)
@@ -31,7 +31,7 @@ public class TimeConverter : JsonConverter<DateTimeOffset?>
                 {
                     property.CustomConverter = new TimeConverter
                     {
-                        Zone = zone,
+                        GetZone = getZone,
                         IsEnd = converter.IsEnd,
                         NeedsTimeOfDay = converter.NeedsTimeOfDay,
                     };
@@ -54,5 +54,5 @@ public class TimeConverter : JsonConverter<DateTimeOffset?>
         writer.WriteStringValue(Times.Format(value));
 
     private bool TryParse(string? text, out DateTimeOffset? time) =>
-        IsEnd ? Times.TryParseEnd(text, Zone, out time) : Times.TryParse(text, Zone, out time);
+        IsEnd ? Times.TryParseEnd(text, GetZone(), out time) : Times.TryParse(text, GetZone(), out time);
 }

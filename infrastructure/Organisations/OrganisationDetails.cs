@@ -8,6 +8,7 @@ namespace Actors.Organisations;
 /// <param name="Address">The postal address on one line.</param>
 /// <param name="MemberNumberLabel">The organisation's word for the member number.</param>
 /// <param name="Language">The code of the default language, such as <c>en</c>. Null stands for French.</param>
+/// <param name="TimeZone">The IANA time zone, Europe/Paris until one is set. Saving null keeps it.</param>
 public sealed record OrganisationDetails(
     string? Name = null,
     string? Colour = null,
@@ -19,7 +20,8 @@ public sealed record OrganisationDetails(
     string? Phone = null,
     string? Address = null,
     string? MemberNumberLabel = null,
-    string? Language = null
+    string? Language = null,
+    string? TimeZone = null
 )
 {
     public const int MaxNameLength = 80;
@@ -41,7 +43,8 @@ public sealed record OrganisationDetails(
             Trim(Phone),
             Trim(Address),
             Trim(MemberNumberLabel),
-            Trim(Language)
+            Trim(Language),
+            Trim(TimeZone)
         );
 
     /// <summary>Returns a copy that takes each field that is not set from <paramref name="fallback"/>.</summary>
@@ -57,11 +60,15 @@ public sealed record OrganisationDetails(
             Phone ?? fallback.Phone,
             Address ?? fallback.Address,
             MemberNumberLabel ?? fallback.MemberNumberLabel,
-            Language ?? fallback.Language
+            Language ?? fallback.Language,
+            TimeZone ?? fallback.TimeZone
         );
 
     /// <summary>Returns the property name and an error message for each invalid field.</summary>
-    public IEnumerable<(string Field, LocalizableText Error)> FindErrors()
+    public IEnumerable<(string Field, LocalizableText Error)> FindErrors() =>
+        FindProfileErrors().Concat(FindLocaleErrors());
+
+    private IEnumerable<(string Field, LocalizableText Error)> FindProfileErrors()
     {
         if (!IsLine(Name, MaxNameLength))
         {
@@ -119,11 +126,19 @@ public sealed record OrganisationDetails(
                 Translatable("Enter your word for the member number in at most {max} characters.", MaxLabelLength)
             );
         }
+    }
 
+    private IEnumerable<(string Field, LocalizableText Error)> FindLocaleErrors()
+    {
         if (Language is not null && Languages.Find(Language) is null)
         {
             var codes = string.Join(", ", Languages.All.Select(available => available.Code));
             yield return (nameof(Language), Translatable("Choose one of these languages: {codes}.", codes));
+        }
+
+        if (TimeZone is not null && !TimeZones.IsIanaId(TimeZone))
+        {
+            yield return (nameof(TimeZone), Translatable("Enter the IANA name of a time zone, such as Europe/Paris."));
         }
     }
 

@@ -16,10 +16,12 @@ public sealed class OrganisationProvider
         {
             PrivacyUrl = publicOptions.PrivacyUrl?.OriginalString,
             Language = publicOptions.Language,
+            TimeZone = publicOptions.TimeZone,
         };
         ConfiguredPublicUrl = publicOptions.Url?.GetLeftPart(UriPartial.Authority);
         ConfiguredDisabledModules = [.. options.DisabledModules.Select(ProductModule.FromName)];
         _snapshot = CreateSnapshot(StoredOrganisation.Empty);
+        publicOptions.GetEnteredTimeZone = () => Stored.Details.TimeZone;
     }
 
     private OrganisationProvider(OrganisationProfile profile, OrganisationLogo? logo) =>

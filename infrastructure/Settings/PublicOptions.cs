@@ -3,6 +3,8 @@ namespace Actors.Settings;
 /// <summary>The organisation's public URL, time zone, language and privacy notice.</summary>
 public sealed class PublicOptions : ISettings
 {
+    private const string InitialTimeZone = "Europe/Paris";
+
     public static string Section => "Public";
 
     /// <summary>
@@ -12,10 +14,11 @@ public sealed class PublicOptions : ISettings
     public Uri? Url { get; set; }
 
     /// <summary>
-    /// The IANA time zone for calendar dates, schedules, emails and times without an offset. Default: Europe/Paris.
+    /// The IANA time zone for calendar dates, schedules, emails and times without an offset. It overrides the
+    /// console. Default: none.
     /// </summary>
     [NotSecret]
-    public string TimeZone { get; set; } = "Europe/Paris";
+    public string? TimeZone { get; set; }
 
     /// <summary>
     /// The language of emails, reports and pages for which no language was requested, such as <c>en</c>. It
@@ -28,7 +31,14 @@ public sealed class PublicOptions : ISettings
     [NotSecret]
     public Uri? PrivacyUrl { get; set; }
 
-    public TimeZoneInfo Zone => TimeZones.Find(TimeZone);
+    /// <summary>The time zone in effect. It can be changed in the console, so do not keep a copy.</summary>
+    public TimeZoneInfo Zone =>
+        (TimeZone ?? GetEnteredTimeZone()) is { } id && TimeZones.TryFind(id, out var zone)
+            ? zone
+            : TimeZones.Find(InitialTimeZone);
+
+    /// <summary>Supplied by <see cref="Organisations.OrganisationProvider"/>.</summary>
+    internal Func<string?> GetEnteredTimeZone { get; set; } = () => null;
 
     public IEnumerable<string> Validate()
     {
@@ -40,9 +50,10 @@ public sealed class PublicOptions : ISettings
             yield return "Public:Url must be a scheme and a host only, such as https://actors.example.org.";
         }
 
-        if (!TimeZones.TryFind(TimeZone, out _))
+        var timeZone = TimeZone ?? InitialTimeZone;
+        if (!TimeZones.TryFind(timeZone, out _))
         {
-            yield return $"Public:TimeZone is '{TimeZone}', but that time zone was not found on this machine. "
+            yield return $"Public:TimeZone is '{timeZone}', but that time zone was not found on this machine. "
                 + "Use an IANA name such as Europe/Paris.";
         }
 

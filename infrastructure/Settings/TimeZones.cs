@@ -32,6 +32,14 @@ public static class TimeZones
     public static IEnumerable<string> ListIanaIds() =>
         (TzdbDateTimeZoneSource.Default.ZoneLocations ?? []).Select(location => location.ZoneId).Append("UTC");
 
+    /// <summary>Returns the id for a browser's zone, or null. Browsers use former names like Asia/Calcutta.</summary>
+    public static string? FindIanaId(string reported)
+    {
+        _ = TzdbDateTimeZoneSource.Default.CanonicalIdMap.TryGetValue(reported, out var canonical);
+        var id = ListIanaIds().Contains(reported, StringComparer.Ordinal) ? reported : canonical;
+        return id is not null && IsIanaId(id) ? id : null;
+    }
+
     private static bool TryFindOnWindows(string id, [NotNullWhen(true)] out TimeZoneInfo? zone)
     {
         if (

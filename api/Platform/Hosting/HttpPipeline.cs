@@ -34,7 +34,7 @@ public static partial class HttpPipeline
             .PostConfigure<PublicOptions>(
                 (json, organisation) =>
                     json.SerializerOptions.TypeInfoResolver = TimeConverter.WithTimeZone(
-                        organisation.Zone,
+                        () => organisation.Zone,
                         JsonTypeInfoResolver.Combine([.. json.SerializerOptions.TypeInfoResolverChain])
                     )
             );

@@ -41,7 +41,10 @@ public static class RequestBodies
     /// </summary>
     public static JsonSerializerOptions WithTimeZone(this JsonSerializerOptions options, TimeZoneInfo zone) =>
         s_optionsByZone.GetOrAdd((options, zone), static key =>
-            new(key.Options) { TypeInfoResolver = TimeConverter.WithTimeZone(key.Zone, key.Options.TypeInfoResolver!) }
+            new(key.Options)
+            {
+                TypeInfoResolver = TimeConverter.WithTimeZone(() => key.Zone, key.Options.TypeInfoResolver!),
+            }
         );
 
     /// <summary>

@@ -36,7 +36,9 @@ internal sealed class OrganisationService(
                 await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             }
 
-            await store.SaveDetailsAsync(details, CancellationToken.None);
+            // A client that does not know this field must not shift every time.
+            var timeZone = details.TimeZone ?? organisation.Stored.Details.TimeZone;
+            await store.SaveDetailsAsync(details with { TimeZone = timeZone }, CancellationToken.None);
             return await GetProfileAsync(caller, CancellationToken.None);
         });
 

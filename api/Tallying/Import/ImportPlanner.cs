@@ -51,7 +51,7 @@ internal sealed class ImportPlanner(
         );
         var history = needsRules
             ? await grains.GetEntryRulesGrain(slug).GetAsync()
-            : new(Revision: 0, [EntryRules.CreateDefault(organisation.TimeZone)], HighestLimit: 1);
+            : new(Revision: 0, [EntryRules.CreateDefault(organisation.Zone.Id)], HighestLimit: 1);
         var questions = new QuestionList(table);
         var context = CreateContext(table, questions, history, known, secret);
         var rows = table.Rows.Select(row => new PersonRow(context, row)).ToList();

@@ -63,7 +63,7 @@ internal sealed class EventOverviewService(
     {
         caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
         var now = time.GetUtcNow();
-        var all = await store.ListSchedulesAsync(publicOptions.TimeZone, cancellationToken);
+        var all = await store.ListSchedulesAsync(publicOptions.Zone.Id, cancellationToken);
         var readable = all.Where(schedule => caller.HasScope(TallyScopes.Read, schedule.Slug)).ToList();
         var page = Sort(readable, now)
             .Where(schedule => phase is null ? !schedule.IsArchived : schedule.GetPhase(now) == phase)
@@ -125,7 +125,7 @@ internal sealed class EventOverviewService(
         var all = await cache.ReadAsync(
             caller,
             nameof(ListCachedAsync),
-            cancel => store.ListSchedulesAsync(publicOptions.TimeZone, cancel).AsTask(),
+            cancel => store.ListSchedulesAsync(publicOptions.Zone.Id, cancel).AsTask(),
             cancellationToken
         );
         return [.. all.Where(schedule => caller.HasScope(TallyScopes.Read, schedule.Slug))];
@@ -144,7 +144,7 @@ internal sealed class EventOverviewService(
             nameof(ListRunningSlugsAsync),
             async cancel =>
             {
-                var all = await store.ListSchedulesAsync(publicOptions.TimeZone, cancel);
+                var all = await store.ListSchedulesAsync(publicOptions.Zone.Id, cancel);
                 var now = time.GetUtcNow();
                 return all.Where(schedule => schedule.GetPhase(now) == CampaignPhase.Running)
                     .Select(schedule => schedule.Slug)

@@ -36,7 +36,7 @@ internal sealed class SampleEventContent(
             language.L("Sample conference"),
             Capacity: SampleEvent.TicketCount,
             OfflineRoster: true,
-            TimeZone: publicOptions.TimeZone,
+            TimeZone: publicOptions.Zone.Id,
             StartDate: date,
             EndDate: date,
             Place: language.L("Town hall")

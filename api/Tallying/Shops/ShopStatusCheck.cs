@@ -64,7 +64,7 @@ internal sealed class ShopStatusCheck(
         }
 
         var now = time.GetUtcNow();
-        return (await campaigns.ListSchedulesAsync(organisation.TimeZone, cancellationToken))
+        return (await campaigns.ListSchedulesAsync(organisation.Zone.Id, cancellationToken))
             .Where(schedule =>
                 schedule.GetPhase(now) <= CampaignPhase.Upcoming
                 || schedule is { IsArchived: false, Details: { StartDate: null, EndDate: null } }

@@ -9,17 +9,18 @@ public sealed class WorkCalendar
     private const int DaysFromEasterToAscension = 39;
     private const int DaysFromEasterToWhitMonday = 50;
 
+    private readonly PublicOptions _organisation;
     private readonly HashSet<DateOnly> _extraHolidays;
     private readonly bool _countsWorkingDaysOnly;
 
     public WorkCalendar(IOptions<PermitOptions> options, IOptions<PublicOptions> organisation)
     {
-        Zone = organisation.Value.Zone;
+        _organisation = organisation.Value;
         _countsWorkingDaysOnly = options.Value.WorkingDays;
         _extraHolidays = [.. options.Value.Holidays.Select(day => DateOnly.ParseExact(day, "yyyy-MM-dd"))];
     }
 
-    public TimeZoneInfo Zone { get; }
+    public TimeZoneInfo Zone => _organisation.Zone;
 
     public DateOnly GetLocalDate(DateTimeOffset time) => DateOnly.FromDateTime(Zone.ToLocalTime(time));
 

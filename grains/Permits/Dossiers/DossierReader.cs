@@ -23,7 +23,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         [NameKey.From("without_continuation")] = DossierState.WithoutContinuation,
     };
 
-    private readonly TimeZoneInfo _zone = organisation.Value.Zone;
+    private TimeZoneInfo Zone => organisation.Value.Zone;
 
     public static bool IsValidKey(string text) => IsSourceKey(text) || ManualPermits.IsKey(text);
 
@@ -55,7 +55,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         var group = metadata["group"];
         var isIntroduction =
             mapping.HasNoDates || NameKey.AreSame(group["type"].GetText(MaxShortTextLength) ?? "", "introduction");
-        var fields = new DossierFields(data, _zone);
+        var fields = new DossierFields(data, Zone);
         var dossier = new Dossier
         {
             Key = key,
@@ -67,11 +67,11 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
                 group["label"].GetText() ?? ""
             ),
             IsIntroduction = isIntroduction,
-            CreatedAt = metadata["created_at"].GetTime(_zone),
-            InitiatedAt = metadata["initiated_at"].GetTime(_zone),
-            ReceivedAt = metadata["received_at"].GetTime(_zone),
-            ProcessedAt = metadata["processed_at"].GetTime(_zone),
-            UpdatedAt = metadata["updated_at"].GetTime(_zone),
+            CreatedAt = metadata["created_at"].GetTime(Zone),
+            InitiatedAt = metadata["initiated_at"].GetTime(Zone),
+            ReceivedAt = metadata["received_at"].GetTime(Zone),
+            ProcessedAt = metadata["processed_at"].GetTime(Zone),
+            UpdatedAt = metadata["updated_at"].GetTime(Zone),
             Siret = data["etablissement"]["siret"].GetText(MaxShortTextLength),
             FirstName = fields.GetText(mapping.FirstName),
             LastName = fields.GetText(mapping.LastName),
@@ -111,7 +111,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
     internal IEnumerable<FieldReference> ListFields(JsonElement record)
     {
         var source = new LenientJsonValue(record, "", new DossierFaultCollector());
-        return new DossierFields(source["ds_data"], _zone).All;
+        return new DossierFields(source["ds_data"], Zone).All;
     }
 
     /// <summary>
@@ -197,7 +197,7 @@ public sealed class DossierReader(IOptions<PermitOptions> options, IOptions<Publ
         foreach (var comment in comments.GetItems())
         {
             var sender = MessageSenders.GetAddress(comment["email"].GetText() ?? "");
-            if (!MessageSenders.IsSystem(sender, options.Value) && comment["created_at"].GetTime(_zone) is { } at)
+            if (!MessageSenders.IsSystem(sender, options.Value) && comment["created_at"].GetTime(Zone) is { } at)
             {
                 var isInstructor = comment["from_instructor"].Json.ValueKind is JsonValueKind.True;
                 messages.Add((at, isInstructor || MessageSenders.IsStaff(sender, dossier, options.Value)));

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http.Json;
 using Orleans.Statistics;
 
@@ -22,8 +23,8 @@ internal static class ProcessWideServices
 
         // The options cache the code that is generated for each type. Their only setting is the time zone.
         services.AddSingleton(provider =>
-            s_jsonOptionsByZone.GetOrAdd(provider.GetRequiredService<PublicOptions>().TimeZone, _ =>
-                Options.Create(provider.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName))
+            s_jsonOptionsByZone.GetOrAdd(provider.GetRequiredService<PublicOptions>().Zone.Id, zone =>
+                Options.Create(CreateJsonOptions(provider, TimeZones.Find(zone)))
             )
         );
 
@@ -37,6 +38,15 @@ internal static class ProcessWideServices
                 )
             )
         );
+    }
+
+    /// <summary>Fixes the zone, so that a change in the API that came first does not reach the others.</summary>
+    private static JsonOptions CreateJsonOptions(IServiceProvider provider, TimeZoneInfo zone)
+    {
+        var options = provider.GetRequiredService<IOptionsFactory<JsonOptions>>().Create(Options.DefaultName);
+        var contracts = JsonTypeInfoResolver.Combine([.. options.SerializerOptions.TypeInfoResolverChain]);
+        options.SerializerOptions.TypeInfoResolver = TimeConverter.WithTimeZone(() => zone, contracts);
+        return options;
     }
 
     /// <summary>Keeps a host from disposing the shared provider.</summary>

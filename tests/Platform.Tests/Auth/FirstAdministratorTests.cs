@@ -24,6 +24,10 @@ public sealed class FirstAdministratorTests
         using var admin = api.CreateClient();
         var profile = await admin.GetFromJsonAsync<JsonNode>("/api/organisation/profile", Cancellation);
         Assert.Equal("en", (string?)profile!["language"]);
+        Assert.Equal("Australia/Brisbane", (string?)profile["timeZone"]);
+        using var put = await admin.PutAsJsonAsync("/api/organisation/profile", new { language = "en" }, Cancellation);
+        put.EnsureSuccessStatusCode();
+        Assert.Equal("Australia/Brisbane", api.Services.GetRequiredService<PublicOptions>().Zone.Id);
         var team = await admin.GetFromJsonAsync<JsonNode>("/api/staff", Cancellation);
         var path = $"/api/staff/{Assert.Single(team!["items"]!.AsArray())!["id"]}";
         using var demoted = await admin.PutAsJsonAsync($"{path}/roles", new SetStaffRolesRequest([]), Cancellation);
@@ -61,8 +65,16 @@ public sealed class FirstAdministratorTests
         var start = DateTimeOffset.UnixEpoch;
         var token = new ApiToken("id", "admin", [], [], start, RevokedAt: null, UsedAt: isUsed ? start : null);
 
-        Assert.Equal(isKept, InitialLanguage.IsInService([token], start.AddDays(ageInDays)));
+        Assert.Equal(isKept, InitialLocale.IsInService([token], start.AddDays(ageInDays)));
     }
+
+    [Theory]
+    [InlineData("Europe/Oslo", "Europe/Oslo")]
+    [InlineData("Asia/Calcutta", "Asia/Kolkata")]
+    [InlineData("Etc/Unknown", null)]
+    [InlineData("", null)]
+    public void TimeZone_OfABrowser_IsTakenUnderItsCurrentName(string reported, string? expected) =>
+        Assert.Equal(expected, TimeZones.FindIanaId(reported));
 
     private static Task<string?> TrySetUpAsync(StaffBrowser browser, string secret, string email) =>
         browser.TryPostAsync(
@@ -70,6 +82,7 @@ public sealed class FirstAdministratorTests
             ("secret", secret),
             ("email", email),
             ("name", "Ada"),
+            ("timeZone", "Australia/Brisbane"),
             ("password", StaffBrowser.Password)
         );
 }

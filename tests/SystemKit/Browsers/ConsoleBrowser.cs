@@ -41,6 +41,8 @@ public sealed class ConsoleBrowser : IAsyncDisposable
                 BaseURL = site.ToString(),
                 IgnoreHTTPSErrors = true,
                 Locale = locale,
+                // A new installation takes this zone, which must not depend on the machine.
+                TimezoneId = "Europe/Paris",
                 ViewportSize = new() { Width = 1280, Height = 800 },
             }
         );

@@ -102,6 +102,8 @@ function readFields(form: HTMLFormElement): URLSearchParams {
     if (input.type !== 'checkbox' || input.checked) fields.set(input.name, input.value);
   }
   if (form.dataset['accountForm'] === 'link') fields.set('secret', location.hash.slice(1));
+  if (form.action.endsWith('/setup'))
+    fields.set('timeZone', Intl.DateTimeFormat().resolvedOptions().timeZone);
   return fields;
 }
 

@@ -24,7 +24,7 @@ internal static class AccountExtensions
         services.AddSingleton<AccountService>();
         services.AddSingleton<CredentialNotices>();
         services.AddSingleton<InitialAdminLink>();
-        services.AddSingleton<InitialLanguage>();
+        services.AddSingleton<InitialLocale>();
         services.AddSingleton<OwnAccountService>();
         services.AddSingleton<PasswordService>();
         services.AddSingleton<SignInLimiter>();

@@ -119,7 +119,7 @@ internal static class AccountEndpoints
     private static async Task<NextPage> CreateFirstAdminAsync(
         HttpContext http,
         AccountService accounts,
-        InitialLanguage initialLanguage
+        InitialLocale initialLocale
     )
     {
         await accounts.CreateFirstAdminAsync(
@@ -129,11 +129,8 @@ internal static class AccountEndpoints
             http.GetField("name"),
             http.GetField("password")
         );
-        if (http.FindRequestedLanguage(ConsoleState.GeneralArea) is { } language)
-        {
-            await initialLanguage.AdoptAsync(language, CancellationToken.None);
-        }
-
+        var language = http.FindRequestedLanguage(ConsoleState.GeneralArea);
+        await initialLocale.AdoptAsync(language, http.GetField("timeZone"), CancellationToken.None);
         return GetNextPage(http);
     }
 

@@ -59,7 +59,11 @@ internal static class SettingTexts
                         "Links in emails and QR codes start with it. Without it, the address in the browser is used."
                     )
                 ),
-                new("Public:TimeZone", Translatable("Time zone"), Translatable("For dates, schedules and emails.")),
+                new(
+                    "Public:TimeZone",
+                    Translatable("Time zone"),
+                    Translatable("If set, it overrides the time zone on the Organisation tab.")
+                ),
                 new(
                     "Public:Language",
                     Translatable("Default language"),

@@ -85,6 +85,25 @@ public abstract class OrganisationStoreConformance<THarness> : StorageConformanc
         Assert.Equal(expected, provider.Current.DefaultLanguage.Code);
     }
 
+    [Theory]
+    [InlineData(null, null, "Europe/Paris")]
+    [InlineData(null, "Asia/Tokyo", "Asia/Tokyo")]
+    [InlineData("Europe/Paris", "Asia/Tokyo", "Europe/Paris")]
+    public async Task Refresh_TimeZone_PrefersTheConfigurationToTheConsole(
+        string? configured,
+        string? entered,
+        string expected
+    )
+    {
+        var publicOptions = new PublicOptions { TimeZone = configured };
+        var provider = new OrganisationProvider(Store, new OrganisationOptions(), publicOptions);
+        await Store.SaveDetailsAsync(new OrganisationDetails(TimeZone: entered), Cancellation);
+
+        await provider.RefreshAsync(Cancellation);
+
+        Assert.Equal(expected, publicOptions.Zone.Id);
+    }
+
     [Fact]
     public async Task Refresh_WithSettingsInTheConfiguration_LetsThemWin()
     {
