@@ -35,7 +35,7 @@ public sealed class EventBadges(
             isSplit ? given : full,
             isSplit ? surname : "",
             holder.LatinName == full ? "" : holder.LatinName,
-            holder.Company,
+            holder is { NameOrEmpty: "", Company: "", Booking: { } booking } ? booking.BuyerName : holder.Company,
             GetCategory(holder, type),
             BadgeDates.Format(new TicketValidity(rules, type, holder.ValidityStart, holder.ValidityEnd), language),
             TicketTypeColours.Get(rules, holder.Type) ?? _untypedColour,

@@ -17,7 +17,7 @@ public sealed record SignUpLine(
     DateTimeOffset? ExpiresAt
 )
 {
-    internal static SignUpLine From(SignUp signUp) =>
+    internal static SignUpLine From(SignUp signUp, EntryRules rules) =>
         new(
             signUp.Id,
             signUp.State,
@@ -32,7 +32,7 @@ public sealed record SignUpLine(
             ],
             signUp.State == SignUpState.Booked ? signUp.Booking : null,
             signUp.CreatedAt,
-            signUp.ExpiresAt
+            signUp.ExpiresAt is { } deadline ? SignUpRules.LimitToEvent(deadline, rules) : null
         );
 }
 

@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Shows staff who has signed up or is waiting, with their answers.</summary>
-internal sealed class SignUpListService(IGrainFactory grains, SignUpStore store, AuditTrail audit)
+internal sealed class SignUpListService(
+    IGrainFactory grains,
+    SignUpStore store,
+    EntryRulesLookup rulesLookup,
+    AuditTrail audit
+)
 {
     private static readonly Problem s_booked = new(
         "sign_up_booked",
@@ -22,7 +27,8 @@ internal sealed class SignUpListService(IGrainFactory grains, SignUpStore store,
         await grains.GetCampaignOrThrowAsync(slug);
         var page = await store.ListAsync(slug, states, query, cancellationToken);
         await audit.AddAccessAsync(caller, slug);
-        return new([.. page.Items.Select(SignUpLine.From)], page.Total);
+        var rules = await rulesLookup.GetCurrentAsync(slug);
+        return new([.. page.Items.Select(signUp => SignUpLine.From(signUp, rules))], page.Total);
     }
 
     /// <summary>Returns the sign-up of an attendee's booking, or null. Reading the attendee is audited.</summary>
@@ -35,7 +41,7 @@ internal sealed class SignUpListService(IGrainFactory grains, SignUpStore store,
     {
         caller.EnsureScope(TallyScopes.Read, slug);
         var signUp = await store.FindByBookingAsync(slug, booking, cancellationToken);
-        return signUp is null ? null : SignUpLine.From(signUp);
+        return signUp is null ? null : SignUpLine.From(signUp, await rulesLookup.GetCurrentAsync(slug));
     }
 
     public async Task<bool> IsSelfCancelledAsync(

@@ -28,6 +28,17 @@ internal sealed class SignUpSettingsService(
         return CreateOverview(page, await grains.GetSignUpGrain(slug).GetPlacesAsync());
     }
 
+    /// <summary>Returns null, without counting the places, unless the sign-up page is published.</summary>
+    public async Task<SignUpOverview?> FindPublishedAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        var settings = await GetSettingsAsync(caller, slug, cancellationToken);
+        return settings.IsPublished ? await GetAsync(caller, slug, cancellationToken) : null;
+    }
+
     /// <summary>Returns what <see cref="SaveSignUpSettingsAsync"/> would do.</summary>
     public Task<SignUpChangePreview> PreviewAsync(
         Caller caller,

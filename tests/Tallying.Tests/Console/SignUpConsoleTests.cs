@@ -113,6 +113,37 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task AddBooking_BeyondTheLimit_WarnsBeforeSaving()
+    {
+        await CreateAsync(new { isPublished = true, limit = 1 });
+        await using var page = await OpenAsync("people");
+        await page.ClickAsync("Add booking");
+        Assert.False(page.ShowsText("Saving exceeds the limit"));
+
+        await page.FillAsync("Number of tickets", "2");
+
+        page.ShouldShow("Saving exceeds the limit: All tickets, 2 taken or held out of 1.");
+    }
+
+    [Fact]
+    public async Task MovePage_WithAWaitingList_SaysThatItGetsNoEmail()
+    {
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                limit = 0,
+                questions = s_questions,
+            }
+        );
+        await SignUpAsync("Ada");
+
+        await using var page = await OpenAsync("move");
+
+        await page.WaitUntilAsync(() => page.ShowsText("get no email about a change"));
+    }
+
+    [Fact]
     public async Task LivePage_MoreTicketsThanPlaces_SaysSo()
     {
         await CreateAsync(new { isPublished = true, questions = s_questions });
