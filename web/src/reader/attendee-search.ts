@@ -6,9 +6,9 @@ import {
   type StoredCertificate,
   type StoredReader,
 } from '../shared/database';
-import { NameQuery, splitNameIntoWords } from '../shared/names';
+import { NameQuery } from '../shared/names';
 import { searchCertificates, type FoundCertificates } from '../shared/reader-api';
-import { yieldThread, yieldToScans } from '../shared/scan-priority';
+import { yieldToScans } from '../shared/scan-priority';
 import { createSearchWords, getWords } from '../shared/snapshot/format';
 import { getLineAt } from '../shared/snapshot/lines';
 import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
@@ -20,8 +20,9 @@ import {
   rememberCertificate,
 } from '../shared/tally/certificates';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
-import { splitNameFromData } from './attendee-name';
+import { findUnnamedCompanions } from './booking-lookup';
 import type { BarcodeProblem } from './scan-result';
+import { sortByName, visitPages } from './ticket-listing';
 
 export type FoundAttendee = EntryPreview;
 
@@ -31,6 +32,7 @@ export interface SearchResult {
   readonly hasMore: boolean;
   /** The number of tickets on this device. */
   readonly ticketCount: number;
+  readonly hasBookings: boolean;
 }
 
 export type OnlineSearchProblem = 'not-found' | 'offline' | 'limited' | 'failed';
@@ -40,6 +42,7 @@ interface SearchIndex {
   readonly snapshot: Snapshot;
   readonly changed: ReadonlyMap<string, { readonly certificate: StoredCertificate; readonly key: string }>;
   readonly ticketCount: number;
+  readonly hasBookings: boolean;
 }
 
 interface OnlineMatches {
@@ -49,8 +52,6 @@ interface OnlineMatches {
 }
 
 const maxResults = 20;
-/** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
-const timeSliceMs = 12;
 
 /** Searches the tickets on this device by name, and adds those that the API finds. */
 export class AttendeeSearch {
@@ -155,10 +156,14 @@ export class AttendeeSearch {
     if (isSuperseded()) return null;
 
     const found = matches.list();
+    const db = await this.getDatabase();
+    if (reader.holdsNames && found.length < maxResults)
+      found.push(...(await findUnnamedCompanions(db, reader, found)));
     await yieldToScans();
-    const attendees = await previewEntries(await this.getDatabase(), reader, found.slice(0, maxResults));
+    const attendees = await previewEntries(db, reader, found.slice(0, maxResults));
     const hasMore = found.length > maxResults || online?.more === true;
-    return isSuperseded() ? null : { attendees, hasMore, ticketCount: index.ticketCount };
+    const { ticketCount, hasBookings } = index;
+    return isSuperseded() ? null : { attendees, hasMore, ticketCount, hasBookings };
   }
 
   private async setMatches(text: string, { certificates, more }: FoundCertificates): Promise<void> {
@@ -189,25 +194,12 @@ export class AttendeeSearch {
         changed.set(stored.certificate, { certificate, key: createSearchWords(certificate) });
       }
     }
-    await visitPages(snapshot, getWords);
-    return { snapshot, changed, ticketCount };
-  }
-}
-
-/** Visits the pages in time slices, and lets scans go first. */
-export async function visitPages(
-  snapshot: Snapshot,
-  visit: (page: SnapshotPage) => unknown,
-  isCancelled = () => false,
-): Promise<void> {
-  let sliceStart = performance.now();
-  for (const page of snapshot.pages) {
-    visit(page);
-    if (performance.now() - sliceStart < timeSliceMs) continue;
-    await yieldThread();
-    await yieldToScans();
-    if (isCancelled()) return;
-    sliceStart = performance.now();
+    let hasBookings = [...changed.values()].some(({ certificate }) => certificate.aliases?.booking);
+    await visitPages(snapshot, (page) => {
+      getWords(page);
+      hasBookings ||= page.tickets.includes('booking":"');
+    });
+    return { snapshot, changed, ticketCount, hasBookings };
   }
 }
 
@@ -281,12 +273,3 @@ class Matches {
 }
 
 const isFull = (rank: readonly StoredCertificate[]): boolean => rank.length > maxResults;
-
-export function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
-  const getSortKey = ({ data, certificate }: StoredCertificate) =>
-    `${splitNameIntoWords(splitNameFromData(data).name).join(' ')}\t${certificate}`;
-  return certificates
-    .map((certificate) => ({ certificate, key: getSortKey(certificate) }))
-    .sort((a, b) => (a.key < b.key ? -1 : 1))
-    .map(({ certificate }) => certificate);
-}

@@ -6,7 +6,7 @@ import { loadSnapshot } from '../shared/snapshot/storage';
 import { findCertificate } from '../shared/tally/certificates';
 import type { EntryPreview } from '../shared/tally/scans';
 import { splitNameFromData } from './attendee-name';
-import { sortByName, visitPages } from './attendee-search';
+import { sortByName, visitPages } from './ticket-listing';
 
 /** A larger booking does not arrive together. The same limit is in `BookingRules.cs`. */
 const maxTickets = 100;
@@ -21,8 +21,32 @@ export async function findOthersInBooking(
   reader: StoredReader,
   scanned: StoredCertificate,
 ): Promise<StoredCertificate[]> {
+  return scanned.revoked ? [] : findOthers(db, reader, scanned);
+}
+
+/** Returns the unnamed tickets that were booked with revoked ones. No other name or scan may lead to them. */
+export async function findUnnamedCompanions(
+  db: ActorsDb,
+  reader: StoredReader,
+  matches: readonly StoredCertificate[],
+): Promise<StoredCertificate[]> {
+  const revoked = new Map(
+    matches.filter((match) => match.revoked).map((match) => [match.aliases?.booking, match]),
+  );
+  const others = await Promise.all([...revoked.values()].map((match) => findOthers(db, reader, match)));
+  const listed = new Set(matches.map(({ certificate }) => certificate));
+  return others
+    .flat()
+    .filter(({ certificate, data }) => !listed.has(certificate) && !splitNameFromData(data).name);
+}
+
+async function findOthers(
+  db: ActorsDb,
+  reader: StoredReader,
+  scanned: StoredCertificate,
+): Promise<StoredCertificate[]> {
   const booking = scanned.aliases?.booking;
-  if (booking === undefined || scanned.revoked) return [];
+  if (booking === undefined) return [];
   const snapshot = await loadSnapshot(db, reader);
   const ids = new Set(await db.getAllKeysFromIndex('certificates', 'booking', booking, maxCandidates + 1));
   await visitPages(snapshot, (page) => {

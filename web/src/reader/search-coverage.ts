@@ -22,11 +22,14 @@ function isSpecific(text: string): boolean {
   return lengths.filter((length) => length > 1).reduce((sum, length) => sum + length, 0) >= minLetters;
 }
 
-/** Returns whether to ask the API unprompted. An address or a number matches only once it is typed in full. */
-export function needsOnlineSearch(coverage: SearchCoverage): boolean {
+/**
+ * Returns whether to ask the API unprompted. An address or a number matches only once it is typed in full.
+ * @param mayBeBuyer Whether nothing matches although there are bookings. Only the API knows their buyers.
+ */
+export function needsOnlineSearch(coverage: SearchCoverage, mayBeBuyer = false): boolean {
   const { text, maySearchOnline, hasAllNames, isOnline, hasSearchedOnline } = coverage;
   const isName = isSpecific(text) && !isEmailOrNumber(text);
-  return isName && maySearchOnline && isOnline && !hasAllNames && !hasSearchedOnline;
+  return isName && maySearchOnline && isOnline && (!hasAllNames || mayBeBuyer) && !hasSearchedOnline;
 }
 
 /** Says which attendees may be missing from the results, or returns an empty string. */

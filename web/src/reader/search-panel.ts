@@ -130,7 +130,7 @@ export class SearchPanel {
     const coverage = this.getCoverage(text);
     const status = `${this.describeResults(coverage, results)}\n${describeSearchLimit(coverage)}`;
     setText(byId('search-status'), status.trim());
-    if (needsOnlineSearch(coverage)) this.scheduleOnlineSearch(text);
+    if (needsOnlineSearch(coverage, isUnmatched && results.hasBookings)) this.scheduleOnlineSearch(text);
     this.onlineButton.hidden = !coverage.maySearchOnline || coverage.hasSearchedOnline || text.trim() === '';
     // Many names and ticket numbers are also well-formed codes, so offer the lookup only if nothing matches.
     this.codeButton.hidden =
@@ -170,7 +170,12 @@ export class SearchPanel {
     // This phone holds no addresses or numbers, so it cannot say that there is no match.
     if (isEmailOrNumber(coverage.text) && coverage.maySearchOnline)
       return L('Email addresses and ticket numbers can only be searched online.');
-    return describeEmptyResults(coverage, ticketCount);
+    const status = describeEmptyResults(coverage, ticketCount);
+    const missesBuyers =
+      results.hasBookings && coverage.hasAllNames && !coverage.isOnline && coverage.text.trim() !== '';
+    return missesBuyers
+      ? `${status} ${L('A buyer’s name can only be searched online. Try another name in the group.')}`
+      : status;
   }
 
   private choose(certificate: StoredCertificate): void {

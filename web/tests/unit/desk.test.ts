@@ -112,7 +112,7 @@ describe('the search', () => {
 
     expect(await findNames('costa')).toEqual(['Beatriz Costa', 'Rui Côsta']);
     expect(await findNames('silva an')).toEqual(['Anna Silva']);
-    expect(await find(' ')).toEqual({ attendees: [], hasMore: false, ticketCount: 4 });
+    expect(await find(' ')).toEqual({ attendees: [], hasMore: false, ticketCount: 4, hasBookings: false });
   });
 
   it('lists the tickets that the API finds for an email address, until the text changes', async () => {

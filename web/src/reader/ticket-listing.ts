@@ -1,0 +1,34 @@
+import type { SnapshotPage, StoredCertificate } from '../shared/database';
+import { splitNameIntoWords } from '../shared/names';
+import { yieldThread, yieldToScans } from '../shared/scan-priority';
+import type { Snapshot } from '../shared/snapshot/snapshot';
+import { splitNameFromData } from './attendee-name';
+
+/** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
+const timeSliceMs = 12;
+
+/** Visits the pages in time slices, and lets scans go first. */
+export async function visitPages(
+  snapshot: Snapshot,
+  visit: (page: SnapshotPage) => unknown,
+  isCancelled = () => false,
+): Promise<void> {
+  let sliceStart = performance.now();
+  for (const page of snapshot.pages) {
+    visit(page);
+    if (performance.now() - sliceStart < timeSliceMs) continue;
+    await yieldThread();
+    await yieldToScans();
+    if (isCancelled()) return;
+    sliceStart = performance.now();
+  }
+}
+
+export function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
+  const getSortKey = ({ data, certificate }: StoredCertificate) =>
+    `${splitNameIntoWords(splitNameFromData(data).name).join(' ')}\t${certificate}`;
+  return certificates
+    .map((certificate) => ({ certificate, key: getSortKey(certificate) }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ certificate }) => certificate);
+}
