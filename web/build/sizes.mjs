@@ -18,7 +18,7 @@ const budgets = new Map([
   ['reader.html', 95_000],
   ['scanner-check.html', 34_000],
   ['terminal.html', 35_000],
-  ['sw.js', 17_800],
+  ['sw.js', 20_800],
 ]);
 /** The budget of a page that is not listed above. */
 const otherPage = 25_000;

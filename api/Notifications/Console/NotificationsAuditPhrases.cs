@@ -9,6 +9,7 @@ internal static class NotificationsAuditPhrases
     [
         new(Translatable("Wrote a notification"), "Send", "POST /api/notifications", "POST /api/notification/add"),
         new(Translatable("Stopped a notification"), "StopNotification", "POST /api/push/messages/*/stop"),
+        new(Translatable("Withdrew a notification"), "WithdrawNotification", "POST /api/push/messages/*/withdraw"),
         new(Translatable("Created a public topic"), "CreateTopic", "POST /api/push/topics"),
         new(Translatable("Renamed a public topic"), "RenameTopic", "PUT /api/push/topics/*"),
         new(Translatable("Removed a public topic"), "RemoveTopic", "DELETE /api/push/topics/*"),
@@ -52,6 +53,7 @@ internal static class NotificationsAuditPhrases
     public static IReadOnlyList<AuditTerm> Terms { get; } =
     [
         new($"{AuditTerm.Number} users$", count => TranslatablePlural("{count} user", "{count} users", count)),
+        new("^everyone$", _ => TranslatableIn("audience of a notification", "Everyone")),
         new("^user(?= )", _ => TranslatableIn("audit subject", "user")),
         new("^topic(?= )", _ => TranslatableIn("audit subject", "topic")),
         new("^group(?= )", _ => TranslatableIn("audit subject", "group")),

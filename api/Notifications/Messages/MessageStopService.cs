@@ -1,6 +1,6 @@
 namespace Actors.Api.Notifications;
 
-/// <summary>Stops messages that are scheduled or still being sent.</summary>
+/// <summary>Stops messages that are scheduled or still being sent, and withdraws public ones.</summary>
 internal sealed class MessageStopService(
     MessageStore messages,
     PushHistory history,
@@ -13,8 +13,7 @@ internal sealed class MessageStopService(
         audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
         {
             Ids.EnsureValid(reference, nameof(reference));
-            var queues = await messages.StopAsync(reference, time.GetUtcNow(), CancellationToken.None);
-            await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).ReloadAsync()));
+            await StopSendingAsync(reference);
 
             var report = await history.FindMessageAsync(reference, CancellationToken.None)
                 ?? throw new ProblemException(PushProblems.NotificationUnknown);
@@ -22,4 +21,23 @@ internal sealed class MessageStopService(
                 ? report
                 : throw new ProblemException(PushProblems.NotificationFinished);
         });
+
+    public Task WithdrawNotificationAsync(Caller caller, string reference) =>
+        audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
+        {
+            Ids.EnsureValid(reference, nameof(reference));
+            if (!await messages.TryWithdrawAsync(reference, CancellationToken.None))
+            {
+                throw new ProblemException(PushProblems.NotificationUnknown);
+            }
+
+            await StopSendingAsync(reference);
+            return reference;
+        });
+
+    private async Task StopSendingAsync(string reference)
+    {
+        var queues = await messages.StopAsync(reference, time.GetUtcNow(), CancellationToken.None);
+        await Task.WhenAll(queues.Select(queue => grains.GetPushQueueGrain(queue).ReloadAsync()));
+    }
 }

@@ -15,9 +15,21 @@ internal static class PushHistoryEndpoints
             )
             .RequireScope(PushScopes.Send)
             .WithName("stopPushMessage")
-            .WithSummary("Stops a message that is scheduled or being sent. Devices that were reached keep it.")
+            .WithSummary("Stops a message that is scheduled or being sent, and takes it off the subscription page.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status409Conflict);
+        app.MapPost(
+                "/api/push/messages/{reference}/withdraw",
+                async (Caller caller, MessageStopService service, string reference) =>
+                {
+                    await service.WithdrawNotificationAsync(caller, reference);
+                    return TypedResults.NoContent();
+                }
+            )
+            .RequireScope(PushScopes.Send)
+            .WithName("withdrawPushMessage")
+            .WithSummary("Takes a message to a topic or to everyone off the subscription page, and stops sending it.")
+            .ProducesProblem(StatusCodes.Status404NotFound);
 
         var routes = app.MapGroup("/api/push")
             .RequireScope(PushScopes.Manage)

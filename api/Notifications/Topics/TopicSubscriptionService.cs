@@ -25,7 +25,10 @@ internal sealed class TopicSubscriptionService(
         var chosen = offered.Select(topic => topic.Id).Intersect(request.TopicIds, StringComparer.Ordinal).ToList();
         if (chosen.Count == 0)
         {
-            throw ProblemException.ForField("topicIds", Translatable("Choose at least one topic."));
+            var reason = request.TopicIds is []
+                ? Translatable("Choose at least one topic.")
+                : Translatable("There is no such topic.");
+            throw ProblemException.ForField("topicIds", reason);
         }
 
         var subscription = request.Subscription.ToSubscription();

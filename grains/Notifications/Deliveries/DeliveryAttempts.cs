@@ -102,7 +102,7 @@ internal sealed partial class DeliveryAttempts(
             delivery.Target.Auth.ToArray(),
             isRemoval
                 ? PushPayload.CreateRemovePayload(delivery.Notification)
-                : PushPayload.CreateShowPayload(delivery.Notification, delivery.QueuedAt, content),
+                : PushPayload.CreateShowPayload(delivery.Notification, due.SentAt, content, due.Topic),
             DeliveryRules.GetTtlSeconds(content, delivery, now),
             isRemoval ? null : content.Urgency.ToText(),
             TopicHeader.Create(delivery, content)

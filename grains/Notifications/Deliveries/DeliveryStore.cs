@@ -39,6 +39,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     $"""
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
+                      m.due AS sent_at, m.audience, m.topic_name,
                       CASE WHEN m.stopped AND d.kind = 0 THEN d.queued ELSE d.expires END AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
                     WHERE {InQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
@@ -442,7 +443,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         DateTimeOffset Due,
         DateTimeOffset Expires,
         byte[] Content,
-        int Attempts
+        int Attempts,
+        DateTimeOffset SentAt,
+        string? Audience,
+        string? TopicName
     )
     {
         public DueDelivery ToDelivery()
@@ -460,7 +464,8 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                 Due,
                 Expires
             );
-            return new DueDelivery(delivery, Content, Attempts);
+            var topic = Audience is null || TopicName is null ? null : new PublicTopic(Audience, TopicName);
+            return new DueDelivery(delivery, Content, Attempts, SentAt, topic);
         }
     }
 }

@@ -1,4 +1,11 @@
 namespace Actors.Notifications;
 
 /// <summary>A delivery that is ready to send, with its serialized content and its number of attempts so far.</summary>
-internal sealed record DueDelivery(QueuedDelivery Delivery, ReadOnlyMemory<byte> Content, int Attempts);
+/// <param name="SentAt">When the message was due. A long fan-out queues its deliveries later.</param>
+internal sealed record DueDelivery(
+    QueuedDelivery Delivery,
+    ReadOnlyMemory<byte> Content,
+    int Attempts,
+    DateTimeOffset SentAt,
+    PublicTopic? Topic = null
+);

@@ -11,12 +11,14 @@ namespace Actors.Notifications;
 /// <param name="Told">The number of portal users who have it in their list, with or without a device.</param>
 /// <param name="Done">Whether all recipients have been processed. Deliveries can still be pending.</param>
 /// <param name="TopicId">The public topic that the message addresses, or null.</param>
-/// <param name="TopicName">That topic's current name, or its last one if it was removed.</param>
+/// <param name="TopicName">That topic's name when the message was written.</param>
 /// <param name="Reached">The number of devices whose push service accepted the message.</param>
 /// <param name="Author">Who wrote it in the console. Null for other messages, and after the account is erased.</param>
 /// <param name="Link">
 /// The URL of a message to a topic or everyone, or of one that staff wrote to a group. Others can be personal.
 /// </param>
+/// <param name="Undelivered">The number of devices that the message will not reach.</param>
+/// <param name="Withdrawn">Whether staff took it off the subscription page, which stopping also does.</param>
 public sealed record ListedMessage(
     string Reference,
     string Origin,
@@ -36,5 +38,7 @@ public sealed record ListedMessage(
     PushMessageStatus Status,
     long Reached,
     string? Author = null,
-    string? Link = null
+    string? Link = null,
+    long Undelivered = 0,
+    bool Withdrawn = false
 );

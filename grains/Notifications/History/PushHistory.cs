@@ -10,7 +10,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
 {
     private const string MessageColumns = """
         m.id, m.content, m.created, m.due, m.user_id, m.group_id, m.total, m.told, m.done, m.audience, m.stopped,
-        m.purged, coalesce((SELECT t.name FROM push_topic t WHERE t.id = m.audience), m.removed_topic) AS topic_name,
+        m.purged, m.topic_name, m.withdrawn,
         coalesce((SELECT a.name FROM staff_account a WHERE a.id = m.author_id), m.author_name) AS author
         """;
     private const string MemberColumns = "group_id, user_id, added";
@@ -261,6 +261,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         public required string? TopicName { get; init; }
         public required string? Author { get; init; }
         public required bool Stopped { get; init; }
+        public required bool Withdrawn { get; init; }
         public required bool Purged { get; init; }
 
         public MessageReport ToReport(StateCountRow[] counts, DateTimeOffset now)
@@ -277,10 +278,11 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 _ when !Done || waiting > 0 => PushMessageStatus.Sending,
                 _ => sent > 0 ? PushMessageStatus.Sent : PushMessageStatus.NotDelivered,
             };
-            return new(ToMessage(status, sent), sent, waiting, counts.Sum(count => count.Amount) - sent - waiting);
+            var undelivered = counts.Sum(count => count.Amount) - sent - waiting;
+            return new(ToMessage(status, sent, undelivered), sent, waiting, undelivered);
         }
 
-        private ListedMessage ToMessage(PushMessageStatus status, long reached)
+        private ListedMessage ToMessage(PushMessageStatus status, long reached, long undelivered)
         {
             var content = NotificationContentCodec.Decode(Content);
             // Hide the body of a message that delivers a print PIN. Anyone who sees the PIN could print the file.
@@ -305,7 +307,9 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
                 status,
                 reached,
                 Author,
-                isLinkShared ? content.Url : null
+                isLinkShared ? content.Url : null,
+                undelivered,
+                Withdrawn || (Stopped && Audience is not null)
             );
         }
     }

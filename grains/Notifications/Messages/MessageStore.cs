@@ -29,9 +29,9 @@ public sealed class MessageStore(Tables tables)
         var stored = await tables.WriteAndSignalAsync<MessageRow>(
             [DeliveryStore.SignalName],
             $"""
-            INSERT INTO push_message ({Columns}, reference, search_key, author_id, author_name)
+            INSERT INTO push_message ({Columns}, reference, search_key, topic_name, author_id, author_name)
               VALUES (@Id, @fingerprint, @content, @Created, @Due, @Group, @User, @Total, @Notified, @Last, @IsDone,
-                @Audience, @reference, @SearchKey, @authorId,
+                @Audience, @reference, @SearchKey, (SELECT t.name FROM push_topic t WHERE t.id = @Audience), @authorId,
                 CASE WHEN NOT EXISTS (SELECT 1 FROM staff_account a WHERE a.id = @authorId) THEN @authorName END)
               ON CONFLICT DO NOTHING;
             INSERT INTO push_message_users (message, chunk, users) SELECT @Id, chunk, users FROM {chunkRows}
@@ -150,6 +150,15 @@ public sealed class MessageStore(Tables tables)
             cancellationToken
         );
     }
+
+    /// <summary>Takes a message off the subscription page.</summary>
+    /// <returns>False if there is no such message to a topic or to everyone.</returns>
+    public async Task<bool> TryWithdrawAsync(string reference, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE push_message SET withdrawn = true WHERE reference = @reference AND audience IS NOT NULL",
+            new { reference },
+            cancellationToken
+        ) > 0;
 
     internal ValueTask<bool> IsStoppedAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>("SELECT stopped FROM push_message WHERE id = @id", new { id }, cancellationToken);

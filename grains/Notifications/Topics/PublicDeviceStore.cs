@@ -69,7 +69,7 @@ public sealed class PublicDeviceStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Lists a device's last 20 messages, newest first, without the stopped and expired ones.</summary>
+    /// <summary>Lists a device's last 20 messages, newest first, unless stopped, withdrawn or expired.</summary>
     public async Task<IReadOnlyList<NewsMessage>> ListNewsAsync(
         string id,
         DateTimeOffset now,
@@ -78,8 +78,8 @@ public sealed class PublicDeviceStore(Tables tables)
     {
         var rows = await tables.ListAsync<NewsRow>(
             $"""
-            SELECT m.due, m.content, t.name FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
-            WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped
+            SELECT m.due, m.content, t.id, m.topic_name FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
+            WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped AND NOT m.withdrawn
               AND (m.audience = '{SendMessage.Everyone}'
                 OR t.id IN (SELECT topic_id FROM push_topic_device WHERE device = @id))
             ORDER BY m.due DESC, m.created DESC LIMIT 20
@@ -97,7 +97,15 @@ public sealed class PublicDeviceStore(Tables tables)
             .. from row in rows
             let content = NotificationContentCodec.DecodeOrNull(row.Content)
             where content is not null && (content.ValidTo is null || content.ValidTo > now)
-            select new NewsMessage(row.Due, row.Name, content.Origin, content.Summary, content.Body, content.Url),
+            select new NewsMessage(
+                row.Due,
+                row.Id,
+                row.TopicName,
+                content.Origin,
+                content.Summary,
+                content.Body,
+                content.Url
+            ),
         ];
     }
 
@@ -144,5 +152,5 @@ public sealed class PublicDeviceStore(Tables tables)
     private static string BuildDeleteSql(string ids) =>
         $"DELETE FROM push_public_device WHERE id IN {ids}; DELETE FROM push_topic_device WHERE device IN {ids}";
 
-    private sealed record NewsRow(DateTimeOffset Due, byte[] Content, string? Name);
+    private sealed record NewsRow(DateTimeOffset Due, byte[] Content, string? Id, string? TopicName);
 }

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Actors.Notifications;
 
 /// <summary>Stores the public topics.</summary>
-public sealed class TopicStore(Tables tables)
+public sealed partial class TopicStore(Tables tables)
 {
     /// <summary>All topics are shown on one page. The limit also bounds the rows of each device.</summary>
     public const int MaxTopics = 50;
@@ -13,14 +15,10 @@ public sealed class TopicStore(Tables tables)
         """;
 
     public ValueTask<ImmutableArray<PublicTopic>> ListAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<PublicTopic>(
-            "SELECT id, name FROM push_topic ORDER BY name_key",
-            parameters: null,
-            cancellationToken
-        );
+        ListByNameAsync<PublicTopic>("SELECT id, name FROM push_topic", topic => topic.Name, cancellationToken);
 
     public ValueTask<ImmutableArray<ListedTopic>> ListWithCountsAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<ListedTopic>($"{SelectCountedSql} ORDER BY name_key", parameters: null, cancellationToken);
+        ListByNameAsync<ListedTopic>(SelectCountedSql, topic => topic.Name, cancellationToken);
 
     public ValueTask<ListedTopic?> FindAsync(string id, CancellationToken cancellationToken) =>
         tables.FindAsync<ListedTopic>($"{SelectCountedSql} WHERE id = @id", new { id }, cancellationToken);
@@ -50,15 +48,7 @@ public sealed class TopicStore(Tables tables)
     /// <summary>Deletes a topic. Subscriptions that a crash leaves are ignored, and go with their devices.</summary>
     public async Task DeleteAsync(string id, CancellationToken cancellationToken)
     {
-        await tables.WriteAsync(
-            """
-            UPDATE push_message SET removed_topic = (SELECT name FROM push_topic t WHERE t.id = @id)
-            WHERE audience = @id AND removed_topic IS NULL;
-            DELETE FROM push_topic WHERE id = @id
-            """,
-            new { id },
-            cancellationToken
-        );
+        await tables.WriteAsync("DELETE FROM push_topic WHERE id = @id", new { id }, cancellationToken);
         await Tables.DeleteInBatchesAsync(limit =>
             tables.WriteAsync(
                 """
@@ -69,6 +59,23 @@ public sealed class TopicStore(Tables tables)
                 cancellationToken
             )
         );
+    }
+
+    /// <summary>Pads numbers, so that "Zone 2" comes before "Zone 10".</summary>
+    private static string GetSortKey(string name) =>
+        NameKey.From(NumberRegex().Replace(name, number => number.Value.PadLeft(10, '0')));
+
+    [GeneratedRegex("[0-9]+", RegexOptions.NonBacktracking)]
+    private static partial Regex NumberRegex();
+
+    private async ValueTask<ImmutableArray<T>> ListByNameAsync<T>(
+        string sql,
+        Func<T, string> getName,
+        CancellationToken cancellationToken
+    )
+    {
+        var topics = await tables.ListAsync<T>($"{sql} ORDER BY name_key", parameters: null, cancellationToken);
+        return [.. topics.OrderBy(topic => GetSortKey(getName(topic)), StringComparer.Ordinal)];
     }
 
     private async Task<bool> TryWriteAsync(string sql, PublicTopic topic, CancellationToken cancellationToken) =>

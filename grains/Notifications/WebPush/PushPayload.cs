@@ -27,8 +27,17 @@ internal static class PushPayload
     };
 
     /// <summary>Creates the payload that displays a notification, truncating the content if it is too large.</summary>
-    public static byte[] CreateShowPayload(string id, DateTimeOffset sentAt, NotificationContent content) =>
-        Pad(SerializeToFit(id, sentAt, content));
+    public static byte[] CreateShowPayload(
+        string id,
+        DateTimeOffset sentAt,
+        NotificationContent content,
+        PublicTopic? topic
+    )
+    {
+        // A subscriber of several topics must see which one the message is about.
+        var body = topic is null ? content.Body : $"{topic.Name}\n{content.Body}".TrimEnd();
+        return Pad(SerializeToFit(new Envelope(id, sentAt, topic?.Id), content with { Body = body }));
+    }
 
     /// <summary>Creates the payload that removes a displayed notification.</summary>
     public static byte[] CreateRemovePayload(string id) =>
@@ -53,21 +62,21 @@ internal static class PushPayload
         return padded;
     }
 
-    private static byte[] SerializeToFit(string id, DateTimeOffset sentAt, NotificationContent content)
+    private static byte[] SerializeToFit(Envelope envelope, NotificationContent content)
     {
-        var bytes = Serialize(id, sentAt, content);
+        var bytes = Serialize(envelope, content);
         if (bytes.Length > MaxBytes)
         {
             // Drop the images first, because they are only decorative.
             content = content with { Image = null, Icon = null };
-            bytes = Serialize(id, sentAt, content);
+            bytes = Serialize(envelope, content);
         }
 
         var body = content.Body;
         while (bytes.Length > MaxBytes && body.Length > 0)
         {
             body = Truncate(body, bytes.Length - MaxBytes);
-            bytes = Serialize(id, sentAt, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
+            bytes = Serialize(envelope, content with { Body = body.Length > 0 ? body + Ellipsis : "" });
         }
 
         if (bytes.Length > MaxBytes)
@@ -77,19 +86,20 @@ internal static class PushPayload
                 Body = "",
                 Actions = [.. content.Actions.Select(action => action with { Url = null })],
             };
-            bytes = Serialize(id, sentAt, content);
+            bytes = Serialize(envelope, content);
         }
 
-        return bytes.Length > MaxBytes ? Serialize(id, sentAt, content with { Url = null }) : bytes;
+        return bytes.Length > MaxBytes ? Serialize(envelope, content with { Url = null }) : bytes;
     }
 
-    private static byte[] Serialize(string id, DateTimeOffset sentAt, NotificationContent content) =>
+    private static byte[] Serialize(Envelope envelope, NotificationContent content) =>
         Serialize(
             new
             {
-                id,
-                Tag = content.Topic is { } topic ? "topic:" + topic : id,
-                Timestamp = sentAt.ToUnixTimeMilliseconds(),
+                envelope.Id,
+                Tag = content.Topic is { } topic ? "topic:" + topic : envelope.Id,
+                Timestamp = envelope.SentAt.ToUnixTimeMilliseconds(),
+                envelope.TopicId,
                 content.Origin,
                 content.Summary,
                 content.Body,
@@ -119,4 +129,6 @@ internal static class PushPayload
 
         return text[..length];
     }
+
+    private sealed record Envelope(string Id, DateTimeOffset SentAt, string? TopicId);
 }

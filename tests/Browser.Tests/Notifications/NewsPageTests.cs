@@ -9,7 +9,7 @@ public sealed class NewsPageTests
     {
         await using var portal = await Portal.StartAsync();
         await using var desk = await ConsoleBrowser.OpenAsync(portal.Api.BaseAddress, "/console/notifications/topics");
-        foreach (var name in (string[])["Culture", "Travaux"])
+        foreach (var name in (string[])["Culture", "Marchés", "Travaux"])
         {
             await desk.ClickAsync("New topic");
             await desk.Page.Locator("dialog input[name=Name]").FillAsync(name);
@@ -27,6 +27,12 @@ public sealed class NewsPageTests
         await page.Locator("#save").ClickAsync();
         await Expect(page.Locator("#problem")).ToHaveTextAsync("Choisissez au moins un thème.");
         await page.GetByLabel("Travaux").CheckAsync();
+        await page.GetByLabel("Marchés").CheckAsync();
+        await desk.ClickAsync("Marchés");
+        await desk.ClickAsync("Remove");
+        await desk.SubmitDialogAsync();
+        await page.Locator("#save").ClickAsync();
+        await Expect(page.Locator("#problem")).ToContainTextAsync("Les thèmes ont changé");
         await page.Locator("#save").ClickAsync();
         await Expect(page.Locator("#state")).ToContainTextAsync("Travaux.");
 
@@ -45,6 +51,15 @@ public sealed class NewsPageTests
 
         await Expect(page.Locator("#latest h2")).ToHaveTextAsync("Pont fermé");
 
+        // The push service delivers a correction before the message that it corrects.
+        var wrong = await SendAsync("Tunnel ouvert");
+        await push.DeliverAsync(await SendAsync("Tunnel fermé"));
+        await push.DeliverAsync(wrong);
+        var shown = await BrowserPush.GetShownNotificationsAsync(phone);
+        Assert.Contains(shown, text => text.StartsWith("Pont fermé|Travaux|", StringComparison.Ordinal));
+        Assert.Contains(shown, text => text.StartsWith("Tunnel fermé|", StringComparison.Ordinal));
+        Assert.Contains(shown, text => text.Contains(": Tunnel ouvert|", StringComparison.Ordinal));
+
         // This message never reaches the browser.
         await portal.SendNotificationAsync(
             new
@@ -56,7 +71,13 @@ public sealed class NewsPageTests
         );
         await page.ReloadAsync();
         await Expect(page.Locator("#state")).ToContainTextAsync("Travaux.");
-        await Expect(page.Locator("article h2")).ToHaveTextAsync(["Pont rouvert", "Pont fermé"]);
+        await Expect(page.Locator("#latest h2")).ToHaveTextAsync(["Pont rouvert", "Pont fermé"]);
+        await Expect(page.Locator("#earlier article h2")).ToHaveTextAsync(["Tunnel fermé", "Tunnel ouvert"]);
+
+        // The browser loses its subscription.
+        await page.EvaluateAsync("localStorage.removeItem('test.subscribed')");
+        await page.ReloadAsync();
+        await Expect(page.Locator("#problem")).ToContainTextAsync("ne reçoit plus les notifications");
         await page.GetByLabel("Culture").CheckAsync();
         await page.Locator("#save").ClickAsync();
         await Expect(page.Locator("#state")).ToContainTextAsync("Culture, Travaux.");
@@ -64,5 +85,18 @@ public sealed class NewsPageTests
         await page.Locator("#unsubscribe").ClickAsync();
         await Expect(page.Locator("#save")).ToHaveTextAsync("Activer les notifications");
         await portal.PollUntilAsync("/api/push/everyone", audience => (int)audience["devices"]! == 0);
+
+        async Task<PushedMessage> SendAsync(string summary)
+        {
+            await portal.SendNotificationAsync(
+                new
+                {
+                    everyone = true,
+                    origin = "Mairie",
+                    summary,
+                }
+            );
+            return await portal.PushService.WaitForNextMessageAsync(TestContext.Current.CancellationToken);
+        }
     }
 }

@@ -49,6 +49,12 @@ public sealed class PublicTopicTests(PushApi api) : IDisposable
             Cancellation
         );
         Assert.Equal(HttpStatusCode.Conflict, stop.StatusCode);
+        using var withdrawal = await api.PortalClient.PostAsync(
+            $"/api/push/messages/{outcome["reference"]}/withdraw".ToUri(),
+            content: null,
+            Cancellation
+        );
+        Assert.Equal(HttpStatusCode.NoContent, withdrawal.StatusCode);
     }
 
     [Fact]

@@ -35,6 +35,8 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
 
         Assert.Equal("https://www.example.org/bridge", message.GetDefinitionValue("Link"));
         Assert.NotEmpty(message.GetDefinitionValue("Written by"));
+        await message.ClickAndConfirmAsync("Withdraw the message", "Withdraw this message");
+        message.ShouldShow("Withdrawn from the subscription page");
 
         await using var draft = await host.OpenPageAsync("/console/notifications/write");
         await draft.SelectAsync("To", "Topic Road works");

@@ -106,7 +106,7 @@ public sealed class DeliveryRulesTests
 
     private static DeliveryResult GetResultForResponse(PushResponse answer, int attempts, double random = 0.5) =>
         DeliveryRules.GetAttemptResult(
-            new DueDelivery(CreateDelivery(s_now), ReadOnlyMemory<byte>.Empty, attempts),
+            new DueDelivery(CreateDelivery(s_now), ReadOnlyMemory<byte>.Empty, attempts, s_now),
             answer,
             s_options,
             s_now,

@@ -5,9 +5,9 @@ import { getLanguage } from '../i18n/translate';
 import { describePushState, describeSubscriptionError } from '../notifications/texts';
 import { toHttpUrl } from '../shared/push';
 import { byId, create, setPageTitle, setText } from '../ui/dom';
-import { ApiError, getUntilSuccessful } from '../ui/http';
+import { ApiError, getUntilSuccessful, requestOrThrow } from '../ui/http';
 import { getAdvice } from './advice';
-import { newsChannel } from './storage';
+import { loadTopicIds, newsChannel } from './storage';
 import {
   fetchSubscribed,
   saveTopicIds,
@@ -31,6 +31,8 @@ let subscribed: SubscribedTopics | null = null;
 /** It is a function, so that the message follows a language change. */
 let describeError: (() => string) | null = null;
 let isBusy = false;
+/** The topics of a subscription that has ended without the visitor turning it off. */
+let lapsedTopicIds: readonly string[] = [];
 
 function describeState(): string {
   if (topics === null || isBusy) return describePushState('loading');
@@ -44,20 +46,30 @@ function describeState(): string {
     : L('This device receives only messages to everyone.');
 }
 
+function describeLapse(): string {
+  return subscribed === null && lapsedTopicIds.length > 0
+    ? L('This device no longer receives notifications. Turn them on again to see what you missed.')
+    : '';
+}
+
 function show(): void {
   setPageTitle(L('News and alerts'));
   setText(byId('state'), describeState());
-  setText(byId('problem'), describeError?.() ?? '');
+  setText(byId('problem'), describeError?.() ?? describeLapse());
   setText(byId('save'), subscribed === null ? L('Turn on notifications') : L('Save'));
   const isBlocked = getAdvice() !== null;
   byId('choice').hidden = !topics?.length;
   byId<HTMLFieldSetElement>('choice').disabled = isBlocked;
   byId('save').hidden = !topics?.length || isBlocked;
   byId('unsubscribe').hidden = subscribed === null;
-  const messages = subscribed?.messages.map(createMessage) ?? [];
-  byId('latest').replaceChildren(...messages.slice(0, 1));
-  byId('earlier-messages').replaceChildren(...messages.slice(1));
-  byId('earlier').hidden = messages.length < 2;
+  const messages = subscribed?.messages ?? [];
+  const latest = messages.filter(
+    (message) => message === messages.find(({ topicId }) => topicId === message.topicId),
+  );
+  const earlier = messages.filter((message) => !latest.includes(message));
+  byId('latest').replaceChildren(...latest.map(createMessage));
+  byId('earlier-messages').replaceChildren(...earlier.map(createMessage));
+  byId('earlier').hidden = earlier.length === 0;
 }
 
 function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMessage): HTMLElement {
@@ -74,8 +86,12 @@ function createMessage({ sentAt, topicName, origin, summary, body, url }: NewsMe
   );
 }
 
-function createCheckbox({ id, name }: Topic): HTMLElement {
-  const checked = subscribed?.topicIds.includes(id) ?? topics?.length === 1;
+function offerTopics(offered: readonly Topic[], chosen: readonly string[]): void {
+  topics = offered;
+  byId('topics').replaceChildren(...offered.map((topic) => createCheckbox(topic, chosen.includes(topic.id))));
+}
+
+function createCheckbox({ id, name }: Topic, checked: boolean): HTMLElement {
   const input = Object.assign(create('input', ''), { type: 'checkbox', value: id, checked });
   return create('label', 'check', input, create('bdi', '', name));
 }
@@ -117,7 +133,15 @@ async function save(): Promise<void> {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new ApiError('denied', 'Notification permission was denied.');
   }
+  const { items } = await requestOrThrow<{ items: Topic[] }>('/push/topics');
+  if (JSON.stringify(items) !== JSON.stringify(topics)) {
+    offerTopics(items, chosen);
+    describeError = () =>
+      L('The topics have changed, so nothing was saved. Check your choice and try again.');
+    return;
+  }
   subscribed = await saveTopicIds(await getPushManager(), chosen);
+  lapsedTopicIds = [];
 }
 
 async function turnOff(): Promise<void> {
@@ -129,6 +153,11 @@ async function loadSubscription(): Promise<void> {
   if (getAdvice() === null && Notification.permission === 'granted') {
     subscribed = await fetchSubscribed(await getPushManager());
   }
+  await detectLapse();
+}
+
+async function detectLapse(): Promise<void> {
+  if (subscribed === null) lapsedTopicIds = (await loadTopicIds()) ?? [];
 }
 
 /** Reads the messages from the API, because pushes can be lost or arrive out of order. */
@@ -137,6 +166,7 @@ async function refresh(): Promise<void> {
     try {
       const current = await fetchSubscribed(await getPushManager());
       if (!isBusy) subscribed = current;
+      await detectLapse();
       describeError = null;
     } catch (error) {
       describeError = () => describeSubscriptionError(error);
@@ -150,8 +180,8 @@ async function run(): Promise<void> {
   show();
   const { items } = await getUntilSuccessful<{ items: Topic[] }>('/push/topics', retryDelayMs);
   await runAndShow(loadSubscription);
-  topics = items;
-  byId('topics').replaceChildren(...items.map(createCheckbox));
+  const suggested = items.length === 1 ? items.map(({ id }) => id) : lapsedTopicIds;
+  offerTopics(items, subscribed?.topicIds ?? suggested);
   show();
 }
 

@@ -4,6 +4,7 @@ import { storeTopicIds } from './storage';
 
 export interface NewsMessage {
   readonly sentAt: string;
+  readonly topicId: string | null;
   readonly topicName: string | null;
   readonly origin: string;
   readonly summary: string;

@@ -180,6 +180,10 @@ export function parsePushPayload(text: string) {
     remove: json.remove === true,
     /** When the message was sent. Pushes can arrive late and out of order. */
     timestamp: typeof json.timestamp === 'number' ? json.timestamp : undefined,
+    /** The public topic, or null for any other audience. */
+    topicId: asString(json.topicId) || null,
+    /** Whether the worker shows the message again, to put it on top of an older one. */
+    isRepeated: false,
     summary: asString(json.summary),
     body: asString(json.body),
     url: asString(json.url) || null,
@@ -205,7 +209,7 @@ export function getReplacementOptions(payload: PushPayload | null): { tag: strin
   if (payload === null) return { tag: 'actors', renotify: false };
   if (payload.tag !== payload.id) return { tag: payload.tag, renotify: true };
   // A recipient's notification ID is the message ID, a dot and a hash.
-  return { tag: payload.id.replace(/\..*/, ''), renotify: false };
+  return { tag: payload.id.replace(/\..*/, ''), renotify: payload.isRepeated };
 }
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>

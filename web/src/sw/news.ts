@@ -1,12 +1,20 @@
+import languages from 'virtual:catalogs/notifications';
 import { loadTopicIds, newsChannel } from '../news/storage';
 import { saveTopicIds } from '../news/subscription';
-import { getReplacementOptions, parsePushPayload, toHttpUrl } from '../shared/push';
+import { getReplacementOptions, parsePushPayload, toHttpUrl, type PushPayload } from '../shared/push';
+import { createOrderedDisplay } from '../shared/push-order';
+import { activateBrowserLanguage } from './language';
 
 declare const self: ServiceWorkerGlobalScope;
 
+const loadLanguage = () => activateBrowserLanguage(languages);
+const showInOrder = createOrderedDisplay({ isPublic: true, loadLanguage, show: showMessage });
+
 // The worker of the public topics. Subscribers are anonymous, so it does not report what they see or open.
 self.addEventListener('install', (event) => event.waitUntil(self.skipWaiting()));
-self.addEventListener('push', (event) => event.waitUntil(showMessage(event.data?.text() ?? '')));
+self.addEventListener('push', (event) =>
+  event.waitUntil(showInOrder(parsePushPayload(event.data?.text() ?? ''))),
+);
 self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(subscribeAgain()));
 self.addEventListener('notificationclick', (event) => {
   event.notification.close();
@@ -14,8 +22,7 @@ self.addEventListener('notificationclick', (event) => {
 });
 
 /** Displays even an invalid payload, because browsers cancel a subscription whose messages display nothing. */
-async function showMessage(text: string): Promise<void> {
-  const payload = parsePushPayload(text);
+async function showMessage(payload: PushPayload | null): Promise<void> {
   const options = {
     body: payload?.body ?? '',
     ...getReplacementOptions(payload),

@@ -1,6 +1,5 @@
 import languages from 'virtual:catalogs/notifications';
-import { chooseLanguage } from '../i18n/negotiation';
-import { activateLanguage, L } from '../i18n/translate';
+import { L } from '../i18n/translate';
 import {
   decodeBase64Url,
   closeNotifications,
@@ -14,6 +13,8 @@ import {
   reportSubscription,
   type PushPayload,
 } from '../shared/push';
+import { createOrderedDisplay } from '../shared/push-order';
+import { activateBrowserLanguage } from './language';
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -34,6 +35,9 @@ interface BackgroundSyncSupport {
 /** The part of the push payload that is stored in a notification's `data`. */
 type NotificationData = Pick<PushPayload, 'id' | 'url' | 'actions'>;
 
+const loadLanguage = () => activateBrowserLanguage(languages);
+const showInOrder = createOrderedDisplay({ isPublic: false, loadLanguage, show: showNotification });
+
 /** Displays push notifications and reports their status to the API. */
 export function listenToPushMessages(): void {
   self.addEventListener('push', (event) => event.waitUntil(onPush(event.data?.text() ?? '')));
@@ -50,7 +54,7 @@ export function listenToPushMessages(): void {
 async function onPush(text: string): Promise<void> {
   const payload = parsePushPayload(text);
   if (payload?.remove) return handleRemovePush(payload.id);
-  await showNotification(payload);
+  await showInOrder(payload);
   if (payload) await retryIfUnsent(reportNotificationStatus(payload.id, 'shown'));
 }
 
@@ -63,9 +67,7 @@ async function onPush(text: string): Promise<void> {
 async function handleRemovePush(id: string): Promise<void> {
   await closeNotifications(self.registration, id);
   if (navigator.userAgent.includes('Chrome/')) return;
-  // A service worker cannot read the language cookie, so use the browser's languages.
-  const { code, load } = chooseLanguage(languages, navigator.languages);
-  activateLanguage(code, await load?.());
+  await loadLanguage();
   const title = L('Notification read');
   await self.registration.showNotification(title, { tag: 'actors', silent: true });
 }

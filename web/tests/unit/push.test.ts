@@ -21,6 +21,8 @@ describe('a push payload', () => {
       id: 'n1',
       tag: 'n1',
       remove: false,
+      topicId: null,
+      isRepeated: false,
       summary: 'Ready',
       body: '',
       url: null,

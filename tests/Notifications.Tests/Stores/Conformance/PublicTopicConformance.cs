@@ -134,6 +134,7 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         Assert.Equal(1, await Devices.CountAsync(Cancellation));
         Assert.True(await Devices.ExistsAsync(reached, Cancellation));
         Assert.Equal(PushMessageStatus.Sent, (await ReportAsync()).Message.Status);
+        Assert.Equal(2, (await ReportAsync()).Message.Undelivered);
         await Deliveries.DeleteOldAsync(Sample.Noon.AddDays(1), 10, Cancellation);
         Assert.Equal(PushMessageStatus.Unknown, (await ReportAsync()).Message.Status);
     }
@@ -180,6 +181,51 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
 
         Assert.Null(await store.FindAsync(PushHistory.GetMessageReference("m"), Cancellation));
         Assert.Empty(await Deliveries.CountByStateAsync("m", Cancellation));
+    }
+
+    [Fact]
+    public async Task Topics_WithNumbers_AreListedInNumericOrder()
+    {
+        string[] names = ["Écoles", "Zone 1 – Étel", "Zone 2.9", "Zone 2.10", "zone 10"];
+        foreach (var name in names)
+        {
+            await Topics.TryAddAsync(new(name, name), Cancellation);
+        }
+
+        Assert.Equal(names, (await Topics.ListAsync(Cancellation)).Select(topic => topic.Name));
+        Assert.Equal(names, (await Topics.ListWithCountsAsync(Cancellation)).Select(topic => topic.Name));
+    }
+
+    [Fact]
+    public async Task Broadcast_WhenItsTopicIsRenamed_KeepsTheOldNameEverywhere()
+    {
+        var device = await SubscribeAsync("1", "crews");
+        var queue = Assert.Single(await QueueAsync(await AddMessageAsync("crews"), limit: 10));
+
+        await Topics.TryRenameAsync(new("crews", "Umpires"), Cancellation);
+
+        var due = await Deliveries.ReadDueDeliveriesAsync(
+            queue,
+            DeliveryPriority.Broadcast,
+            Sample.Noon,
+            10,
+            Cancellation
+        );
+        Assert.Equal(new PublicTopic("crews", "crews"), Assert.Single(due).Topic);
+        Assert.Equal("crews", (await ReportAsync()).Message.TopicName);
+        Assert.Equal("crews", Assert.Single(await Devices.ListNewsAsync(device, Sample.Noon, Cancellation)).TopicName);
+    }
+
+    [Fact]
+    public async Task Withdraw_HidesAMessageFromSubscribers_ButNotFromStaff()
+    {
+        var device = await SubscribeAsync("1", "crews");
+        await AddMessageAsync("crews");
+
+        Assert.True(await Messages.TryWithdrawAsync(PushHistory.GetMessageReference("m"), Cancellation));
+
+        Assert.Empty(await Devices.ListNewsAsync(device, Sample.Noon, Cancellation));
+        Assert.True((await ReportAsync()).Message.Withdrawn);
     }
 
     [Fact]

@@ -17,6 +17,7 @@ internal sealed class NotificationsFacts : ModuleFacts
             push.manage               GET    /api/push/messages/{reference}
             push.manage               GET    /api/push/messages/{reference}/recipients
             push.send                 POST   /api/push/messages/{reference}/stop
+            push.send                 POST   /api/push/messages/{reference}/withdraw
             push.send push.manage     GET    /api/push/messages/{reference}/failures
             push.send push.manage     GET    /api/push/everyone
             push.send push.manage     GET    /api/push/topics
