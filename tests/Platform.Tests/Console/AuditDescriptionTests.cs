@@ -7,7 +7,10 @@ namespace Actors.Platform.Tests.StaffConsole;
 
 public sealed partial class AuditDescriptionTests
 {
-    private static readonly AuditDescriber s_describer = new(ApiModules.All);
+    private static readonly AuditDescriber s_describer = new(
+        ApiModules.All,
+        [new FakePersonalDataHandler("guest") { Title = LocalizableTexts.Verbatim("Invité") }]
+    );
 
     [Theory]
     [InlineData("POST /print/is_union_member", "", "Imported members", "")]
@@ -45,6 +48,8 @@ public sealed partial class AuditDescriptionTests
     [InlineData("gala reader 360fb648…", "gala lecteur 360fb648…")]
     [InlineData("passkey abcd1234 removed", "clé d’accès abcd1234 supprimée")]
     [InlineData("Free tickets", "Free tickets")]
+    [InlineData("everyone", "Tout le monde")]
+    [InlineData("2 × guest, 1 × guest-list", "2 × Invité, 1 × guest-list")]
     public void TranslateSubject_IntoFrench_UsesTheGlossaryAndKeepsNames(string stored, string shown) =>
         Assert.Equal(shown, s_describer.TranslateSubject(stored, Languages.Choose(["fr"])));
 

@@ -8,7 +8,7 @@ public sealed class FakePersonalDataHandler(string kind, params string[] ids) : 
 {
     public string Kind => kind;
 
-    public LocalizableText Title => LocalizableTexts.Verbatim(kind);
+    public LocalizableText Title { get; init; } = LocalizableTexts.Verbatim(kind);
 
     public bool HasPersonalIds { get; init; }
 

@@ -1,7 +1,9 @@
+using Actors.Privacy;
+
 namespace Actors.Api.StaffConsole.Administration;
 
 /// <summary>Puts audit entries into words, with the phrases of the platform and the modules.</summary>
-internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules)
+internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules, IEnumerable<IPersonalDataHandler> handlers)
 {
     private const string Wildcard = "*";
 
@@ -9,6 +11,12 @@ internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules)
         .Platform.Concat(modules.SelectMany(module => module.AuditPhrases))
         .SelectMany(phrase => phrase.Patterns.Select(pattern => new Pattern(Split(pattern), phrase.Text)))
         .ToLookup(pattern => pattern.Segments[0], StringComparer.Ordinal);
+
+    /// <summary>A request about personal data is logged with its kinds of records, as <c>2 × kind</c>.</summary>
+    private readonly AuditTerm[] _recordKinds =
+    [
+        .. handlers.Select(handler => new AuditTerm($"(?<=[0-9] × ){handler.Kind}(?=,|$)", _ => handler.Title)),
+    ];
 
     public AuditDescription Describe(AuditEntry entry)
     {
@@ -26,6 +34,7 @@ internal sealed class AuditDescriber(IReadOnlyList<IApiModule> modules)
     public string TranslateSubject(string subject, Language language) =>
         AuditPhrases
             .Terms.Concat(modules.SelectMany(module => module.AuditTerms))
+            .Concat(_recordKinds)
             .Aggregate(subject, (text, term) => term.Translate(text, language));
 
     /// <summary>Returns the phrase of an action, or null if it has none of its own.</summary>
