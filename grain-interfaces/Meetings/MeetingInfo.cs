@@ -16,6 +16,7 @@ namespace Actors.Meetings;
 /// <param name="UsedServers">The BigBlueButton servers that have hosted the meeting.</param>
 /// <param name="HasInvitees">Whether a personal link, which contains the GUID, has ever been given out.</param>
 /// <param name="IsAdjourned">Whether it was moved after a guest attended, and has not resumed yet.</param>
+/// <param name="FormerNames">Its earlier subjects, which an erasure must remove from the audit log.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]
 public sealed record MeetingInfo(
     Guid Id,
@@ -35,7 +36,8 @@ public sealed record MeetingInfo(
     ImmutableArray<string> UsedServers,
     bool IsInvitationOnly = false,
     bool HasInvitees = false,
-    bool IsAdjourned = false
+    bool IsAdjourned = false,
+    ImmutableArray<string>? FormerNames = null
 )
 {
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>

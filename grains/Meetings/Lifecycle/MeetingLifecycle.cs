@@ -226,6 +226,7 @@ internal sealed partial class MeetingLifecycle(
         {
             Content = move.Content,
             Original = meeting.Original ?? meeting.Content,
+            FormerNames = meeting.GetFormerNamesAfter(move.Content.Name),
             Revision = meeting.Revision + 1,
             IsAdjourned = move.ChangesStart ? HasGuestAttended : meeting.IsAdjourned,
             Updated = now,
@@ -285,7 +286,8 @@ internal sealed partial class MeetingLifecycle(
             meeting.UsedServers,
             saved.IsInvitationOnly,
             saved.HasInvitees,
-            meeting.IsAdjourned
+            meeting.IsAdjourned,
+            meeting.FormerNames
         );
 
     [LoggerMessage(

@@ -15,6 +15,8 @@ internal static class MeetingAuditTraces
     public static AuditTrace ForLink(LinkDefinition link) =>
         new(link.Id, ["/links", "AddLink", "RevokeLink", "Invite /console/meetings"]);
 
-    public static IEnumerable<AuditTrace> ForMeeting(MeetingDefinition meeting) =>
-        [new(meeting.Name, [MeetingPath]), new(meeting.IdempotentId, [MeetingPath])];
+    public static IEnumerable<AuditTrace> ForMeeting(MeetingInfo meeting) =>
+        (meeting.FormerNames ?? [])
+            .Concat([meeting.Content.Name, meeting.Content.IdempotentId])
+            .Select(text => new AuditTrace(text, [MeetingPath]));
 }

@@ -82,7 +82,7 @@ internal sealed class MeetingDataHandler(
             Webhooks = [new WebhookTrace(MeetingEndedWebhooks.EventType, "idempotentId", meeting.Content.IdempotentId)],
             Audit =
             [
-                .. MeetingAuditTraces.ForMeeting(meeting.Content),
+                .. MeetingAuditTraces.ForMeeting(meeting),
                 .. links.Select(link => MeetingAuditTraces.ForLink(link.Content)),
             ],
         };

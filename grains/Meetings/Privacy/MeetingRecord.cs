@@ -51,6 +51,7 @@ internal sealed record MeetingRecord(
         string?[] texts =
         [
             meeting.Original?.Name,
+            .. meeting.FormerNames ?? [],
             content.Name,
             content.IdempotentId,
             content.UserFullName,

@@ -22,9 +22,18 @@ internal sealed record StoredMeeting(
     int Revision = 0,
     MeetingDefinition? Original = null,
     DateTimeOffset? RecordingsExpiredUntil = null,
-    bool IsAdjourned = false
+    bool IsAdjourned = false,
+    ImmutableArray<string>? FormerNames = null
 )
 {
+    private const int MaxFormerNames = 50;
+
+    /// <summary>Returns the former subjects that the meeting has once its subject is the given one.</summary>
+    public ImmutableArray<string>? GetFormerNamesAfter(string name) =>
+        name == Content.Name
+            ? FormerNames
+            : (FormerNames ?? []).Add(Content.Name).TakeLast(MaxFormerNames).ToImmutableArray();
+
     /// <summary>Returns a copy whose conference is on the given BigBlueButton server.</summary>
     public StoredMeeting MoveTo(string server) =>
         this with

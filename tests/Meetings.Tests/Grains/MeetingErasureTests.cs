@@ -47,6 +47,25 @@ public sealed class MeetingErasureTests
     }
 
     [Fact]
+    public async Task Meeting_RenamedTwice_IsFoundAndTracedByEverySubject()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var meetings = world.Cluster.Services.GetServices<IPersonalDataHandler>().OfType<MeetingDataHandler>().Single();
+        var first = (await world.Meeting.GetAsync())!.Content;
+        await world.Meeting.RescheduleAsync(new(world.Now.AddDays(1), Name: "Omar Haddad"));
+        await world.Meeting.RescheduleAsync(new(world.Now.AddDays(1), Name: "Hearing"));
+        await world.Cluster.DeactivateAllAsync();
+
+        var found = Assert.Single(await meetings.FindAsync(new("Omar Haddad"), Cancellation));
+        var traces = await meetings.FindTracesAsync(found.Id, Cancellation);
+
+        Assert.Equal(
+            [first.Name, "Omar Haddad", "Hearing", first.IdempotentId],
+            traces.Audit.Select(trace => trace.Value)
+        );
+    }
+
+    [Fact]
     public async Task Meeting_WithADistantEndAndNoReminder_IsDeletedWithinThreeYears()
     {
         await using var world = await MeetingWorld.StartAsync();
