@@ -20,9 +20,11 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     {
         var sql = new AttendeeFilterSql(tables, campaign, filter);
         sql.Parameters["isForBlocked"] = filter.Status == AttendeeStatuses.Blocked;
+        sql.Parameters["isForInside"] = filter.Status == AttendeeStatuses.Inside;
+        var mayBeWrittenTo = MayBeWrittenToSql("@isForBlocked", "@isForInside");
         var list = new ListSql(AddressRow.Columns, "tally_attendee a CROSS JOIN tally_certificate c", "a.certificate")
         {
-            Where = $"c.certificate = a.certificate AND {sql.Where} AND {MayBeWrittenToSql("@isForBlocked")}",
+            Where = $"c.certificate = a.certificate AND {sql.Where} AND {mayBeWrittenTo}",
             NameSearchSql = "a.search_key",
         };
         var rows = await tables.SearchAsync<AddressRow>(list, search, sql.Parameters, cancellationToken);
@@ -62,8 +64,10 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         var stored = await tables.WriteAsync<string>(
             """
             INSERT INTO tally_message
-              (id, campaign, subject, body, site, language, audience, is_for_blocked, fingerprint, state, created_at)
-            VALUES (@id, @Campaign, @Subject, @Text, @Site, @Language, @audience, @isForBlocked, @fingerprint, 0, @now)
+              (id, campaign, subject, body, site, language, audience, is_for_blocked, is_for_inside,
+               fingerprint, state, created_at)
+            VALUES (@id, @Campaign, @Subject, @Text, @Site, @Language, @audience, @isForBlocked, @isForInside,
+              @fingerprint, 0, @now)
             ON CONFLICT DO NOTHING;
             SELECT fingerprint FROM tally_message WHERE id = @id
             """,
@@ -77,6 +81,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 template.Language,
                 audience = ColumnTypes.ToJson(audience with { Search = search }),
                 isForBlocked = audience.Status == AttendeeStatuses.Blocked,
+                isForInside = audience.Status == AttendeeStatuses.Inside,
                 fingerprint,
                 now = time.GetUtcNow(),
             },
@@ -144,8 +149,8 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     }
 
     /// <summary>Returns the condition that the holder of a certificate <c>c</c> may get a message.</summary>
-    internal static string MayBeWrittenToSql(string isForBlocked) =>
-        $"(NOT c.revoked AND NOT c.erased AND c.blocked = {isForBlocked})";
+    internal static string MayBeWrittenToSql(string isForBlocked, string isForInside) =>
+        $"(NOT c.erased AND (({isForInside} AND NOT c.deleted) OR (NOT c.revoked AND c.blocked = {isForBlocked})))";
 
     private async Task AddRecipientsAsync(
         Guid id,

@@ -13,7 +13,8 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
     private const string IsRequestedSql = "m.message = @Message AND m.state = 0 AND m.recipient = @Recipient";
 
     private static readonly string s_qualifiesSql =
-        $"({AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked")} AND {OutboxSql.IsCurrentAddress})";
+        $"({AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} "
+        + $"AND {OutboxSql.IsCurrentAddress})";
 
     private string LockSql => tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId);
 

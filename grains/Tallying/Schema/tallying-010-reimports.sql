@@ -6,3 +6,6 @@ ALTER TABLE tally_code_mail ADD COLUMN ticket_change bigint;
 
 -- former_times: the last sent_times, which is kept when the address changes.
 ALTER TABLE tally_code_mail ADD COLUMN former_times text;
+
+-- A message to the attendees who are inside also reaches those whose ticket is revoked or blocked.
+ALTER TABLE tally_message ADD COLUMN is_for_inside boolean NOT NULL DEFAULT false;

@@ -40,6 +40,18 @@ public abstract partial class CodeMailStoreConformance<THarness>
     }
 
     [Fact]
+    public async Task Message_ToThoseInside_ReachesARevokedTicket()
+    {
+        var ada = await SaveCertificateAsync("Ada", "ada@example.org", revoked: true);
+        var template = new CodeMailTemplate("expo", "Storm", "Leave the tent.", "");
+        await Messages.AddAsync(_message, template, new("inside"), [new(ada, "ada@example.org")], Cancellation);
+
+        Assert.Equal(["ada@example.org"], await QueueMessageAsync());
+        await MessageQueue.RecallWithdrawnAsync(Cancellation);
+        Assert.True(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
+    }
+
+    [Fact]
     public async Task Message_StoppedAndResumed_SendsOnlyTheRest()
     {
         await SaveCertificateAsync("Ada", "ada@example.org");
