@@ -43,6 +43,6 @@ public sealed record MeetingInfo(
     /// <summary>Returns the meeting's URL under a base URL, with a trailing slash.</summary>
     public string GetUrl(string baseUrl) => Content.GetUrl(baseUrl, Id);
 
-    /// <summary>Returns whether the GUID alone gives access to the meeting's details and its shared link.</summary>
+    /// <summary>Returns whether the GUID alone gives access to the meeting's page and its shared link.</summary>
     public bool IsOpenById() => !IsInvitationOnly && !HasInvitees;
 }

@@ -116,14 +116,15 @@ internal static class PasserelleMeetingEndpoints
     private static async Task<IResult> GetAsync(Caller caller, MeetingService meetings, string slug, string guid)
     {
         var meeting = await meetings.GetAsync(MeetingReference.Parse(slug, guid));
-        if (!meeting.IsOpenById() && !caller.HasScope(MeetingScopes.Read) && !caller.HasScope(MeetingScopes.Write))
+        var isTrusted = caller.HasScope(MeetingScopes.Read) || caller.HasScope(MeetingScopes.Write);
+        if (meeting.IsInvitationOnly && !isTrusted)
         {
             throw new ProblemException(MeetingProblems.InvitationOnly);
         }
 
-        return BbbEnvelope.Success(
-            PasserelleMeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read))
-        );
+        // The protocol allows anonymous reads, but the GUID in a personal link must not lead to the shared link.
+        var response = PasserelleMeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read));
+        return BbbEnvelope.Success(isTrusted || meeting.IsOpenById() ? response : response with { JoinUserUrl = null });
     }
 
     private static async Task<IResult> GetAttendanceAsync(

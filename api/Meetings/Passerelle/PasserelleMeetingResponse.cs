@@ -3,6 +3,9 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Meetings;
 
 /// <summary>The <c>/bbb</c> response body that describes a meeting.</summary>
+/// <param name="JoinUserUrl">
+/// The join URL that all users share. Once the meeting has had a personal link, anonymous callers do not get it.
+/// </param>
 /// <param name="JoinAgentUrl">
 /// The join URL that all agents share. A GET request returns it only if the caller has the <c>meetings.read</c> scope.
 /// </param>
@@ -17,7 +20,7 @@ internal sealed record PasserelleMeetingResponse(
     string? LastTimeRunning,
     string Url,
     string IsRunningUrl,
-    string JoinUserUrl,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? JoinUserUrl,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? JoinAgentUrl,
     JsonElement Metadata,
     Dictionary<string, object?> BbbMeetingInfo,

@@ -431,8 +431,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     {
         var meeting = await api.CreateMeetingAsync();
         var link = await AddLinkAsync(meeting, new { id = "m", name = "Marie" });
-        using var details = await api.AnonymousClient.GetAsync($"{meeting["url"]}", Cancellation);
-        var anonymous = await details.Content.ReadAsStringAsync(Cancellation);
+        var anonymous = (await api.GetDataAsync(meeting["url"]!)).ToJsonString();
         using var list = await api.AnonymousClient.GetAsync($"{meeting["url"]}links/", Cancellation);
         using var add = await api.AnonymousClient.PostAsJsonAsync(
             $"{meeting["url"]}links/",
@@ -517,14 +516,14 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
         var sharedKey = $"{meeting["join_user_url"]}".Split('/')[^2];
 
         Assert.DoesNotContain(sharedKey, $"{await GetLobbyAsync(meeting, link)}", StringComparison.Ordinal);
-        await AssertIdOpensNothingAsync();
+        await AssertIdDoesNotAdmitAsync();
         using var revoked = await api.AdminClient.DeleteAsync($"{meeting["url"]}links/m", Cancellation);
-        await AssertIdOpensNothingAsync();
+        await AssertIdDoesNotAdmitAsync();
 
         var shared = await GetLobbyAsync(meeting, new JsonObject { ["url"] = $"{meeting["join_user_url"]}" });
         await api.JoinConferenceAsync(shared["joinUrl"]!);
 
-        async Task AssertIdOpensNothingAsync()
+        async Task AssertIdDoesNotAdmitAsync()
         {
             var path = $"/api/meetings/{meeting["guid"]}/lobby";
             using var lobby = await api.AnonymousClient.GetAsync(path, Cancellation);
@@ -533,10 +532,9 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
                 content: null,
                 Cancellation
             );
-            using var details = await api.AnonymousClient.GetAsync($"{meeting["url"]}", Cancellation);
-            Assert.All([lobby, visit, details], response =>
-                Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode)
-            );
+            var details = await api.AnonymousClient.GetStringAsync($"{meeting["url"]}", Cancellation);
+            Assert.DoesNotContain(sharedKey, details, StringComparison.Ordinal);
+            Assert.All([lobby, visit], response => Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode));
         }
     }
 
