@@ -30,6 +30,19 @@ public sealed class AttendanceLanguageTests
         Assert.Equal(expected, AttendanceFile.GetCsvDelimiter(new Language("es", catalog)));
     }
 
+    [Theory]
+    [InlineData("The mail server's certificate is not trusted, or the port does not use TLS.", "Le certificat")]
+    [InlineData("The mail server offers no STARTTLS or no supported authentication mechanism.", "Le serveur")]
+    [InlineData("451 Try again later", "451 Try again later")]
+    public void StoredDeliveryError_IsTranslated_UnlessTheMailServerWroteIt(string stored, string expected)
+    {
+        var mail = new CodeMail(Guid.Empty, "Ada", "ada@example.org", MailState.Queued, stored);
+
+        var text = Languages.Find("fr")!.Translate(mail.DescribeError()!);
+
+        Assert.StartsWith(expected, text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void StoredQueueError_IsTranslated()
     {

@@ -80,6 +80,16 @@ public sealed class EventBadgesTests
         Assert.Equal(expected, _badges.Describe(Create("Ada", "King") with { Type = "start", Data = data }).Category);
     }
 
+    [Theory]
+    [InlineData("", "Dave Singh")]
+    [InlineData("King", "")]
+    public void Describe_TicketOfABooking_ShowsTheBuyerOnlyIfItHasNoName(string surname, string expected)
+    {
+        var ticket = Create("", surname) with { Booking = new(Guid.NewGuid(), BuyerName: "Dave Singh") };
+
+        Assert.Equal(expected, _badges.Describe(ticket).Company);
+    }
+
     private static TimeWindow GetDay(int day) =>
         ZoneDays.GetPeriod(s_event, new Zone(Zone.MainId).DayEnds, new DateOnly(2027, 3, day));
 

@@ -109,6 +109,26 @@ public sealed class AttendeeListConsoleTests(ConsoleHost host)
         page.ShouldShow("The email address is missing or not valid.");
     }
 
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(-1, false)]
+    public async Task Panel_WarnsAboutACheckIn_OnlyBeforeTheEvent(int daysAhead, bool warns)
+    {
+        var start = TimeProvider.System.GetUtcNow().AddDays(daysAhead);
+        var startDate = start.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var slug = $"early-{startDate}";
+        await SampleCampaign.CreateAsync(host, slug);
+        await host.PutAsync($"/api/campaigns/{slug}", new { name = slug, startDate });
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{slug}/people");
+        await page.RefreshUntilAsync(() => page.ShowsText("Ada Lovelace"));
+
+        await page.ClickAsync("Ada Lovelace");
+        await page.RefreshAsync();
+
+        var actions = Assert.Single(page.GetTexts(".attendee-actions"));
+        Assert.Equal(warns, actions.Contains("The event has not started.", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task List_ForAUserWhoCanOnlyRead_OffersNoActions()
     {

@@ -22,6 +22,36 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Settings_MoveCancelled_KeepsTheTypedDates()
+    {
+        await CreateAsync("second-thoughts");
+        await using var page = await host.OpenPageAsync("/console/campaigns/second-thoughts/settings");
+        await page.FillAsync("First day", "2037-01-06");
+        await page.SubmitAsync("Save");
+
+        await page.ClickAsync("Cancel");
+
+        page.ShouldShow("These dates and times are not saved yet.");
+        await page.SubmitAsync("Save");
+        page.ShouldShow("Monday → Tuesday");
+    }
+
+    [Fact]
+    public async Task Reports_PostponedAfterACheckIn_CountOnlyArrivalsOnTheFormerDay()
+    {
+        const string FormerDay = "#attendance tbody:first-of-type .number";
+        var campaign = await SampleCampaign.CreateAsync(host, "rained-off");
+        await campaign.ScanAsync();
+        await host.PutAsync("/api/campaigns/rained-off", new { name = "Harvest", startDate = "2037-01-06" });
+
+        await using var page = await host.OpenPageAsync("/console/campaigns/rained-off/reports");
+        await page.RefreshUntilAsync(() => page.GetTexts(FormerDay) is [_, "1", ..]);
+
+        // Expected, arrived and no-shows: in total, then for the only ticket type.
+        Assert.Equal(["–", "1", "–", "–", "1", "–"], page.GetTexts(FormerDay));
+    }
+
+    [Fact]
     public async Task Settings_PostponedAfterACheckIn_WarnsAndLetsTheAttendeeInAgain()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "called-off");

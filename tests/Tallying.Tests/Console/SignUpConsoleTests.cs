@@ -144,6 +144,36 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task Offer_AfterAMoveToBeforeItsDeadline_EndsWithTheEvent()
+    {
+        var settings = new
+        {
+            isPublished = true,
+            limit = 0,
+            offerHours = 168,
+            questions = s_questions,
+        };
+        await CreateAsync(settings);
+        await SignUpAsync("Ada");
+        await host.PutAsync($"{Route}/sign-up", settings with { limit = 1 });
+        var startDate = TimeProvider.System.GetUtcNow().AddDays(2).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+        await host.PostAsync(
+            $"{Route}/move",
+            new
+            {
+                startDate,
+                startTime = "05:00",
+                endTime = "06:30",
+                timeZone = "Australia/Brisbane",
+            }
+        );
+
+        var offer = Assert.Single(await host.ListItemsAsync($"{Route}/sign-ups?state=offered"));
+        AssertTime($"{startDate}T06:30+10:00", offer["expiresAt"]);
+    }
+
+    [Fact]
     public async Task LivePage_MoreTicketsThanPlaces_SaysSo()
     {
         await CreateAsync(new { isPublished = true, questions = s_questions });

@@ -184,6 +184,26 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_Abandoned_SharesItsDraftOnlyWithTheIdenticalFile()
+    {
+        const string Rows = "Name;Status\nAda;Approved\nBob;Shortlisted";
+        await host.PutAsync("/api/campaigns/abandoned-list", new { name = "Abandoned list" });
+
+        var abandoned = await GetDraftNameAsync(Rows);
+
+        Assert.Equal(abandoned, await GetDraftNameAsync(Rows));
+        Assert.NotEqual(abandoned, await GetDraftNameAsync($"{Rows}\nCyril;Shortlisted"), StringComparer.Ordinal);
+
+        // The browser stores and restores unsent answers under this name.
+        async Task<string?> GetDraftNameAsync(string rows)
+        {
+            await using var page = await host.OpenPageAsync("/console/campaigns/abandoned-list/import");
+            await page.ChooseFileAsync("list.csv", Encoding.UTF8.GetBytes(rows));
+            return page.FindField("“Status” is “Shortlisted”").Closest("form")!.GetAttribute("data-draft");
+        }
+    }
+
+    [Fact]
     public async Task Import_InterruptedByAnOutage_SaysWhatWasSavedAndContinues()
     {
         const string Path = "/console/campaigns/outage/import";
