@@ -1,3 +1,5 @@
+using Actors.Api.Auth;
+
 namespace Actors.Meetings.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -135,6 +137,29 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task JoinAsHost_InvitedAtTheAccountsAddress_CreatesNoSecondLink()
+    {
+        var invitation = new InviteStaffRequest("karim@example.org", "Karim", [new("admin", [], ExpiresAt: null)]);
+        var invited = await host.PostAsync("/api/staff", invitation);
+        var karim = new Caller((string)invited["accountId"]!, invitation.Name, [Scopes.Admin]);
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Recruitment");
+        await page.SubmitAsync();
+        await page.ClickAsync("Invite participants");
+        await page.FillAsync("Participants", "Karim Benaïssa Karim@example.org");
+        await page.SelectAsync("Role", "Host");
+        await page.SubmitAsync();
+        await using var ownPage = await host.OpenPageAsync(page.Path, user: karim.ToPrincipal("Session"));
+
+        await ownPage.ClickAsync("Join as host");
+
+        var meeting = Assert.Single(await host.ListItemsAsync("/api/meetings?search=recruitment"));
+        ownPage.ShouldShow($"{meeting["id"]}/join/link/");
+        Assert.Single(await host.ListItemsAsync($"/api/meetings/{meeting["id"]}/links"));
+    }
+
+    [Fact]
     public async Task Mistakes_InTheOptionsAndAPastedList_DoNotLast()
     {
         await using var page = await host.OpenPageAsync("/console/meetings");
@@ -226,6 +251,10 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         await page.ClickAsync("All meetings");
         await page.RefreshUntilAsync(() => page.ShowsText("Cancelled"));
         page.ShouldHaveRow("Housing advice", "Cancelled");
+
+        await using var log = await host.OpenPageAsync("/console/audit");
+        await log.FillAsync("Search", "Housing advice");
+        log.ShouldHaveRow("Cancelled a meeting", "Housing advice");
     }
 
     [Fact]
