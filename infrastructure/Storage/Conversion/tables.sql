@@ -32,6 +32,9 @@ ALTER TABLE tally_reader ADD COLUMN synced_before_epoch bigint;
 DELETE FROM mail
 WHERE state = 4 OR (state <> 1 AND (id LIKE 'ticket-test-%' OR id LIKE 'print-unknown-%'));
 
+-- An API key's last request was stored with its path, which can identify a person and which erasures missed.
+UPDATE api_token SET used_for = NULL;
+
 -- The scan log stores what an event changed (ScanEffect) instead of an outcome, which mostly repeated the answer.
 -- Types: 1 entry, 3 exit, 4 undo, 7 resolution. The answer 1 is "admitted".
 DROP INDEX tally_event_unmigrated;

@@ -4,7 +4,7 @@ namespace Actors.Storage;
 /// <param name="Scopes">The granted scopes. Scope names contain no spaces.</param>
 /// <param name="Hash">The SHA-256 hash of the token's secret.</param>
 /// <param name="UsedAt">When the token was last used, or null if never.</param>
-/// <param name="UsedFor">The HTTP method and path of the last request that used the token, or null.</param>
+/// <param name="UsedFor">The HTTP method and route of the last request that used the token, or null.</param>
 /// <param name="Orig">The host name, in lower case, of the site that signs URLs with the token, or null.</param>
 public sealed record ApiToken(
     string Id,

@@ -35,6 +35,23 @@ public sealed class TokenEndpointsTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Get_UsedKey_NamesTheRouteButNotItsValues()
+    {
+        using var admin = api.CreateClientWithToken();
+        using var created = await admin.PostAsJsonAsync(
+            "/api/tokens",
+            new { name = "gate", scopes = s_tallyReadScopes },
+            Cancellation
+        );
+        using var gate = api.CreateClientWithToken((string)(await created.ReadJsonAsync())["token"]!);
+        using var used = await gate.GetAsync("/api/tokens/ada-lovelace".ToUri(), Cancellation);
+
+        using var read = await admin.GetAsync(created.Headers.Location, Cancellation);
+
+        Assert.Equal("GET /api/tokens/{id}", (string?)(await read.ReadJsonAsync())["usedFor"]);
+    }
+
+    [Fact]
     public async Task Create_TooManyKeysForAPublikSite_IsAConflict()
     {
         using var client = api.CreateClientWithToken();

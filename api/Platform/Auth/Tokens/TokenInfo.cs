@@ -8,7 +8,7 @@ namespace Actors.Api.Auth;
 /// <param name="UsedAt">
 /// When the token was last used, or null if never. The value can be up to ten seconds out of date.
 /// </param>
-/// <param name="UsedFor">The method and path of the last request, with secret keys masked, or null.</param>
+/// <param name="UsedFor">The method and route template of the last request, or null.</param>
 /// <param name="ExpiresAt">The expiry, or null if the token does not expire.</param>
 /// <param name="CreatedBy">The creator, or null if none was recorded.</param>
 /// <param name="Campaigns">The campaigns to which the scopes are limited. Empty means all campaigns.</param>

@@ -75,7 +75,7 @@ CREATE TABLE job_run (
 
 -- API keys ------------------------------------------------------------------------------------------------------------
 
--- scopes: separated by spaces. used_for: the method and path of the last request, without secrets.
+-- scopes: separated by spaces. used_for: the method and route template of the last request.
 -- orig, signing_secret: for a key that signs URLs, its owner's host name and the HMAC secret.
 CREATE TABLE api_token (
   id             $key$   NOT NULL PRIMARY KEY,
