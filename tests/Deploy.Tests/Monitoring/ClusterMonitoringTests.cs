@@ -123,6 +123,9 @@ public sealed class ClusterMonitoringTests
             await using var load = ScanLoad.Start(venue, [api.BaseAddress], new ScanHistory());
             await load.WaitForAcknowledgementsAsync(5, Cancellation);
             await killed.KillAsync();
+
+            // Scans do not wait for the eviction if the other silo is their campaign's home.
+            await Poll.UntilAsync(() => silo.Output.Contains("has left", StringComparison.Ordinal), Cancellation);
             await load.WaitForAcknowledgementsAsync(5, Cancellation);
             await postgres.StopAsync();
             using var stranger = api.CreateClient(admin: false);
