@@ -13,16 +13,23 @@ internal sealed class ClusterCertificate : IDisposable
 {
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
     private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
+    private const string GatewayServerName = $"gateway.{OrleansDatabase.ServiceId}";
 
     private readonly X509Certificate2Collection _trusted;
 
     public ClusterCertificate(IOptions<ClusterOptions> options, SecretStore secrets)
     {
         _trusted = options.Value.Certificate is { } file ? FromFile(file) : LoadOrCreateInDatabase(secrets);
-        Tls = CreateTlsOptions(_ => OrleansDatabase.ServiceId);
+        Tls = CreateTlsOptions(_ => GatewayServerName);
+        Tls.LocalServerCertificateSelector = (_, name) => name == GatewayServerName ? _trusted[0] : null!;
     }
 
     /// <summary>The TLS options for both ends of connections from API processes to silos.</summary>
+    /// <remarks>
+    /// A gateway rejects silos, which send another server name. A silo connects to a gateway when it forwards a call
+    /// that an API process could not deliver there, as during a shutdown. After a completed handshake, Orleans would
+    /// also use that connection for messages between the two silos, and lose them when the gateway closes it.
+    /// </remarks>
     public TlsOptions Tls { get; }
 
     /// <summary>

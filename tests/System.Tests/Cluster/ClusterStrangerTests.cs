@@ -71,6 +71,23 @@ public sealed class ClusterStrangerTests(ClusterFixture fixture)
         );
     }
 
+    [Fact]
+    public async Task Connection_FromASiloToAGateway_IsRejected()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var gateway = Cluster.Silos[0].ListenEndpoints[1];
+        using var certificate = await ReadClusterCertificateAsync(cancel);
+
+        using var fromApi = await ConnectWithTlsAsync(gateway, certificate, "gateway.actors", cancel);
+        var refusal = await Record.ExceptionAsync(() => ConnectWithTlsAsync(gateway, certificate, "actors", cancel));
+
+        Assert.True(fromApi.IsMutuallyAuthenticated);
+        Assert.True(
+            refusal is IOException or AuthenticationException,
+            $"Expected a failed handshake, but got: {refusal}"
+        );
+    }
+
     private async Task AssertConnectionsReceiveNothingAsync(CancellationToken cancellationToken)
     {
         var random = new Random(1);
