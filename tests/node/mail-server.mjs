@@ -3,6 +3,7 @@
 // Each output line is { id, message }: first the port, then each accepted mail, then null after stopping.
 // Settings given as an argument start one server whose messages are printed without the envelope.
 import { createInterface } from 'node:readline';
+import { buffer } from 'node:stream/consumers';
 import ICAL from 'ical.js';
 import PostalMime from 'postal-mime';
 import { SMTPServer } from 'smtp-server';
@@ -63,13 +64,16 @@ function start(settings, say) {
       return done();
     },
     onData: async (stream, session, done) => {
-      const chunks = [];
-      for await (const chunk of stream) chunks.push(chunk);
+      // The stream fails if a test kills the sender in the middle of a message.
+      const raw = await buffer(stream).catch(() => null);
+      if (raw === null) {
+        done(refuse(451, 'incomplete message'));
+        return;
+      }
       if (quota.shift()) {
         done(refuse(550, '5.4.5 Daily user sending limit exceeded.'));
         return;
       }
-      const raw = Buffer.concat(chunks);
       const mail = await PostalMime.parse(raw);
       say({
         from: session.envelope.mailFrom.address,

@@ -28,7 +28,14 @@ internal sealed class MailServerHost
         return messages.Reader;
     }
 
-    public void Stop(Guid id) => Send(new { id });
+    /// <summary>Stops a server. If the process has crashed, the server's channel reports why.</summary>
+    public void Stop(Guid id)
+    {
+        if (!_process.HasExited)
+        {
+            Send(new { id });
+        }
+    }
 
     private void Send(object command)
     {
