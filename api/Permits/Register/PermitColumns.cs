@@ -82,7 +82,7 @@ internal static class PermitColumns
         "reference, ref"
     );
 
-    /// <summary>How far ahead a permit's dates can be if their year has two digits.</summary>
+    /// <summary>How far ahead a permit's last day can be if its year has two digits.</summary>
     private const int MaxYearsAhead = 50;
 
     public static IReadOnlyList<ImportField> All { get; } =
@@ -100,13 +100,14 @@ internal static class PermitColumns
 
         // A person whose surname is missing must not get the name of an employer.
         var isPerson = table.GetCell(row, LastName).Length > 0 || table.GetCell(row, FirstName).Length > 0;
+        var latestStartYear = today.Year + PermitRequestRules.UsualYearsAhead;
         return new PermitRequest
         {
             Number = number,
             FirstName = table.GetCell(row, FirstName),
             LastName = table.GetCell(row, isPerson ? LastName : Organisation),
             BirthDate = birthText.Length == 0 ? null : birthDate,
-            Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, today.Year + MaxYearsAhead),
+            Starts = PermitDates.Parse(table.GetCell(row, Starts), table.Dates, latestStartYear),
             Ends = PermitDates.Parse(table.GetCell(row, Ends), table.Dates, today.Year + MaxYearsAhead),
             Purpose = table.GetCell(row, Purpose),
             Siret = table.GetCell(row, Siret),

@@ -66,8 +66,15 @@ internal static class PermitCorrections
     private static bool IsUnmatched(PlannedPermit planned) =>
         planned.Row.Outcome is ImportOutcome.New || planned.Row.Problem?.Code == PermitProblems.NumberTaken.Code;
 
-    private static (bool, bool, bool) GetLikeness(PermitEntry one, PermitEntry other) =>
-        (one.LastName == other.LastName, one.FirstName == other.FirstName, one.Purpose == other.Purpose);
+    /// <summary>Lists which values are equal, the most telling first.</summary>
+    private static (bool, bool, bool, bool, bool) GetLikeness(PermitEntry one, PermitEntry other) =>
+        (
+            one.LastName == other.LastName,
+            one.FirstName == other.FirstName,
+            one.Purpose == other.Purpose,
+            one.Starts == other.Starts,
+            one.Ends == other.Ends
+        );
 
     private static LocalizableText Describe(ImportRow row, KnownPermit permit)
     {

@@ -84,9 +84,13 @@ internal sealed class PermitImportPlanner(
         var warned = compared
             .WarnIfProblem(known.IsWithdrawn ? s_staysWithdrawn : null)
             .WarnIfProblem(!known.IsWithdrawn && CoversToday(old) && !CoversToday(merged) ? s_endsValidity : null)
-            .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null);
+            .WarnIfProblem(old.BirthDate is not null && old.BirthDate != merged.BirthDate ? s_needsNewSheet : null)
+            .WarnIfProblem(FindEndWarning(merged, old));
         return new(warned, known.Number, merged);
     }
+
+    private ImportProblem? FindEndWarning(PermitEntry entry, PermitEntry? old) =>
+        PermitRequestRules.FindEndWarning(entry.Ends, old?.Ends, today) is { } text ? new("distant_end", text) : null;
 
     private bool CoversToday(PermitEntry entry) => entry.Starts <= today && today <= entry.Ends;
 
@@ -148,7 +152,7 @@ internal sealed class PermitImportPlanner(
         }
 
         var hasOwnNumber = number is null && table.GetCell(source, PermitColumns.Number).Length > 0;
-        row = row.WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
+        row = row.WarnIfProblem(FindEndWarning(entry, old: null)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
 

@@ -154,17 +154,11 @@ internal sealed class PermitRegisterService(
         CancellationToken cancellationToken
     )
     {
-        var found = new List<KnownPermit>();
-        string?[] searches = [$"{entry.LastName} {entry.FirstName}", RelatedPermits.GetReferenceKey(entry)];
-        foreach (var search in searches.OfType<string>())
-        {
-            var query = new ListQuery(ColumnText.Truncate(search), Limit: 1_000);
-            var page = await register.SearchAsync(status: null, Today, query, cancellationToken);
-            found.AddRange(
-                page.Items.Where(permit => !ManualPermits.IsSampleKey(permit.Record.Key)).Select(KnownPermit.From)
-            );
-        }
-
+        var namesakes = await SearchAsync($"{entry.LastName} {entry.FirstName}", cancellationToken);
+        var found = namesakes
+            .Concat(await ListByReferenceAsync(entry, cancellationToken))
+            .Where(permit => !ManualPermits.IsSampleKey(permit.Record.Key))
+            .Select(KnownPermit.From);
         var related = new RelatedPermits([.. found.Distinct()]);
         var duplicates = related
             .ListOverlapping(entry)
@@ -187,12 +181,32 @@ internal sealed class PermitRegisterService(
         }
     }
 
+    /// <remarks>A search for a number such as 12 would lose the permit among all those that contain it.</remarks>
+    private async Task<IEnumerable<RegisteredPermit>> ListByReferenceAsync(
+        PermitEntry entry,
+        CancellationToken cancellationToken
+    )
+    {
+        if (PermitReferences.GetKey(entry.Reference) is { } key)
+        {
+            return await register.ListByReferenceAsync(key, cancellationToken);
+        }
+
+        return RelatedPermits.GetReferenceKey(entry) is { } text ? await SearchAsync(text, cancellationToken) : [];
+    }
+
+    private async Task<IEnumerable<RegisteredPermit>> SearchAsync(string text, CancellationToken cancellationToken)
+    {
+        var query = new ListQuery(ColumnText.Truncate(text), Limit: 1_000);
+        var page = await register.SearchAsync(status: null, Today, query, cancellationToken);
+        return page.Items;
+    }
+
     /// <remarks>A withdrawn permit does not count, because staff may be replacing it.</remarks>
     private async Task<long> FindOrCreateNumberAsync(PermitEntry entry, CancellationToken cancellationToken)
     {
-        var query = new ListQuery(ColumnText.Truncate($"{entry.LastName} {entry.FirstName}"), Limit: 1_000);
-        var namesakes = await register.SearchAsync(status: null, Today, query, cancellationToken);
-        var same = namesakes.Items.FirstOrDefault(permit =>
+        var namesakes = await SearchAsync($"{entry.LastName} {entry.FirstName}", cancellationToken);
+        var same = namesakes.FirstOrDefault(permit =>
             permit.WithdrawnAt is null
             && permit.Record.Key == ManualPermits.GetKey(permit.Number)
             && ManualPermits.ToEntry(permit.Record) == entry

@@ -3,6 +3,9 @@ namespace Actors.Api.Permits;
 /// <summary>The rules for the values of a permit, which the console, the API and imports share.</summary>
 internal static class PermitRequestRules
 {
+    /// <summary>A date that is further ahead is allowed, but is often a typing mistake.</summary>
+    public const int UsualYearsAhead = 5;
+
     private const int SiretLength = 14;
 
     /// <summary>The page of the public check refuses earlier birth dates.</summary>
@@ -54,6 +57,12 @@ internal static class PermitRequestRules
             _ => null,
         };
     }
+
+    /// <summary>Returns a warning if the last day is unusually far ahead, unless it is already stored.</summary>
+    public static LocalizableText? FindEndWarning(DateOnly? ends, DateOnly? stored, DateOnly today) =>
+        ends is { } day && day != stored && day.Year > today.Year + UsualYearsAhead
+            ? Translatable("This permit does not end until {year}. Check the year.", $"{day.Year}")
+            : null;
 
     public static PermitEntry ToEntry(this PermitRequest request) =>
         new(

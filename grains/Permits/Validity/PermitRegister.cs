@@ -50,6 +50,23 @@ public sealed class PermitRegister(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns up to 1,000 permits with a key from <see cref="PermitReferences"/>, latest end first.</summary>
+    public async Task<IReadOnlyList<RegisteredPermit>> ListByReferenceAsync(
+        string referenceKey,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<RecordRow>(
+            """
+            SELECT key, record FROM permit_case
+            WHERE reference_key = @referenceKey ORDER BY ends DESC LIMIT @PageSize
+            """,
+            new { referenceKey, PageSize },
+            cancellationToken
+        );
+        return [.. rows.Select(row => Decode(row.Record)).OfType<RegisteredPermit>()];
+    }
+
     public IAsyncEnumerable<RegisteredPermit> ReadAllAsync(CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<RecordRow>(last =>

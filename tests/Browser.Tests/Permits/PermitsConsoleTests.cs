@@ -54,7 +54,10 @@ public sealed class PermitsConsoleTests
         await desk.ClickAsync("Nouvelle autorisation");
         await desk.Field("Nom de famille").FillAsync("Lefèvre");
         await desk.Field("Date de naissance").FillAsync("1965-02-03");
+        await desk.Field("Dernier jour de l’autorisation").FillAsync("2072-04-15");
+        Assert.False(await desk.Field("L’année est correcte").EvaluateAsync<bool>("box => box.validity.valid"));
         await desk.Field("Dernier jour de l’autorisation").FillAsync($"{today.AddDays(30):O}");
+        await Expect(desk.Field("L’année est correcte")).ToHaveCountAsync(0);
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Titulaire")).ToHaveTextAsync("Lefèvre");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-permits-permit");

@@ -247,6 +247,42 @@ public sealed class PermitRegisterTests(PermitApi api)
     }
 
     [Fact]
+    public async Task Import_OfARowThatResemblesTwoPermits_CorrectsTheOneWithItsDates()
+    {
+        const string Columns = "Permit number,Last name,Purpose,Valid from,Expiry date\n";
+        await ImportAsync($"{Columns}720101,Keast,D1,2020-01-31,2097-01-31\n720102,Keast,D2,2020-01-31,2098-01-31");
+
+        await ImportAsync($"{Columns},Keast,D7,2020-01-31,2098-01-31", "&answers=corrections:correct");
+
+        var permit = await api.GetJsonAsync($"/api/permits/{ManualPermits.GetKey(720_102)}");
+        Assert.Equal("D7", (string?)permit["purpose"]);
+    }
+
+    [Fact]
+    public async Task Import_OfADistantLastDay_WarnsUnlessItIsStored()
+    {
+        const string Start = Header + "720103,Lanyon,,2020-01-31,";
+
+        var added = await ImportAsync(Start + "2072-04-15");
+        var repeated = await ImportAsync(Start + "2072-04-15");
+        var extended = await ImportAsync(Start + "2207-04-15");
+        var corrected = await ImportAsync($"{Start}{api.Today.AddYears(5):O}");
+
+        Assert.Equal("distant_end", (string?)added["warnings"]![0]!["code"]);
+        Assert.Empty(repeated["warnings"]!.AsArray());
+        Assert.Equal("distant_end", (string?)extended["warnings"]![0]!["code"]);
+        Assert.Empty(corrected["warnings"]!.AsArray());
+    }
+
+    [Fact]
+    public async Task Import_OfAnOldPermitWithTwoDigitYears_StartsItInThePast()
+    {
+        await ImportAsync(Header + "720104,Lifeboat,03/02/65,25/05/68,31/03/70");
+
+        Assert.True(await IsValidAsync(720_104));
+    }
+
+    [Fact]
     public async Task Import_OfPeopleAndFirms_TakesEitherName()
     {
         const string Rows =

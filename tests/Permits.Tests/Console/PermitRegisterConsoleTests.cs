@@ -31,11 +31,14 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.FillAsync("Last day of the permit", "2001-01-01");
         await page.SubmitExpectingErrorAsync("The permit ends before it starts.");
         await page.FillAsync("Last day of the permit", "2098-01-01");
+        page.ShouldShow("This permit does not end until 2098.");
+        await page.SetCheckboxAsync("The year is correct");
         await page.SubmitAsync();
         await page.WaitUntilAsync(() => page.ShowsText("For the holder"));
 
         await page.ClickAsync("Correct the permit");
         await page.FillAsync("Surname", "Lefèvre");
+        Assert.False(page.ShowsText("The year is correct"));
         await page.SubmitAsync();
         await page.ClickAndConfirmAsync("Withdraw the permit", "Withdraw the permit of Lefèvre?");
         page.ShouldShow("Withdrawn on");
@@ -63,6 +66,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await page.ClickAsync("New permit");
         await page.FillAsync("Surname", "Yacht club");
         await page.FillAsync("Last day of the permit", "2097-01-01");
+        await page.SetCheckboxAsync("The year is correct");
 
         await page.SubmitExpectingErrorAsync("was withdrawn");
         await page.SetCheckboxAsync("Save despite the other permit");

@@ -127,6 +127,8 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal([fetched.Key], await SearchAsync("", PermitStatus.Withdrawn));
         Assert.Equal(PermitSample.Noon, (await register.FindAsync(fetched.Key, Cancellation))?.WithdrawnAt);
         Assert.Equal([manual.Key], await SearchAsync("lefevre 123 456 789"));
+        Assert.Equal(2, (await register.ListByReferenceAsync("AT267", Cancellation)).Count);
+        Assert.Empty(await register.ListByReferenceAsync("26", Cancellation));
         Assert.Equal(2, await register.ReadAllAsync(Cancellation).CountAsync(Cancellation));
         Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
         Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
