@@ -68,5 +68,7 @@ internal sealed class TopicSubscriptionService(
 }
 
 /// <summary>The public topics that a browser is subscribed to.</summary>
-/// <param name="Messages">Up to 20 messages of the last 30 days to these topics or to everyone, newest first.</param>
+/// <param name="Messages">
+/// Messages of the last 30 days to these topics or to everyone, newest first: the last 20, and each topic's latest.
+/// </param>
 internal sealed record SubscribedTopics(IReadOnlyList<string> TopicIds, IReadOnlyList<NewsMessage> Messages);

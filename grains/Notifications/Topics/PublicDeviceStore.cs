@@ -9,6 +9,9 @@ public sealed class PublicDeviceStore(Tables tables)
     /// <summary>The user ID in a delivery to a public device. No portal user can have it.</summary>
     internal const string NoUser = "";
 
+    /// <summary>How many of a device's messages are searched for the latest one of each topic.</summary>
+    private const int MaxSearchedNews = 1_000;
+
     /// <summary>Derives a device's ID, so that only a caller who knows its secret can find the device.</summary>
     public static string GetId(string endpoint, ReadOnlySpan<byte> auth) =>
         Convert.ToHexStringLower(HMACSHA256.HashData(auth, Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 16));
@@ -69,7 +72,10 @@ public sealed class PublicDeviceStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Lists a device's last 20 messages, newest first, unless stopped, withdrawn or expired.</summary>
+    /// <summary>
+    /// Lists a device's last 20 messages and the latest one of each topic, so that a busy topic does not hide another's
+    /// alert. The newest comes first. Stopped, withdrawn and expired messages are left out.
+    /// </summary>
     public async Task<IReadOnlyList<NewsMessage>> ListNewsAsync(
         string id,
         DateTimeOffset now,
@@ -78,11 +84,20 @@ public sealed class PublicDeviceStore(Tables tables)
     {
         var rows = await tables.ListAsync<NewsRow>(
             $"""
-            SELECT m.due, m.content, t.id, m.topic_name FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
-            WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped AND NOT m.withdrawn
-              AND (m.audience = '{SendMessage.Everyone}'
-                OR t.id IN (SELECT topic_id FROM push_topic_device WHERE device = @id))
-            ORDER BY m.due DESC, m.created DESC LIMIT 20
+            WITH recent AS (
+              SELECT m.id, m.due, m.created, t.id AS topic_id
+              FROM push_message m LEFT JOIN push_topic t ON t.id = m.audience
+              WHERE m.audience IS NOT NULL AND m.due > @since AND m.due <= @now AND NOT m.stopped AND NOT m.withdrawn
+                AND (m.audience = '{SendMessage.Everyone}'
+                  OR t.id IN (SELECT topic_id FROM push_topic_device WHERE device = @id))
+              ORDER BY m.due DESC, m.created DESC LIMIT {MaxSearchedNews}
+            ), ranked AS (
+              SELECT id, topic_id, row_number() OVER (ORDER BY due DESC, created DESC, id) AS overall,
+                row_number() OVER (PARTITION BY topic_id ORDER BY due DESC, created DESC, id) AS in_topic
+              FROM recent
+            )
+            SELECT m.due, m.content, r.topic_id, m.topic_name FROM ranked r JOIN push_message m ON m.id = r.id
+            WHERE r.overall <= 20 OR r.in_topic = 1 ORDER BY r.overall
             """,
             new
             {
@@ -99,7 +114,7 @@ public sealed class PublicDeviceStore(Tables tables)
             where content is not null && (content.ValidTo is null || content.ValidTo > now)
             select new NewsMessage(
                 row.Due,
-                row.Id,
+                row.TopicId,
                 row.TopicName,
                 content.Origin,
                 content.Summary,
@@ -152,5 +167,5 @@ public sealed class PublicDeviceStore(Tables tables)
     private static string BuildDeleteSql(string ids) =>
         $"DELETE FROM push_public_device WHERE id IN {ids}; DELETE FROM push_topic_device WHERE device IN {ids}";
 
-    private sealed record NewsRow(DateTimeOffset Due, byte[] Content, string? Id, string? TopicName);
+    private sealed record NewsRow(DateTimeOffset Due, byte[] Content, string? TopicId, string? TopicName);
 }

@@ -167,6 +167,27 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         }
     }
 
+    [Theory]
+    [InlineData("crews", SendMessage.Everyone)]
+    [InlineData(SendMessage.Everyone, "crews")]
+    public async Task News_AfterManyMessagesToOneAudience_KeepsTheLatestOfAnother(string quiet, string busy)
+    {
+        var device = await SubscribeAsync("1", "crews");
+        for (var age = 1; age <= 23; age++)
+        {
+            var message = Sample.CreateMessage($"m{age}", minutes: -age) with
+            {
+                Audience = age <= 21 ? busy : quiet,
+                Content = "{}"u8.ToArray(),
+            };
+            await Messages.AddAsync(message, [], Cancellation);
+        }
+
+        var news = await Devices.ListNewsAsync(device, Sample.Noon, Cancellation);
+
+        Assert.Equal(Enumerable.Range(1, 20).Append(22), news.Select(item => (Sample.Noon - item.SentAt).Minutes));
+    }
+
     [Fact]
     public async Task Broadcast_KeepsItsAuthorAndRemovedTopic_UntilItIsErased()
     {
