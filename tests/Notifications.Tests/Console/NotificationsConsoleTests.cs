@@ -104,6 +104,26 @@ public sealed class NotificationsConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Message_WithAScheduledTime_WaitsForIt_AndRefusesAPastOne()
+    {
+        await using var page = await host.OpenPageAsync("/console/notifications/write?group=growers");
+        await page.FillAsync("Title", "Bay reopens");
+        await page.SetCheckboxAsync("Send to all members of growers");
+        foreach (var past in (string[])["0001-01-01T00:00", "2001-07-14T08:30"])
+        {
+            await page.FillAsync("Scheduled time", past);
+            await page.SubmitExpectingErrorAsync("The scheduled time has passed.");
+        }
+
+        await page.FillAsync("Scheduled time", "2099-07-14T08:30");
+        page.ShouldShow("Members who are added later will not receive this message.");
+        await page.SubmitAsync();
+
+        Assert.StartsWith("Scheduled for", page.GetDefinitionValue("Status"), StringComparison.Ordinal);
+        Assert.Contains("8:30", page.GetDefinitionValue("Scheduled time"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Staff_CanCreateAndEditAGroup_ButNotReuseItsName()
     {
         await using var page = await host.OpenPageAsync("/console/notifications/groups");
