@@ -79,6 +79,7 @@ internal sealed class AttendeeMatcher
             matcher.SeparateNamesakes(baselines, questions);
             matcher.MatchByNameInLastImport(baselines);
             persons.SeparateRenumbered(rows, matcher._known.Select(candidate => candidate.Key.Name));
+            persons.SeparateLists(rows, matcher._known.Select(candidate => candidate.Holder));
         }
 
         if (known.Any(holder => holder is { Erased: true, Deleted: false }))

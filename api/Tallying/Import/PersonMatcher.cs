@@ -13,6 +13,9 @@ internal sealed class PersonMatcher(PersonalNumbers numbers, QuestionList questi
     public const string OtherPerson = "separate";
     public const string SamePerson = "same";
 
+    /// <summary>Fewer attendees who are missing from a file have probably just left its list.</summary>
+    private const int MinSizeOfOtherList = 3;
+
     public static readonly ImportChoice[] Choices =
     [
         new(OtherPerson, Translatable("Another person")),
@@ -61,6 +64,39 @@ internal sealed class PersonMatcher(PersonalNumbers numbers, QuestionList questi
         var hasNamesakes = knownNames.Count(names.Contains) > names.Count;
         var text = Translatable("Rows with an attendee’s name but another “{column}”", numbers.Header);
         Ask("renumbered", text, matches, hasNamesakes ? null : SamePerson);
+    }
+
+    /// <summary>Doubts a match by name alone if the missing attendees suggest several lists.</summary>
+    public void SeparateLists(List<PersonRow> rows, IEnumerable<Holder> tickets)
+    {
+        var matched = rows.FindAll(row => row.ExistingCertificate is not null);
+        var missingCount = tickets
+            .Where(ticket => ticket is { Revoked: false, Erased: false })
+            .ExceptBy(matched.Select(row => row.CertificateId), ticket => ticket.Id)
+            .Count();
+        if (missingCount < Math.Max(MinSizeOfOtherList, matched.Count / 10))
+        {
+            return;
+        }
+
+        var matches = matched.Select(row => (Row: row, Ticket: row.ExistingCertificate!)).Where(RestsOnName).ToList();
+        matches.ForEach(match => match.Row.MayBeNamesake = true);
+        var isNewList = matched.Count * 2 < rows.Count;
+        Ask(
+            "other-list",
+            Translatable("Rows with the name of an attendee who may come from another list"),
+            isNewList ? matches : matches.FindAll(CanBeToldApart),
+            isNewList ? null : SamePerson
+        );
+
+        // The next version of either list could not tell which of two such tickets is its own.
+        foreach (
+            var (row, _) in matches.Where(match => match.Row.ExistingCertificate is null && !CanBeToldApart(match))
+        )
+        {
+            row.CertificateId = Guid.Empty;
+            row.Result = row.Result.RejectIfProblem(PersonRowProblems.NameTaken);
+        }
     }
 
     /// <summary>Asks whether rows that look new are attendees who seem to have left the file.</summary>
@@ -142,6 +178,16 @@ internal sealed class PersonMatcher(PersonalNumbers numbers, QuestionList questi
         return HolderChangeRules.Classify(ticket.NameOrEmpty, ticket.Recipient, row.Result.Name, row.Key.Email)
             is HolderChange.None;
     }
+
+    private static bool CanBeToldApart(Match match) =>
+        !match.Row.IsMatchCertain && match.Row.Key.Email != GetEmail(match.Ticket);
+
+    /// <summary>Purchases and personal numbers are left out, because they raise their own questions.</summary>
+    private bool RestsOnName(Match match) =>
+        match.Row is { HasUniqueKey: false, Booking: null, ExportedTicket: null, Key.Name: not "" }
+        && match.Ticket is { Reference: "", Barcodes: null or [] }
+        && (match.Row.Key.Email.Length == 0 || CanBeToldApart(match))
+        && (numbers.Read(match.Row).Length == 0 || numbers.Read(match.Ticket).Length == 0);
 
     private bool HasOtherNumber(Match match) => Differ(numbers.Read(match.Row), numbers.Read(match.Ticket));
 

@@ -174,6 +174,9 @@ internal sealed partial class PersonRow
     /// <summary>Whether the user has said that the row is the ticket's holder, despite another name.</summary>
     public bool IsSamePerson { get; set; }
 
+    /// <summary>Whether only the name links the row to its ticket, which may come from another list.</summary>
+    public bool MayBeNamesake { get; set; }
+
     /// <summary>Whether the row gives the ticket to another person, who gets a new certificate.</summary>
     public bool IsTransfer { get; set; }
 

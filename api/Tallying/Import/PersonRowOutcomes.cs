@@ -176,6 +176,7 @@ internal static class PersonRowOutcomes
 
         var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
         var isMatchedByNameOnly = !row.IsMatchCertain && old.Identity != row.Key.Identity && isEmailMissing;
-        return isMatchedByNameOnly ? PersonRowProblems.MatchedByNameOnly : null;
+        var mayChangeNamesake = row is { MayBeNamesake: true, Result.Outcome: ImportOutcome.Updated };
+        return isMatchedByNameOnly || mayChangeNamesake ? PersonRowProblems.MatchedByNameOnly : null;
     }
 }

@@ -89,6 +89,11 @@ internal static class PersonRowProblems
         Translatable("Matched by name only. If this is a different attendee, add an initial to the name in the file.")
     );
 
+    public static readonly ImportProblem NameTaken = new(
+        "ambiguous",
+        Translatable("Another attendee has this name. Add an email address or an initial to this row.")
+    );
+
     public static readonly ImportProblem SameNameExists = new(
         "namesake",
         Translatable(

@@ -5,6 +5,34 @@ public sealed partial class ImportTests
 {
     private const string StaffHeader = "Staff no;Name;Email;Ticket type\n";
     private const string Smiths = StaffHeader + "00102;John Smith;;Hall\n00103;John Smith;;Dinner";
+    private const string Estate = "Name;Ticket type;Email\nAda King;Hall;\nBob Roy;Hall;\nCy Dane;Hall;\nJo Falk;Hall;";
+    private const string Agency = "Name;Ticket type;Email\nEva Blanc;Yard;\nLuc Petit;Yard;\nJo Falk;Yard;";
+
+    [Theory]
+    [InlineData("jo@example.org", "")]
+    [InlineData("", "jo@example.org")]
+    public async Task SecondList_WithANamesake_AsksOnceAndKeepsThemApart(string first, string second)
+    {
+        await ImportAsync(Estate + first);
+        Assert.Single(await ListOpenQuestionsAsync(Agency + second, "suggestions=true"));
+
+        var summary = await ImportAsync(Agency + second, "answers=other-list:separate");
+
+        Assert.StartsWith("3 new", summary, StringComparison.Ordinal);
+        Assert.Equal("4 unchanged", await ImportAsync(Estate + first));
+        Assert.Equal("3 unchanged", await ImportAsync(Agency + second));
+    }
+
+    [Fact]
+    public async Task SecondList_WithANamesakeAndNoAddresses_NeverOverwritesSilently()
+    {
+        await ImportAsync(Estate);
+        Assert.Single(await ListOpenQuestionsAsync(Agency, "suggestions=true"));
+
+        Assert.Equal("2 new, 1 refused, line 4 ambiguous", await ImportAsync(Agency, "answers=other-list:separate"));
+        Assert.Equal("4 unchanged", await ImportAsync(Estate));
+        Assert.Equal("1 updated, 2 unchanged, line 4 found_by_name", await ImportAsync(Agency));
+    }
 
     [Theory]
     [InlineData("Amadou DIALLO", "1 new, line 2 similar_name")]
