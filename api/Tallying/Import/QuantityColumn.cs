@@ -96,10 +96,11 @@ internal sealed class QuantityColumn(ImportTable table, CertificateSecret secret
                 .TakeWhile((tickets, occurrence) => occurrence <= same.Count || tickets.Any())
                 .SelectMany((tickets, occurrence) => tickets.Select(ticket => (Ticket: ticket, occurrence)))
                 .Where(pair => pair.Ticket is { Revoked: false, Erased: false } && !matched.Contains(pair.Ticket.Id));
+            var sources = same.DistinctBy(row => row.Type?.Id, StringComparer.Ordinal).ToList();
             foreach (var (ticket, occurrence) in earlier)
             {
                 // The file says nothing about a type that it does not list.
-                if (same.Find(row => row.Type is null || row.Type.Id == ticket.Type) is { } source)
+                if (sources.Find(row => row.Type is null || row.Type.Id == ticket.Type) is { } source)
                 {
                     yield return source.CancelSpare(ticket, occurrence);
                 }
