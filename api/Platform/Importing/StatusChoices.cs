@@ -7,6 +7,9 @@ public sealed record StatusChoices(IReadOnlyList<ImportChoice> All)
     public const string OnHold = "onHold";
     public const string Invalid = "invalid";
 
+    /// <summary>The answer for a whole column whose values decide nothing.</summary>
+    public const string NotAStatus = "ignore";
+
     public static StatusChoices ForTickets { get; } =
         new([
             new ImportChoice(Valid, Translatable("Gets a ticket")),

@@ -6,7 +6,7 @@ namespace Actors.Api.Importing;
 internal sealed partial class StatusColumn
 {
     private const string Use = "use";
-    private const string Ignore = "ignore";
+    private const string Ignore = StatusChoices.NotAStatus;
 
     /// <summary>The number of different values up to which an unknown column looks like a status.</summary>
     private const int MaxStatusValues = 12;

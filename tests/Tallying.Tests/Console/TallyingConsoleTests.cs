@@ -166,6 +166,21 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_WithAYesNoColumn_SaysThatItOpensNoZone()
+    {
+        await host.PutAsync("/api/campaigns/dinner-list", new { name = "Dinner list" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/dinner-list/import");
+        await page.ChooseFileAsync("list.csv", "Name;Dinner\nAda;Yes\nBob;Yes\nCy;No"u8.ToArray());
+
+        await page.SelectAsync(
+            "Does “Dinner” decide which rows are valid? It contains: Yes (2), No (1).",
+            "No, it is not a status"
+        );
+
+        page.ShouldShow("Only the ticket type decides which zones");
+    }
+
+    [Fact]
     public async Task Import_OfALaterFile_StartsWithTheLastChoices()
     {
         const string Rows = "Invité;Email;Status\nAda;a@example.org;Approved\nBob;b@example.org;Shortlisted";
