@@ -4,6 +4,26 @@ namespace Actors.Tallying.Tests.StaffConsole;
 public sealed class BookingConsoleTests(ConsoleHost host)
 {
     [Fact]
+    public async Task Booking_WithoutNames_NamesOneTicketAfterTheBuyer()
+    {
+        await host.PutAsync("/api/campaigns/unnamed-group", new { name = "Unnamed group" });
+        await using var list = await host.OpenPageAsync("/console/campaigns/unnamed-group/people");
+        await list.ClickAsync("Add booking");
+        await list.FillAsync("Buyer’s name", "Bargara Scouts");
+        await list.FillAsync("Number of tickets", "2");
+
+        await list.SubmitAsync();
+
+        var tickets = await host
+            .Factory.Services.GetRequiredService<HolderStore>()
+            .ListAsync("unnamed-group", since: null, TestContext.Current.CancellationToken);
+        Assert.Equal(
+            ["", "Bargara Scouts"],
+            tickets.Select(ticket => ticket.NameOrEmpty).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task Booking_JoinedByABlockedTicket_GetsAnAnswerForEachTicketAtTheDesk()
     {
         var campaign = await SampleCampaign.CreateAsync(host, "booking");
