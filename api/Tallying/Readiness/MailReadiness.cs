@@ -5,6 +5,7 @@ internal sealed class MailReadiness(
     ReadinessStore store,
     CodeMailCounter counter,
     MailServerProvider mailServer,
+    MailThrottle throttle,
     PollCache cache
 ) : IReadinessSource
 {
@@ -29,7 +30,9 @@ internal sealed class MailReadiness(
         var failed = await SelectAsync(nameof(counts.Failed), counts.Failed, cancel =>
             store.SelectUndeliveredAsync(campaign.Slug, forecast.Now, cancel)
         );
-        return [.. Describe(outdated, unsent, failed, language).Where(finding => finding.Tickets is { Count: > 0 })];
+        var findings = Describe(outdated, unsent, failed, language).Where(finding => finding.Tickets is { Count: > 0 });
+        var isStalled = counts.Queued > 0 && await throttle.FindPauseAsync(cancellationToken) is not null;
+        return isStalled ? [DescribeStall(language), .. findings] : [.. findings];
 
         Task<TicketSelection> SelectAsync(
             string kind,
@@ -46,6 +49,14 @@ internal sealed class MailReadiness(
                     cancellationToken
                 );
     }
+
+    private static ReadinessFinding DescribeStall(Language language) =>
+        new(
+            "tickets_stalled",
+            language.L("Tickets are waiting, because the mail server accepts no emails."),
+            language.L("Their attendees have no code to show at the door."),
+            new(language.L("See the reason"), Remedy.TicketsPage)
+        );
 
     private static ReadinessFinding[] Describe(
         TicketSelection outdated,

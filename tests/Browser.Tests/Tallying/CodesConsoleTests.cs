@@ -96,6 +96,11 @@ public sealed class CodesConsoleTests
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/gala/tickets");
         await Expect(desk.MainContent).ToContainTextAsync("has reached its sending limit");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-tickets-paused");
+        var findings = await client.GetStringAsync(
+            new Uri(api.BaseAddress, "/api/campaigns/gala/readiness"),
+            Cancellation
+        );
+        Assert.Contains("tickets_stalled", findings, StringComparison.Ordinal);
         await desk.ClickAsync("Resume now");
         await Expect(desk.StatusNotice).ToContainTextAsync("Trying again");
         await desk.ClickAsync("Email settings");
