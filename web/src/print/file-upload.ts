@@ -331,6 +331,7 @@ export class FileUpload {
       configuration.guestSheets = info.allowance.limit;
     if (info.job && info.job.id !== this.job?.id) this.isSelected = false;
     this.job = info.job;
+    if (this.problem?.key === 'job-taken' && !isJobInProgress(info.job)) this.problem = this.optionsError;
     this.expiresAt = Date.parse(info.expiresAt);
     // `savedBefore` holds the options that were saved when this poll started. If the user has changed the
     // options since that save, keep the user's. Otherwise use the API's.

@@ -27,6 +27,8 @@ const messages = {
   refused: () => L('This file cannot be printed right now.'),
 };
 
+const errorsOfValidPins = ['file_queued', 'file_too_long', 'quota_exceeded', 'guest_quota_exceeded'];
+
 type PinMessage = keyof typeof messages;
 
 const isPinMessage = (code: string): code is PinMessage => Object.hasOwn(messages, code);
@@ -86,6 +88,8 @@ export class PinView {
 
   /** Shows the message for an error code. An unknown code gets a general message. */
   showError(code: string, sheetsLeft: number | null): void {
+    // These errors mean that the PIN is right. The next person must not be able to read or print it.
+    if (errorsOfValidPins.includes(code)) this.reset();
     this.sheetsLeft = sheetsLeft;
     this.showMessage(isPinMessage(code) ? code : 'refused');
   }

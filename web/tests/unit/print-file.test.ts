@@ -58,7 +58,9 @@ class FakeServer {
     return ok;
   };
 
-  cancelJob = () => Promise.resolve(ok);
+  job: PrintJob | null = null;
+
+  cancelJob = () => Promise.resolve(this.job ? refused(409) : ok);
 
   deleteFile = (pin: string) => {
     this.asked.push(`remove ${pin}`);
@@ -77,7 +79,7 @@ class FakeServer {
           pages: this.pages,
           sheets: this.pages,
           expiresAt: '2026-11-30T03:00:00Z',
-          job: null,
+          job: this.job,
           isGuest: this.acceptsGuests,
           allowance: this.allowance,
         },
@@ -291,6 +293,19 @@ describe('print options', () => {
 
     expect(server.options.pages).toBe('1-2');
     expect(file.problem?.key).toBe('copies-form');
+  });
+
+  it('reports a refused cancellation only until the job ends', async () => {
+    const file = chosen();
+    await file.upload();
+    server.job = { id: '1', state: 'stopped' } as PrintJob;
+    await file.cancelJob();
+    expect(file.problem?.key).toBe('job-taken');
+
+    server.job = { ...server.job, state: 'done' };
+    await file.refresh();
+
+    expect(file.problem).toBeNull();
   });
 
   it('still reports invalid options when the job is cancelled', async () => {
