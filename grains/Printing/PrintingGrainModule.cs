@@ -59,6 +59,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<FileExpiryStore>()
             .AddSingleton<PrintFileList>()
             .AddSingleton<MemberNameCopies>()
+            .AddSingleton<UnusedMembers>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()

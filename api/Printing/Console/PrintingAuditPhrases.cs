@@ -26,6 +26,7 @@ internal static class PrintingAuditPhrases
         new(
             Translatable("Removed a member"),
             "RemoveMember",
+            "RemoveUnusedMembers",
             "DeleteMember",
             "DELETE /api/print/members/*",
             "DELETE /api/print/members/*/*"

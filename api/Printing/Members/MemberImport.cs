@@ -8,7 +8,9 @@ internal sealed class MemberImport(
     MemberLimitService limits,
     MemberDirectory directory,
     MemberNameCopies nameCopies,
-    QuotaStore quotas
+    QuotaStore quotas,
+    UnusedMembers unused,
+    AuditTrail audit
 )
 {
     private static readonly ImportField s_surnameField = new(
@@ -53,7 +55,23 @@ internal sealed class MemberImport(
             await limits.SetMemberLimitsAsync(caller, plan.Limits, CancellationToken.None);
         }
 
-        return plan.Result;
+        return plan.Removals.Count > 0 ? await RemoveUnusedMembersAsync(caller, plan) : plan.Result;
+    }
+
+    /// <summary>Returns the result with the number really removed. A member who has just sent a file stays.</summary>
+    private async Task<ImportResult> RemoveUnusedMembersAsync(Caller caller, Plan plan)
+    {
+        var removed = await audit.DoAsync(
+            caller,
+            PrintScopes.UserDelete,
+            about: "",
+            () => unused.DeleteAsync(plan.Removals, CancellationToken.None),
+            static count => $"{count} members"
+        );
+        var questions = plan.Result.Questions.Select(question =>
+            MembershipReview.IsRemoval(question) ? question with { Count = removed } : question
+        );
+        return plan.Result with { Questions = [.. questions] };
     }
 
     private async Task<Plan> PlanAsync(ImportTable table, QuestionList questions, CancellationToken cancellationToken)
@@ -72,7 +90,11 @@ internal sealed class MemberImport(
         }
 
         var matches = rows.ConvertAll(Match);
-        var review = new MembershipReview(questions, [.. await quotas.ListBlockedAsync(cancellationToken)]);
+        var review = new MembershipReview(
+            questions,
+            [.. await quotas.ListBlockedAsync(cancellationToken)],
+            [.. await unused.ListAsync(cancellationToken)]
+        );
         review.Ask(known, matches);
         rows = matches.ConvertAll(match => review.Describe(match.Row, match.Member));
         var changedLines = rows.Where(row => !row.Changes.IsEmpty).Select(row => row.Source.Line);
@@ -80,7 +102,8 @@ internal sealed class MemberImport(
             new ImportResult(table, rows) { Questions = questions.Questions },
             [.. members.Values],
             [.. changedLines.Select(line => (replaced[line], members[line]))],
-            review.Limits
+            review.Limits,
+            review.Removals
         );
 
         (ImportRow Row, PrintOwner? Member) Match(ImportRow row)
@@ -213,6 +236,7 @@ internal sealed class MemberImport(
         ImportResult Result,
         ImmutableArray<NewMember> Members,
         List<(PrintOwner Old, NewMember New)> Updates,
-        Dictionary<long, int?> Limits
+        Dictionary<long, int?> Limits,
+        HashSet<long> Removals
     );
 }

@@ -21,6 +21,7 @@ internal static class MemberImportEndpoints
                 "A row replaces the existing member with the same union or student number. "
                     + "A different surname raises a question. The answers `leftOut:block` and `absent:block` set the "
                     + "limit of former members to 0, and `blocked:unblock` removes it for imported members. "
+                    + "`unused:remove` deletes the absent members who have no files, prints or personal printers. "
                     + "With `preview=true`, nothing is stored."
             );
         members

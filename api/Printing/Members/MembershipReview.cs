@@ -4,30 +4,46 @@ namespace Actors.Api.Printing;
 
 /// <summary>
 /// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking sets the member's
-/// limit to 0, so it erases nothing. Without an answer, no limit changes.
+/// limit to 0, so it erases nothing. It also offers to remove unused members who are not in the file, so that
+/// importing the right list takes back a wrong one. Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
-internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked)
+/// <param name="unused">The IDs of the <see cref="UnusedMembers"/>.</param>
+internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked, HashSet<long> unused)
 {
+    private const string UnusedId = "unused";
     private const int MaxNames = 20;
 
     private static readonly ImportChoice s_keep = new("keep", Translatable("Change nothing"));
     private static readonly ImportChoice s_block = new("block", Translatable("Block them (limit of 0 sheets)"));
     private static readonly ImportChoice s_unblock = new("unblock", Translatable("Give them the general limit"));
+    private static readonly ImportChoice s_remove = new("remove", Translatable("Remove them from the list"));
 
     private readonly HashSet<PrintOwner> _listed = [];
 
     /// <summary>The new individual limits, by member ID.</summary>
     public Dictionary<long, int?> Limits { get; } = [];
 
+    /// <summary>The IDs of the members to remove.</summary>
+    public HashSet<long> Removals { get; } = [];
+
+    /// <summary>Returns whether the question's answer removes its members.</summary>
+    public static bool IsRemoval(ImportQuestion question) =>
+        question.Id == UnusedId && question.Answer == s_remove.Value;
+
     /// <param name="rows">The rows of the file, each with the existing member whom it is about.</param>
     public void Ask(IEnumerable<PrintOwner> known, IReadOnlyList<(ImportRow Row, PrintOwner? Member)> rows)
     {
         _listed.UnionWith(MembersOf(row => row.Outcome is not ImportOutcome.Skipped));
         var leftOut = MembersOf(row => row.Outcome is ImportOutcome.Skipped).Except(_listed).ToList();
-        var absent = known.Except(_listed).Except(leftOut).Where(member => !SampleIds.IsSample(member.UnionNumber));
+        var absent = known
+            .Except(_listed)
+            .Except(leftOut)
+            .Where(member => !SampleIds.IsSample(member.UnionNumber))
+            .ToList();
         AskAbout("leftOut", leftOut, s_block, names => Translatable("Members whose rows are left out: {names}", names));
         AskAbout("absent", absent, s_block, names => Translatable("Members who are not in the file: {names}", names));
+        AskAboutUnused(absent.FindAll(member => unused.Contains(member.Id)));
         AskAbout("blocked", MembersOf(IsImported), s_unblock, names =>
             Translatable("Blocked members who are in the file: {names}", names)
         );
@@ -71,6 +87,17 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
 
     private static bool IsImported(ImportRow row) => row.Outcome is ImportOutcome.Updated or ImportOutcome.Unchanged;
 
+    private void AskAboutUnused(List<PrintOwner> members)
+    {
+        if (IsChosen(UnusedId, members, s_remove, GetText))
+        {
+            Removals.UnionWith(members.Select(member => member.Id));
+        }
+
+        static LocalizableText GetText(string names) =>
+            Translatable("Members who are not in the file and have no uploads or prints: {names}", names);
+    }
+
     private void AskAbout(
         string id,
         IEnumerable<PrintOwner> candidates,
@@ -80,17 +107,27 @@ internal sealed class MembershipReview(QuestionList questions, HashSet<long> blo
     {
         var unblocks = change == s_unblock;
         var members = candidates.Where(member => blocked.Contains(member.Id) == unblocks).ToList();
+        if (IsChosen(id, members, change, getText))
+        {
+            members.ForEach(member => Limits[member.Id] = unblocks ? null : 0);
+        }
+    }
+
+    private bool IsChosen(
+        string id,
+        List<PrintOwner> members,
+        ImportChoice change,
+        Func<string, LocalizableText> getText
+    )
+    {
         if (members.Count == 0)
         {
-            return;
+            return false;
         }
 
         var names = string.Join(", ", members.Take(MaxNames).Select(member => member.Surname));
         var text = getText(members.Count > MaxNames ? $"{names}, …" : names);
         var question = new ImportQuestion(id, Translatable("Who may print?"), text, members.Count, [s_keep, change]);
-        if (questions.Ask(question with { Answer = s_keep.Value }) == change.Value)
-        {
-            members.ForEach(member => Limits[member.Id] = unblocks ? null : 0);
-        }
+        return questions.Ask(question with { Answer = s_keep.Value }) == change.Value;
     }
 }

@@ -5,7 +5,7 @@ namespace Actors.Printing;
 public sealed class MemberDirectory(Tables tables, TimeProvider time)
 {
     private const string SelectSql = "SELECT id, surname, union_number, student_number FROM print_member";
-    private const int ReplaceLockId = 2;
+    internal const int ReplaceLockId = 2;
 
     private string ExactNumberMatchSql =>
         $"union_number IN {tables.JsonValuesSql("@numbers")} OR student_number IN {tables.JsonValuesSql("@numbers")}";
