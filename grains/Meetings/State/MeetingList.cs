@@ -5,13 +5,6 @@ public sealed class MeetingList(Tables tables)
 {
     private const string Columns = "number, id, slug, name, created, starts, closed, cancelled";
 
-    private string ParticipantKeysSql =>
-        $"""
-            (SELECT coalesce(string_agg(' ' || replace(person.search_key, ' ', ''), ''), '')
-             FROM meeting_record person
-             WHERE person.meeting = {UuidSql} AND person.link <> {MeetingRecord.NoLink})
-            """;
-
     private string UuidSql => tables.IsPostgres ? "CAST(meeting.id AS uuid)" : "unhex(meeting.id, '-')";
 
     /// <summary>Inserts a meeting. In an existing row, only the name, the start and the closing are updated.</summary>
@@ -103,7 +96,8 @@ public sealed class MeetingList(Tables tables)
             Where =
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
-            NameSearchSql = $"search_key || {ParticipantKeysSql}",
+            NameSearchSql = "search_key",
+            RelatedNameSearchSql = like => HasParticipantSql(like, isFiltered: only is not null || from is not null),
             Sorts =
             {
                 ["name"] = "search_key",
@@ -142,6 +136,21 @@ public sealed class MeetingList(Tables tables)
             cancellationToken
         );
         return [.. mails.DistinctBy(mail => mail.LinkNumber)];
+    }
+
+    /// <remarks>
+    /// To search all meetings, one pass over the participants is faster than a lookup per meeting. PostgreSQL makes
+    /// that choice itself, but SQLite does not.
+    /// </remarks>
+    private string HasParticipantSql(string like, bool isFiltered)
+    {
+        var matches = $"""
+            SELECT person.meeting FROM meeting_record person
+            WHERE person.link <> {MeetingRecord.NoLink} AND replace(person.search_key, ' ', '') {like}
+            """;
+        return isFiltered || tables.IsPostgres
+            ? $"EXISTS ({matches} AND person.meeting = {UuidSql})"
+            : $"{UuidSql} IN ({matches})";
     }
 
     private sealed record MeetingRow(

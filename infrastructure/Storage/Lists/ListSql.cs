@@ -16,6 +16,9 @@ public sealed record ListSql(string Columns, string From, string Order)
     /// </summary>
     public string? NameSearchSql { get; init; }
 
+    /// <summary>Builds a condition that searches names in another table, from one word's <c>LIKE</c> clause.</summary>
+    public Func<string, string>? RelatedNameSearchSql { get; init; }
+
     /// <summary>
     /// The SQL expression in which other text, such as ids and addresses, is searched, ignoring case.
     /// </summary>

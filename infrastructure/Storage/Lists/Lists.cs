@@ -126,6 +126,11 @@ public static class Lists
             values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
             values.Add($"word{index}", ToLikePattern(word));
             where.Append($" AND (({list.NameSearchSql ?? "''"}) LIKE @key{index} ESCAPE '!'");
+            if (list.RelatedNameSearchSql is { } related)
+            {
+                where.Append(" OR ").Append(related($"LIKE @key{index} ESCAPE '!'"));
+            }
+
             if (list.Labels is { } labels)
             {
                 var labelled = labels.FindValues(word).Select(stored => new { StoredValue = stored });

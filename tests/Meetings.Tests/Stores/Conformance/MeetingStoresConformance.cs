@@ -42,6 +42,8 @@ public abstract class MeetingStoresConformance<THarness> : StorageConformance<TH
         var records = Storage.GetService<MeetingRecordIndex>();
         await records.AddAsync([new(Guid.NewGuid(), id, 1, " ANNE LISE HOARAU ", null, null, null)], Cancellation);
         Assert.Single((await list.ListAsync(new("hoarau Anne-Lise"), [id], now, Cancellation)).Items);
+        Assert.Single((await list.ListAsync(new("mediation Anne-Lise"), only: null, from: null, Cancellation)).Items);
+        Assert.Empty((await list.ListAsync(new("hoarau Paul"), only: null, from: null, Cancellation)).Items);
         await records.ReplaceAsync(id, [], Cancellation);
         var renamed = meeting with { Content = content with { Name = "Cadastre" } };
         await list.SaveAsync(id, renamed, TimeZoneInfo.Utc, Cancellation);
