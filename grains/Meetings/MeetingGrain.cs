@@ -38,7 +38,11 @@ internal sealed class MeetingGrain(
 
     public Task<MeetingInfo?> GetAsync() => lifecycle.GetAsync();
 
-    public Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command) => lifecycle.RescheduleAsync(command);
+    public async Task<RescheduleStatus> RescheduleAsync(RescheduleMeeting command)
+    {
+        await personalLinks.RevokeFormerHostsAsync();
+        return await lifecycle.RescheduleAsync(command);
+    }
 
     public Task<MeetingStatus> EndConferenceAsync(bool close) => lifecycle.EndConferenceAsync(close);
 

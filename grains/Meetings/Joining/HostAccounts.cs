@@ -8,10 +8,20 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
         await FindAsync(command.Content, command.Account) is { IsActive: true } account ? account.Id : null;
 
     /// <summary>Returns whether the holder's account was deactivated or deleted after the link was created.</summary>
-    public async Task<bool> HasLeftAsync(StoredLink link) =>
-        await FindAsync(link.Content, link.Account) is { } account
-            ? account.DeactivatedAt >= link.Created
-            : link.Account is not null;
+    public async Task<bool> HasLeftAsync(StoredLink link) => await FindDepartureAsync(link) is not null;
+
+    /// <summary>Returns a revoked copy of the link if its holder has left, or else the link itself.</summary>
+    public async Task<StoredLink> RevokeIfLeftAsync(StoredLink link) =>
+        link.Revoked is null && await FindDepartureAsync(link) is { } left ? link.RevokeSilently(left) : link;
+
+    /// <remarks>A deleted account leaves no date, so the link's creation stands in for it.</remarks>
+    private async Task<DateTimeOffset?> FindDepartureAsync(StoredLink link) =>
+        await FindAsync(link.Content, link.Account) switch
+        {
+            { DeactivatedAt: { } deactivated } when deactivated >= link.Created => deactivated,
+            null when link.Account is not null => link.Created,
+            _ => null,
+        };
 
     private async Task<StaffAccount?> FindAsync(LinkDefinition link, string? accountId) =>
         link switch

@@ -29,16 +29,7 @@ internal sealed class PersonalLinks(
             return new(LinkStatus.Closed);
         }
 
-        // A host link's ID contains a name, which a later account can have too.
-        if (
-            command.Account is not null
-            && FindActiveLink(command.Content.Id) is { } former
-            && await hosts.HasLeftAsync(former)
-        )
-        {
-            await RevokeAsync(former.Content.Id);
-        }
-
+        await RevokeFormerHostsAsync();
         if (FindActiveLink(command.Content.Id) is { } existing)
         {
             if ((existing.Original ?? existing.Content) != command.Content)
@@ -103,11 +94,11 @@ internal sealed class PersonalLinks(
     }
 
     public async Task<ImmutableArray<LinkInfo>?> ListAsync() =>
-        saved.Meeting is null ? null : [.. await Task.WhenAll(saved.Links.Select(ToInfoAsync))];
+        saved.Meeting is null ? null : [.. await Task.WhenAll((await GetEffectiveLinksAsync()).Select(ToInfoAsync))];
 
     public async Task<LinkInfo?> FindAsync(string key) =>
         await saved.Keys.FindLinkAsync(saved.Links, key) is { } link
-            ? await ToInfoAsync(await hosts.HasLeftAsync(link) ? link.Revoke(time.GetUtcNow()) : link)
+            ? await ToInfoAsync(await hosts.RevokeIfLeftAsync(link))
             : null;
 
     public async Task<LinkOutcome> RevokeAsync(string id, bool notifies = true)
@@ -130,7 +121,7 @@ internal sealed class PersonalLinks(
         }
 
         var now = time.GetUtcNow();
-        var revoked = notifies ? link.Revoke(now) : link with { Revoked = now, Mailed = link.Sequence + 1 };
+        var revoked = notifies ? link.Revoke(now) : link.RevokeSilently(now);
         await saved.StoreLinkAsync(revoked);
         return await outbox.SendPendingAsync(meeting, revoked);
     }
@@ -142,6 +133,7 @@ internal sealed class PersonalLinks(
             return new(LinkStatus.UnknownMeeting);
         }
 
+        await RevokeFormerHostsAsync();
         if (FindActiveLink(id) is not { } link)
         {
             return new(LinkStatus.UnknownLink);
@@ -163,6 +155,27 @@ internal sealed class PersonalLinks(
         }
 
         return await InviteAsync(meeting, link, address);
+    }
+
+    /// <summary>Revokes the links of staff who have left, so that invitations neither reach nor name them.</summary>
+    public async Task RevokeFormerHostsAsync()
+    {
+        var links = await GetEffectiveLinksAsync();
+        if (!links.SequenceEqual(saved.Links))
+        {
+            await saved.StoreAsync(saved.State with { Links = links });
+        }
+    }
+
+    private async Task<List<StoredLink>> GetEffectiveLinksAsync()
+    {
+        var links = new List<StoredLink>();
+        foreach (var link in saved.Links)
+        {
+            links.Add(await hosts.RevokeIfLeftAsync(link));
+        }
+
+        return links;
     }
 
     private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)

@@ -86,6 +86,9 @@ internal sealed record StoredLink(
             Sequence = Invited is null ? Sequence : Sequence + 1,
         };
 
+    /// <summary>Returns a revoked copy of the link that has no email to send.</summary>
+    public StoredLink RevokeSilently(DateTimeOffset at) => this with { Revoked = at, Mailed = Sequence + 1 };
+
     /// <summary>Returns a copy for a new start. The reminder is sent again, and a spent link is renewed.</summary>
     public StoredLink Move(LinkDefinition content) =>
         RenewIfSpent() with

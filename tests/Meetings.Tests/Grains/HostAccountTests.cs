@@ -15,7 +15,7 @@ public sealed class HostAccountTests
         var guest = await world.AddLinkAsync(MeetingWorld.CreateLinkContent(email: Email));
         var host = guest.Content with { Role = MeetingRole.Agent };
         var olderThanAccount = await world.AddLinkAsync(host with { Id = "older" });
-        var id = await CreateAccountAsync();
+        var id = await CreateAccountAsync(world);
         var invited = await world.AddLinkAsync(host with { Id = "invited", Email = "Marie@example.org" });
         var own = await AddOwnLinkAsync(id);
         await AssertJoinsAsync(MeetingStatus.Done, own, invited, olderThanAccount);
@@ -28,15 +28,8 @@ public sealed class HostAccountTests
         await accounts.TryDeleteAsync(id, Cancellation);
         await AssertJoinsAsync(MeetingStatus.Revoked, own, invited);
 
-        await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await CreateAccountAsync()));
+        await AssertJoinsAsync(MeetingStatus.Done, await AddOwnLinkAsync(await CreateAccountAsync(world)));
         await AssertJoinsAsync(MeetingStatus.Revoked, own);
-
-        async Task<string> CreateAccountAsync()
-        {
-            var account = new StaffAccount(StaffAccount.CreateId(), Email, "Marie", [], "stamp") { PasswordHash = "x" };
-            await accounts.TryInviteAsync(account, new(Guid.NewGuid().ToByteArray(), world.Now), Cancellation);
-            return account.Id;
-        }
 
         async Task<LinkInfo> AddOwnLinkAsync(string account)
         {
@@ -52,5 +45,39 @@ public sealed class HostAccountTests
                 Assert.Equal(expected, (await world.JoinAsync(link)).Status);
             }
         }
+    }
+
+    [Fact]
+    public async Task FormerHost_IsListedAsRevoked_AndGetsNoEmailUntilInvitedAgain()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
+        var id = await CreateAccountAsync(world);
+        var host = MeetingWorld.CreateLinkContent(email: Email) with { Role = MeetingRole.Agent };
+
+        await InviteAndDeactivateAsync();
+        Assert.NotNull((await world.GetOnlyLinkAsync()).Revoked);
+        var resent = await world.Meeting.SendInvitationAsync(host.Id, "https://example.org");
+        Assert.Equal(LinkStatus.UnknownLink, resent.Status);
+
+        await accounts.ReactivateAsync(id, Cancellation);
+        await InviteAndDeactivateAsync();
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(world.Now.AddDays(30))));
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
+
+        async Task InviteAndDeactivateAsync()
+        {
+            await world.AddLinkAsync(host, invites: true);
+            Assert.Single(await world.DequeueInvitationMailsAsync());
+            await accounts.TryDeactivateAsync(id, allowLastAdmin: true, Cancellation);
+        }
+    }
+
+    private static async Task<string> CreateAccountAsync(MeetingWorld world)
+    {
+        var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
+        var account = new StaffAccount(StaffAccount.CreateId(), Email, "Marie", [], "stamp") { PasswordHash = "x" };
+        await accounts.TryInviteAsync(account, new(Guid.NewGuid().ToByteArray(), world.Now), Cancellation);
+        return account.Id;
     }
 }
