@@ -26,6 +26,7 @@ internal sealed partial class SignUpGrain(
     private static readonly TimeSpan s_interval = TimeSpan.FromMinutes(1);
 
     private PlaceTransactions _places = null!;
+    private TicketAddressFilter _addresses = null!;
     private bool _hasReminder;
 
     private string Slug => this.GetId();
@@ -33,6 +34,7 @@ internal sealed partial class SignUpGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _places = new(Slug, store, rules, time, UpdateReminderAsync);
+        _addresses = new(Slug, store);
         return Task.CompletedTask;
     }
 
@@ -84,7 +86,7 @@ internal sealed partial class SignUpGrain(
 
     public async Task<ConfirmSignUpStatus> ConfirmAsync(Guid id)
     {
-        var hasTicket = await tickets.HasOtherTicketAsync(Slug, id, CancellationToken.None);
+        var hasTicket = await tickets.HasOtherTicketAsync(Slug, id, _addresses, CancellationToken.None);
         var status = await _places.DecideAsync(ledger => ledger.Confirm(id, hasTicket));
 
         // The row has the last word, because the ledger does not load old bookings.

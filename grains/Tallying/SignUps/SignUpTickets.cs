@@ -54,9 +54,17 @@ internal sealed class SignUpTickets(
     }
 
     /// <summary>Returns whether an unbooked sign-up's address has a valid ticket that no sign-up created.</summary>
-    public async Task<bool> HasOtherTicketAsync(string campaign, Guid id, CancellationToken cancellationToken)
+    public async Task<bool> HasOtherTicketAsync(
+        string campaign,
+        Guid id,
+        TicketAddressFilter addresses,
+        CancellationToken cancellationToken
+    )
     {
-        if (await signUps.FindAsync(campaign, id, cancellationToken) is not { State: < SignUpState.Issuing } signUp)
+        if (
+            await signUps.FindAsync(campaign, id, cancellationToken) is not { State: < SignUpState.Issuing } signUp
+            || !await addresses.MayHaveTicketAsync(signUp.Email)
+        )
         {
             return false;
         }

@@ -18,5 +18,6 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
 internal sealed record SignUpSetup(SignUpSettings Settings, string Site = "", DateTimeOffset? EventStart = null);
 
 /// <summary>A count of tickets.</summary>
-/// <param name="Change">A number that rises with each edit and scan, or null if the count cannot be reused.</param>
-internal sealed record TicketCensus(PlaceTally Places, long? Change);
+/// <param name="Change">The latest certificate change that it includes, or null if it cannot be reused.</param>
+/// <param name="LastEvent">The log position of the latest scan that it includes.</param>
+internal sealed record TicketCensus(PlaceTally Places, long? Change, long LastEvent = 0);

@@ -3,6 +3,8 @@ namespace Actors.Tallying;
 /// <summary>Reads and writes the places for <see cref="SignUpGrain"/>.</summary>
 internal sealed class PlaceStore(Tables tables)
 {
+    public const int AddressesPerRead = 2_000;
+
     private const string ChangedColumns =
         "id uuid, state smallint, caller text, due_at bigint, queue_number bigint, is_mail_due boolean";
     private const string AddedColumns =
@@ -27,7 +29,7 @@ internal sealed class PlaceStore(Tables tables)
         """;
 
     /// <summary>Reads the version first. If another writer changes the rest meanwhile, the next write fails.</summary>
-    /// <param name="known">An earlier count, which is reused if no ticket has changed or been scanned.</param>
+    /// <param name="known">An earlier count, which is reused if nothing has happened that could change it.</param>
     public async Task<PlaceSnapshot> ReadAsync(
         string campaign,
         TicketCensus? known,
@@ -37,8 +39,8 @@ internal sealed class PlaceStore(Tables tables)
         var page = await tables.FindAsync<PageRow>(
             $"""
             SELECT p.version, p.settings, p.site, p.event_start, {SignUpStore.IsActiveSql} AS is_active,
-              (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign)
-                + (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS change
+              (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign) AS change,
+              (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS last_event
             FROM tally_sign_up_page p WHERE p.campaign = @campaign
             """,
             new { campaign },
@@ -53,7 +55,16 @@ internal sealed class PlaceStore(Tables tables)
             cancellationToken
         );
         var change = claims.Any(claim => claim.State == SignUpState.Issuing) ? null : page?.Change;
-        if (change is null || known is null || known.Change != change)
+        var lastEvent = page?.LastEvent ?? 0;
+        if (
+            change is null
+            || known is null
+            || known.Change != change
+            || (
+                known.LastEvent < lastEvent
+                && await HasScansOfRevokedAsync(campaign, known.LastEvent, cancellationToken)
+            )
+        )
         {
             known = new(await CountTicketsAsync(campaign, cancellationToken), change);
         }
@@ -62,7 +73,7 @@ internal sealed class PlaceStore(Tables tables)
         {
             Claims = claims,
             BookedMailboxes = await ListBookedMailboxesAsync(campaign, cancellationToken),
-            Tickets = known,
+            Tickets = known with { LastEvent = lastEvent },
         };
     }
 
@@ -143,6 +154,32 @@ internal sealed class PlaceStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the addresses of the next tickets that were created or changed.</summary>
+    public ValueTask<ImmutableArray<(long Change, string Address)>> ListAddressesAsync(
+        string campaign,
+        long after,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT change, metadata, buyer_email FROM tally_certificate
+            WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {AddressesPerRead}
+            """,
+            new { campaign, after },
+            (AddressRow row) => (row.Change, Address: row.GetAddress()),
+            cancellationToken
+        );
+
+    private async Task<bool> HasScansOfRevokedAsync(string campaign, long after, CancellationToken cancellationToken) =>
+        await tables.FindAsync<int>(
+            """
+            SELECT count(*) FROM tally_event e WHERE e.campaign = @campaign AND e.id > @after
+              AND (SELECT c.revoked FROM tally_certificate c WHERE c.certificate = e.certificate)
+            """,
+            new { campaign, after },
+            cancellationToken
+        ) > 0;
+
     private ValueTask<ImmutableArray<string>> ListBookedMailboxesAsync(
         string campaign,
         CancellationToken cancellationToken
@@ -213,6 +250,15 @@ internal sealed class PlaceStore(Tables tables)
             claim.IsMailDue,
         };
 
+    private sealed record AddressRow(long Change, string Metadata, string? BuyerEmail)
+    {
+        public string GetAddress()
+        {
+            var own = ColumnTypes.FromJson<List<TextPair>>(Metadata).Find(pair => pair.Key == Attendee.EmailField);
+            return own is { Value.Length: > 0 } ? own.Value : BuyerEmail ?? "";
+        }
+    }
+
     private sealed record CountRow(string? TicketType, int Count);
 
     private sealed record PageRow(
@@ -221,7 +267,8 @@ internal sealed class PlaceStore(Tables tables)
         string Site,
         DateTimeOffset? EventStart,
         bool IsActive,
-        long Change
+        long Change,
+        long LastEvent
     )
     {
         public SignUpSetup ToSetup() => new(ColumnTypes.FromJson<SignUpSettings>(Settings), Site, EventStart);

@@ -13,6 +13,33 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     private SignUpStore SignUps => Storage.GetService<SignUpStore>();
 
     [Fact]
+    public async Task Read_AfterAScanOfAValidTicket_ReusesTheCount()
+    {
+        await PublishAsync();
+        var ticket = await SaveTicketAsync();
+        var before = await ReadAsync();
+
+        await new SampleScans(Storage) { Campaign = Campaign }.EnterAsync(ticket);
+        var after = await Store.ReadAsync(Campaign, before.Tickets, Cancellation);
+
+        Assert.Same(before.Tickets.Places, after.Tickets.Places);
+        Assert.True(after.Tickets.LastEvent > before.Tickets.LastEvent);
+    }
+
+    [Fact]
+    public async Task AddressFilter_BookingAddedAfterItsFirstUse_KnowsOnlyTheBuyer()
+    {
+        var filter = new TicketAddressFilter(Campaign, Store);
+        await SaveTicketAsync();
+        Assert.False(await filter.MayHaveTicketAsync("ada@example.org"));
+
+        await SaveTicketAsync(BookingRules.Create(_secret, "B-1", "Ada", "Ada@example.org"));
+
+        Assert.True(await filter.MayHaveTicketAsync("ada@EXAMPLE.org"));
+        Assert.False(await filter.MayHaveTicketAsync("bob@example.org"));
+    }
+
+    [Fact]
     public async Task Read_EntryUploadedAfterTheCancellation_TakesThePlaceUntilItIsUndone()
     {
         await PublishAsync();
