@@ -33,6 +33,9 @@ internal sealed class EventMoveService(
             command.Schedule == history.GetCurrent().Event.GetSchedule()
                 ? []
                 : await earlyEntries.FindAsync(slug, moved, time.GetUtcNow(), language, cancellationToken);
+        string[] offers = await MayShortenOffersAsync(slug, history.GetCurrent(), moved)
+            ? [language.L("Open offers to the waiting list that would end too late are shortened and emailed again.")]
+            : [];
         return new MovePreview(
             texts.DescribeEvent(history.GetCurrent()),
             texts.DescribeEvent(moved),
@@ -46,13 +49,14 @@ internal sealed class EventMoveService(
             [
                 .. texts.ListWarnings(counts.Stranded, time.GetUtcNow()),
                 .. texts.ListRevivals(counts, command),
+                .. offers,
                 .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
             ],
             command.SignUp
         );
     }
 
-    /// <summary>Starts a move, and waits a few seconds for it to finish. It sends no email.</summary>
+    /// <summary>Starts a move, and waits a few seconds for it to finish. It emails no attendee.</summary>
     public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
     {
         var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
@@ -67,6 +71,12 @@ internal sealed class EventMoveService(
         while (await grain.IsRunningAsync() && time.GetElapsedTime(startedAt) < s_maxWait)
         {
             await Task.Delay(s_pollInterval, time);
+        }
+
+        if (await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
+        {
+            // Shorten the open offers now, instead of within a minute.
+            await grains.GetSignUpGrain(slug).RefreshAsync();
         }
 
         cache.Invalidate(caller);
@@ -86,6 +96,12 @@ internal sealed class EventMoveService(
         var counts = await mails.CountAsync(slug, rules, cancellationToken);
         return new MoveProgress(IsRunning: false, counts.Outdated, counts.WithoutAddress);
     }
+
+    private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
+        current.Event.GetSchedule() != moved.Event.GetSchedule()
+        && await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
+        && SignUpRules.GetEventWindow(moved)?.From < time.GetUtcNow().AddHours(page.Settings.OfferHours)
+        && (await grains.GetSignUpGrain(slug).GetPlacesAsync()).Total.Offered > 0;
 
     private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(string slug, MoveEventRequest request)
     {

@@ -101,6 +101,18 @@ public static class SignUpRules
         return deadline < window.Until ? deadline : window.Until;
     }
 
+    /// <summary>Returns the time that an open offer exceeds only if the event has been brought forward.</summary>
+    internal static DateTimeOffset? GetLatestOfferDeadline(EntryRules rules, DateTimeOffset now)
+    {
+        if (GetEventWindow(rules) is not { } window)
+        {
+            return null;
+        }
+
+        var soonest = now + SignUpLimits.HoldTime;
+        return now < window.From ? LimitToEvent(soonest > window.From ? soonest : window.From, rules) : window.Until;
+    }
+
     /// <summary>Mail servers resolve routes and encoded words, which would give a mailbox endless aliases.</summary>
     private static bool IsPlainUser(string user) =>
         user.Length <= SignUpLimits.MaxEmailUserLength && user.AsSpan().IndexOfAny("%!?|") < 0;

@@ -144,7 +144,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
-    public async Task Offer_AfterAMoveToBeforeItsDeadline_EndsWithTheEvent()
+    public async Task Offer_AfterAMoveToBeforeItsDeadline_EndsWhenTheEventStarts()
     {
         var settings = new
         {
@@ -158,19 +158,20 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         await host.PutAsync($"{Route}/sign-up", settings with { limit = 1 });
         var startDate = TimeProvider.System.GetUtcNow().AddDays(2).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-        await host.PostAsync(
-            $"{Route}/move",
-            new
-            {
-                startDate,
-                startTime = "05:00",
-                endTime = "06:30",
-                timeZone = "Australia/Brisbane",
-            }
-        );
+        var move = new
+        {
+            startDate,
+            startTime = "05:00",
+            endTime = "06:30",
+            timeZone = "Australia/Brisbane",
+        };
+
+        var preview = await host.PostAsync($"{Route}/move/preview", move);
+        await host.PostAsync($"{Route}/move", move);
 
         var offer = Assert.Single(await host.ListItemsAsync($"{Route}/sign-ups?state=offered"));
-        AssertTime($"{startDate}T06:30+10:00", offer["expiresAt"]);
+        Assert.Contains("emailed again", preview["warnings"]!.ToJsonString(), StringComparison.Ordinal);
+        AssertTime($"{startDate}T05:00+10:00", offer["expiresAt"]);
     }
 
     [Fact]

@@ -216,6 +216,30 @@ public sealed class PlaceLedgerTests
         Assert.Equal(SubmitSignUpStatus.Closed, _ledger.Submit(SignUpForms.Create(), s_secret));
     }
 
+    [Theory]
+    [InlineData(600, 600, true)]
+    [InlineData(10, 30, true)]
+    [InlineData(-20, 40, true)]
+    [InlineData(-120, 1_440, false)]
+    [InlineData(2_880, 1_440, false)]
+    public void Offer_EventIsMoved_IsSentOnceMoreIfItMustEndSooner(int startsIn, int minutesLeft, bool isSent)
+    {
+        Publish(limit: 0);
+        var id = Join(SignUpForms.Create());
+        Publish(limit: 1);
+        _ledger.Complete(id, SignUpState.Offered);
+        var (day, start) = _now.AddMinutes(startsIn).UtcDateTime;
+        var moved = s_rules with { Event = new("UTC", day, StartTime: start, EndTime: start.AddHours(1)) };
+
+        Reload(TimeSpan.Zero, moved);
+
+        Assert.Equal(_now.AddMinutes(minutesLeft), Find(id).DueAt);
+        Assert.Equal(isSent, Find(id).IsMailDue);
+        _ledger.Complete(id, SignUpState.Offered);
+        Reload(TimeSpan.FromMinutes(1), moved);
+        Assert.False(Find(id).IsMailDue);
+    }
+
     [Fact]
     public void Complete_InTheSameBatchAsANewcomer_FreesNothing()
     {
@@ -235,7 +259,7 @@ public sealed class PlaceLedgerTests
         Reload(TimeSpan.Zero);
     }
 
-    private void Reload(TimeSpan after)
+    private void Reload(TimeSpan after, EntryRules? rules = null)
     {
         _now += after;
         var stored = new PlaceSnapshot(Guid.Empty, _ledger.Setup)
@@ -243,7 +267,7 @@ public sealed class PlaceLedgerTests
             Claims = [.. _ledger.Claims],
             Tickets = new(_tickets, Change: null),
         };
-        _ledger = new(stored, s_rules, _now);
+        _ledger = new(stored, rules ?? s_rules, _now);
     }
 
     private Guid Join(SubmitSignUp form)

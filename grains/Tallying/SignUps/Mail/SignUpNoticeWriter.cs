@@ -37,6 +37,12 @@ internal sealed class SignUpNoticeWriter(
         // An address can include a display name, which would be a stranger's text.
         var to = new MailParty(Recipients.Parse(recipient.Address).Address);
         var dates = TicketTimes.For(rules, type: null, start: null, end: null).Describe(language);
+        if (notice.Kind == SignUpNoticeKind.Offer && dates.Length > 0)
+        {
+            // The dates may have changed since the sign-up, and the plain text has no banner.
+            text = $"{dates}\n\n{text}";
+        }
+
         return new OutgoingMail(notice.MailId, [to], $"{wording.Title} – {eventName}", text)
         {
             Html = html,

@@ -7,6 +7,7 @@ internal sealed class PlaceLedger
     private readonly PlaceSnapshot _stored;
     private readonly EntryRules _rules;
     private readonly DateTimeOffset _now;
+    private readonly DateTimeOffset? _latestDeadline;
     private readonly Dictionary<Guid, PlaceClaim> _claims = [];
     private readonly HashSet<string> _bookedMailboxes;
     private readonly PlaceTally _claimed = new();
@@ -19,6 +20,7 @@ internal sealed class PlaceLedger
         _stored = stored;
         _rules = rules;
         _now = now;
+        _latestDeadline = SignUpRules.GetLatestOfferDeadline(rules, now);
         _bookedMailboxes = new(stored.BookedMailboxes, StringComparer.Ordinal);
         Setup = stored.Setup;
         foreach (var claim in stored.Claims)
@@ -230,6 +232,12 @@ internal sealed class PlaceLedger
 
             // The offer could not be accepted while the page was off, so the party keeps its position.
             SignUpState.Offered when isDue => claim.MoveTo(SignUpState.Waiting) with { IsMailDue = false },
+
+            // The event was brought forward. The new deadline is emailed like a new offer.
+            SignUpState.Offered when claim.DueAt > _latestDeadline && IsServing => claim.MoveTo(
+                SignUpState.Offered,
+                _latestDeadline
+            ),
             _ => claim,
         };
         Save(age >= SignUpLimits.CallerWindow ? next with { Caller = "" } : next);
