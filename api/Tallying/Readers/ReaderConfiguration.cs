@@ -52,7 +52,7 @@ internal sealed class ReaderConfiguration(
                 PrintsBadges: printsBadges,
                 SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online
             ),
-            new ConfiguredCampaign(campaign.Slug, campaign.Name),
+            new ConfiguredCampaign(campaign.Slug, campaign.Name, Times.Format(EarlyEntry.GetCutoff(currentRules))),
             JwkSet.From(campaign.Keys).Keys,
             Now: Times.ToUnixSeconds(time.GetUtcNow()),
             Rules: DescribeRules(currentRules),

@@ -43,7 +43,12 @@ internal sealed record ConfiguredReader(
 );
 
 /// <summary>The reader's campaign.</summary>
-internal sealed record ConfiguredCampaign(string Slug, string Name);
+/// <param name="EarlyUntil">Scans before this time precede the event. It is omitted without dates.</param>
+internal sealed record ConfiguredCampaign(
+    string Slug,
+    string Name,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? EarlyUntil = null
+);
 
 /// <summary>Whether some of the campaign's barcodes can only be checked online.</summary>
 internal sealed record ConfiguredBarcodes(bool HasOnlineOnly);

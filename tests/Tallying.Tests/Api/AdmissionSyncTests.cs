@@ -6,6 +6,30 @@ public sealed class AdmissionSyncTests(SharedApiFactory api)
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Configuration_EventWithDates_SaysUntilWhenScansAreEarly()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync(
+            "",
+            new
+            {
+                name = "Fair",
+                timeZone = "UTC",
+                startDate = "2037-01-05",
+                startTime = "19:00",
+            }
+        );
+        var door = await TestDoor.CreateAsync(campaign, "main");
+
+        var configuration = await door.GetAsync("configuration");
+
+        Assert.Equal(
+            new DateTimeOffset(2037, 1, 5, 13, 0, 0, TimeSpan.Zero),
+            (DateTimeOffset?)configuration["campaign"]!["earlyUntil"]
+        );
+    }
+
+    [Fact]
     public async Task Configuration_WithZonesAndTypes_HasTheCurrentRules()
     {
         using var campaign = await api.NewCampaignAsync();

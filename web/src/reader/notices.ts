@@ -18,6 +18,7 @@ const noticeLevels = {
   eviction: 'warning',
   memory: 'warning',
   update: 'info',
+  early: 'warning',
   install: 'info',
 } as const;
 

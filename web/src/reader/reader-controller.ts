@@ -8,6 +8,7 @@ import { CameraView } from './camera-view';
 import { DirectionSwitch } from './direction-switch';
 import { OccupancyView } from './occupancy-view';
 import type { DoorsView } from './doors-view';
+import { EarlyNotice } from './early-notice';
 import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
 import { installationOffer } from './installation';
@@ -43,6 +44,7 @@ export class ReaderController {
     (event) => void this.undo(event),
     (attempt) => this.scanQueue.continueScan(attempt),
   );
+  private readonly earlyNotice = new EarlyNotice();
   private readonly sheets = new Sheets();
   private readonly screens = new Screens(this.sheets, () => this.handleScreenChange());
   private readonly cameraView = new CameraView((text, alternatives) =>
@@ -177,6 +179,7 @@ export class ReaderController {
     this.doorsView?.render(this.status?.cursor.lastSync ?? null);
     this.occupancyView.render(this.status?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
     this.statusBar.render(this.status, this.occupancyView.getSummary());
+    this.earlyNotice.render(this.session.reader, this.session.now);
     for (const part of [this.directionSwitch, this.recentScans, this.walkInForm]) part.render();
   }
 

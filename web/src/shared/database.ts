@@ -183,6 +183,8 @@ export interface StoredReader {
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
   readonly campaign: { readonly slug: string; readonly name: string };
+  /** The Unix time until which scans precede the event, if it has dates. */
+  readonly earlyUntil?: number | undefined;
   readonly keys: readonly SigningKey[];
   /** The API clock minus the device clock, in seconds. */
   readonly clockOffset: number;

@@ -410,6 +410,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     zone: asString(reader.zone) || mainZone,
     supervisor: reader.supervisor === true,
     rules: parseRules(body.rules),
+    earlyUntil: parseUnixSeconds(campaign.earlyUntil) ?? undefined,
     holdsNames: reader.holdsNames === true,
     ...(reader.searchesOnline === true && { searchesOnline: true }),
     walkIns: reader.walkIns === true,
