@@ -29,26 +29,17 @@ internal static class GossipBench
     {
         await using var server = await PostgresServer.StartAsync();
         var database = await server.CreateDatabaseAsync();
-        var silos = new List<SiloProcess>();
-        for (var i = 0; i < 2; i++)
-        {
-            silos.Add(
-                await SiloProcess.StartAsync(
-                    database,
-                    CancellationToken.None,
-                    "--Cluster:Endpoint",
-                    $"127.0.0.1:{LoopbackPorts.Allocate()}"
-                )
-            );
-        }
-
+        await using var first = await SiloProcess.StartAsync(database, CancellationToken.None);
+        await using var second = await SiloProcess.StartAsync(database, CancellationToken.None);
+        List<SiloProcess> silos = [first, second];
         await using var api = await ApiProcess.StartAsync(
             CancellationToken.None,
             "--ConnectionStrings:Actors",
             database
         );
-        using var client = api.CreateClient();
-        var (readers, certificates) = await CreateReadersAndCertificatesAsync(client, ReaderCount);
+        await using var campaign = await TallyBenchFixture.CreateCampaignAsync(api, "gossip", ReaderCount);
+        var readers = campaign.Readers;
+        var certificates = await campaign.CreateCertificatesAsync(CertificateCount);
         Console.WriteLine(
             $"{ReaderCount} pages, {CertificateCount:N0} certificates, 2 silos, 1 API process, PostgreSQL, all "
                 + "on this machine. Times from the acknowledgement."
@@ -68,41 +59,9 @@ internal static class GossipBench
         }
 
         Console.WriteLine();
-        await MeasurePollingAsync(client, api.BaseAddress, silos, readers, 100, 25, () =>
+        await MeasurePollingAsync(campaign.Client, api.BaseAddress, silos, readers, 100, 25, () =>
             certificates[Interlocked.Increment(ref next) % certificates.Length]
         );
-        foreach (var silo in silos)
-        {
-            await silo.DisposeAsync();
-        }
-    }
-
-    private static async Task<(string[] Readers, Guid[] Certificates)> CreateReadersAndCertificatesAsync(
-        HttpClient client,
-        int readerCount
-    )
-    {
-        (
-            await client.PutAsJsonAsync($"/api/campaigns/{TallyBenchFixture.CampaignSlug}", new { name = "Bench" })
-        ).EnsureSuccessStatusCode();
-        var readers = Enumerable.Range(0, readerCount).Select(_ => Guid.NewGuid().ToString()).ToArray();
-        foreach (var reader in readers)
-        {
-            (
-                await client.PostAsJsonAsync(
-                    $"/qrcode/{TallyBenchFixture.CampaignSlug}/save-reader/{reader}",
-                    new { name = "Door", tally = true }
-                )
-            ).EnsureSuccessStatusCode();
-        }
-
-        var certificates = Enumerable.Range(0, CertificateCount).Select(_ => Guid.NewGuid()).ToArray();
-        using var saved = await client.PostAsJsonAsync(
-            $"/api/campaigns/{TallyBenchFixture.CampaignSlug}/certificates/batch",
-            certificates.Select(id => new { id, data = new { name = "Ada" } })
-        );
-        saved.EnsureSuccessStatusCode();
-        return (readers, certificates);
     }
 
     private static async Task MeasureAsync(
