@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>Receives a grain's live updates on behalf of the web pages connected to one API process.</summary>
+/// <summary>Receives all grains' live updates on behalf of the web pages connected to one API process.</summary>
 [Alias("actors.push-observer")]
 public interface IPushObserver : IGrainObserver
 {
@@ -8,6 +8,7 @@ public interface IPushObserver : IGrainObserver
     /// <param name="push">
     /// The update. Each feature area, such as tallying, defines its own <see cref="Push"/> types.
     /// </param>
+    /// <param name="subscriptionIds">The <see cref="PageSubscription.Id"/> of each recipient.</param>
     [Alias("push"), OneWay]
-    Task OnPushAsync(Push push);
+    Task OnPushAsync(Push push, ImmutableArray<long> subscriptionIds);
 }

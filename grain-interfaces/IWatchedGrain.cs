@@ -4,10 +4,10 @@ namespace Actors;
 public interface IWatchedGrain : IGrainWithStringKey
 {
     /// <summary>
-    /// Subscribes an observer for one minute. Subscriptions are kept only in memory, so the API process renews them
+    /// Adds a subscription for one minute. Subscriptions are kept only in memory, so the API process renews them
     /// every few seconds.
     /// </summary>
-    /// <param name="observer">The observer. An API process has one for each grain that its pages watch.</param>
+    /// <param name="subscription">An API process has one for each grain that its pages watch.</param>
     /// <param name="knownActivationId">
     /// The activation id that the previous call returned, or an empty GUID on the first call. If it is not the grain's
     /// current activation id, the grain pushes its state immediately.
@@ -17,9 +17,9 @@ public interface IWatchedGrain : IGrainWithStringKey
     /// data.
     /// </returns>
     [Alias("watch"), Idempotent, AlwaysInterleave]
-    Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId);
+    Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId);
 
-    /// <summary>Unsubscribes an observer. Does nothing if it is not subscribed.</summary>
+    /// <summary>Removes a subscription. Does nothing if it is unknown.</summary>
     [Alias("unwatch"), Idempotent, AlwaysInterleave]
-    Task UnwatchAsync(IPushObserver observer);
+    Task UnwatchAsync(PageSubscription subscription);
 }

@@ -17,14 +17,14 @@ public interface ITerminalGrain : IGrainWithStringKey
     /// after <c>PrintingOptions.ProbeTime</c>. The new connection is accepted if the ping got no response.
     /// </remarks>
     [Alias("connect"), Idempotent]
-    Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer);
+    Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, ITerminalObserver observer);
 
     /// <summary>
     /// Keeps a connection active for another 90 seconds. Returns false if the terminal has a different active
     /// connection.
     /// </summary>
     [Alias("renew"), Idempotent]
-    Task<bool> RenewConnectionAsync(RenewTerminalConnection command, IPushObserver observer);
+    Task<bool> RenewConnectionAsync(RenewTerminalConnection command, ITerminalObserver observer);
 
     /// <summary>
     /// Records that the terminal answered a ping on this connection, so that a newer connection does not replace it.

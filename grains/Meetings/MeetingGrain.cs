@@ -74,10 +74,10 @@ internal sealed class MeetingGrain(
 
     public Task<bool> HandleEndedCallbackAsync(string token) => tracker.HandleEndedCallbackAsync(token);
 
-    public Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId) =>
-        tracker.WatchAsync(observer, knownActivationId);
+    public Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId) =>
+        tracker.WatchAsync(subscription, knownActivationId);
 
-    public Task UnwatchAsync(IPushObserver observer) => tracker.UnwatchAsync(observer);
+    public Task UnwatchAsync(PageSubscription subscription) => tracker.UnwatchAsync(subscription);
 
     public Task<ImmutableArray<AttendanceEntry>> GetAttendanceAsync() => attendanceRecorder.ListAsync();
 

@@ -128,8 +128,8 @@ internal sealed class UserGrain(
     public Task<NotificationStatus> MarkShownAsync(string notification, string device) =>
         Inbox.MarkShownAsync(notification, device);
 
-    public Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId) =>
-        Inbox.WatchAsync(observer, knownActivationId);
+    public Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId) =>
+        Inbox.WatchAsync(subscription, knownActivationId);
 
-    public Task UnwatchAsync(IPushObserver observer) => Inbox.UnwatchAsync(observer);
+    public Task UnwatchAsync(PageSubscription subscription) => Inbox.UnwatchAsync(subscription);
 }

@@ -2,13 +2,16 @@ using Orleans.Utilities;
 
 namespace Actors;
 
-/// <summary>The observers that are subscribed to a grain. A subscription expires unless it is renewed.</summary>
+/// <summary>The subscriptions to a grain. A subscription expires unless it is renewed.</summary>
 public sealed class Watchers(TimeProvider time, ILogger logger)
 {
     /// <summary>How long a subscription lasts without renewal.</summary>
     public static readonly TimeSpan SubscriptionLifetime = TimeSpan.FromMinutes(1);
 
-    private readonly ObserverManager<IPushObserver> _observers = new(SubscriptionLifetime, logger)
+    private readonly ObserverManager<PageSubscription, PageSubscription> _subscriptions = new(
+        SubscriptionLifetime,
+        logger
+    )
     {
         GetDateTime = () => time.GetUtcNow().UtcDateTime,
     };
@@ -20,14 +23,22 @@ public sealed class Watchers(TimeProvider time, ILogger logger)
     {
         get
         {
-            _observers.ClearExpired();
-            return _observers.Count > 0;
+            _subscriptions.ClearExpired();
+            return _subscriptions.Count > 0;
         }
     }
 
-    public void Add(IPushObserver observer) => _observers.Subscribe(observer, observer);
+    public void Add(PageSubscription subscription) => _subscriptions.Subscribe(subscription, subscription);
 
-    public void Remove(IPushObserver observer) => _observers.Unsubscribe(observer);
+    public void Remove(PageSubscription subscription) => _subscriptions.Unsubscribe(subscription);
 
-    public Task NotifyAsync(Push push) => _observers.Notify(observer => observer.OnPushAsync(push));
+    /// <summary>Sends one message to each API process, however many subscriptions it has.</summary>
+    public async Task NotifyAsync(Push push)
+    {
+        _subscriptions.ClearExpired();
+        foreach (var ids in _subscriptions.ToLookup(item => item.Observer, item => item.Id))
+        {
+            await ids.Key.OnPushAsync(push, [.. ids]);
+        }
+    }
 }

@@ -40,7 +40,7 @@ internal sealed partial class TerminalGrain(
             )
         );
 
-    public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, IPushObserver observer)
+    public async Task<ConnectOutcome> ConnectAsync(ConnectTerminal command, ITerminalObserver observer)
     {
         if (lease.IsConnected && lease.Connection!.Id != command.Connection)
         {
@@ -75,7 +75,7 @@ internal sealed partial class TerminalGrain(
         return new(ConnectStatus.Connected, qrTokens.GetDisplayed());
     }
 
-    public async Task<bool> RenewConnectionAsync(RenewTerminalConnection command, IPushObserver observer)
+    public async Task<bool> RenewConnectionAsync(RenewTerminalConnection command, ITerminalObserver observer)
     {
         if (lease.IsConnected)
         {
@@ -188,7 +188,7 @@ internal sealed partial class TerminalGrain(
     public Task ReportPrinterAsync(Guid connection, PrinterReport report) =>
         recorder.ReportPrinterAsync(connection, report);
 
-    private void SetConnection(Guid connection, IPushObserver observer, TerminalAbilities abilities)
+    private void SetConnection(Guid connection, ITerminalObserver observer, TerminalAbilities abilities)
     {
         lease.Connection = new TerminalConnection(connection, observer)
         {

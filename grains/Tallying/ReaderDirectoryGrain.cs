@@ -85,12 +85,12 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyL
         return Task.CompletedTask;
     }
 
-    public Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId) =>
-        feed.WatchAsync(observer, knownActivationId);
+    public Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId) =>
+        feed.WatchAsync(subscription, knownActivationId);
 
-    public Task UnwatchAsync(IPushObserver observer)
+    public Task UnwatchAsync(PageSubscription subscription)
     {
-        feed.Unwatch(observer);
+        feed.Unwatch(subscription);
         return Task.CompletedTask;
     }
 

@@ -143,32 +143,32 @@ internal sealed partial class ReaderGrain(
         return new(status, results, counters, events, _reader!.ZoneId, gateway.Id);
     }
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
+    public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
         if (_reader is not { } reader)
         {
             return gossip.SubscriptionId;
         }
 
-        _watchers.Add(observer);
+        _watchers.Add(subscription);
         if (HasExpired(reader))
         {
             // Stop pushing events to an expired reader. Its phone may have been lost and still be connected.
-            await gossip.UnwatchAsync(observer);
+            await gossip.UnwatchAsync(subscription);
         }
         else
         {
             gossip.RecordContact(new ReaderContact(Id, reader.Name, time.GetUtcNow(), _unsentScanCount));
-            await gossip.WatchAsync(observer, knownActivationId);
+            await gossip.WatchAsync(subscription, knownActivationId);
         }
 
         return gossip.SubscriptionId;
     }
 
-    public Task UnwatchAsync(IPushObserver observer)
+    public Task UnwatchAsync(PageSubscription subscription)
     {
-        _watchers.Remove(observer);
-        return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(observer);
+        _watchers.Remove(subscription);
+        return _reader is null ? Task.CompletedTask : gossip.UnwatchAsync(subscription);
     }
 
     public Task OnGossipAsync(ImmutableArray<TallyEvent> events)

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace Actors.Api.Pushes;
 
-/// <summary>The observer that forwards one grain's pushes to all subscribed pages in this process.</summary>
-internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPushObserver
+/// <summary>Forwards one grain's pushes to all subscribed pages in this process.</summary>
+internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer, PageSubscription subscription)
 {
     public IWatchedGrain Grain => grain;
 
@@ -11,7 +11,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
 
     public ConcurrentDictionary<string, PushConnection> Pages { get; } = new(StringComparer.Ordinal);
 
-    public IPushObserver? ObserverReference { get; set; }
+    public PageSubscription Subscription => subscription;
 
     public Guid ActivationId { get; private set; }
 
@@ -29,14 +29,7 @@ internal sealed class PushGroup(IWatchedGrain grain, IPushWriter writer) : IPush
         ActivationId = activation;
     }
 
-    public Task OnPushAsync(Push push)
-    {
-        // Do not await. Serializing a push may need a slow lookup, which must not delay later pushes.
-        _ = NotifyAsync(push);
-        return Task.CompletedTask;
-    }
-
-    private async Task NotifyAsync(Push push)
+    public async Task NotifyAsync(Push push)
     {
         try
         {

@@ -4,14 +4,18 @@ namespace Actors.Api.Pushes;
 
 /// <summary>
 /// Subscribes web pages to the live updates of grains. All pages in this process that watch one grain share one
-/// observer. Subscriptions are renewed regularly, because a grain forgets its observers when it is deactivated.
+/// subscription. It is renewed regularly, because a grain forgets its subscriptions when it is deactivated.
 /// </summary>
 public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer renewals, ILogger<PushGroups> logger)
-    : BackgroundService
+    : BackgroundService,
+        IPushObserver
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<(GrainId Grain, int ProtocolVersion), PushGroup> _groups = [];
     private readonly ConcurrentDictionary<string, PushGroup> _byConnection = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<long, PushGroup> _bySubscription = new();
+    private IPushObserver? _observer;
+    private long _lastSubscriptionId;
 
     /// <summary>
     /// Subscribes a page's hub connection to a grain, which immediately pushes its current state. If another page in
@@ -27,9 +31,10 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
         {
             if (!_groups.TryGetValue(key, out group!))
             {
-                group = new PushGroup(grain, writer);
+                _observer ??= grains.CreateObjectReference<IPushObserver>(this);
+                group = new PushGroup(grain, writer, new PageSubscription(_observer, ++_lastSubscriptionId));
                 _groups[key] = group;
-                group.ObserverReference = grains.CreateObjectReference<IPushObserver>(group);
+                _bySubscription[group.Subscription.Id] = group;
             }
 
             group.Pages[connection.Id] = connection;
@@ -60,17 +65,27 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
             }
         }
 
+        _bySubscription.TryRemove(group.Subscription.Id, out _);
         try
         {
-            await group.Grain.UnwatchAsync(group.ObserverReference!);
+            await group.Grain.UnwatchAsync(group.Subscription);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             // A failed unsubscribe is harmless, because the subscription expires within a minute.
             LogSubscriptionFailed(exception, group.Grain.GetGrainId().Type);
         }
+    }
 
-        grains.DeleteObjectReference<IPushObserver>(group.ObserverReference!);
+    public Task OnPushAsync(Push push, ImmutableArray<long> subscriptionIds)
+    {
+        foreach (var id in subscriptionIds)
+        {
+            // Do not await. Serializing a push may need a slow lookup, which must not delay other pushes.
+            _ = _bySubscription.GetValueOrDefault(id)?.NotifyAsync(push);
+        }
+
+        return Task.CompletedTask;
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -88,7 +103,7 @@ public sealed partial class PushGroups(IGrainFactory grains, SubscriptionRenewer
     {
         try
         {
-            group.SetActivationId(await group.Grain.WatchAsync(group.ObserverReference!, knownActivation));
+            group.SetActivationId(await group.Grain.WatchAsync(group.Subscription, knownActivation));
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {

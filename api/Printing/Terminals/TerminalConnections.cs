@@ -45,7 +45,7 @@ internal sealed partial class TerminalConnections(
     /// </summary>
     public async Task<bool> TryRegisterAsync(TerminalSession session)
     {
-        session.ObserverReference = grains.CreateObjectReference<IPushObserver>(session);
+        session.ObserverReference = grains.CreateObjectReference<ITerminalObserver>(session);
         for (var isRepeated = false; ; isRepeated = true)
         {
             var known = session.Abilities;
@@ -98,7 +98,7 @@ internal sealed partial class TerminalConnections(
             LogConnectionUpdateFailed(exception, session.TerminalId);
         }
 
-        grains.DeleteObjectReference<IPushObserver>(session.ObserverReference!);
+        grains.DeleteObjectReference<ITerminalObserver>(session.ObserverReference!);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)

@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// deduplicates them and sends them to the terminal in order.
 /// </summary>
 internal abstract class TerminalSession(string terminal, ITerminalGrain grain, TerminalAbilities abilities)
-    : IPushObserver
+    : ITerminalObserver
 {
     /// <summary>The number of recent jobs and commands remembered for deduplication.</summary>
     private const int MaxRecentItems = 1_000;
@@ -30,7 +30,7 @@ internal abstract class TerminalSession(string terminal, ITerminalGrain grain, T
     public Guid Id { get; } = Guid.NewGuid();
 
     /// <summary>The observer reference through which the grain calls this object.</summary>
-    public IPushObserver? ObserverReference { get; set; }
+    public ITerminalObserver? ObserverReference { get; set; }
 
     /// <summary>The capabilities that the terminal has announced.</summary>
     public TerminalAbilities Abilities { get; private set; } = abilities;

@@ -72,23 +72,23 @@ internal sealed class ConferenceTracker(
         return true;
     }
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
+    public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
         if (await GetPresenceAsync() is { } presence)
         {
-            _watchers.Add(observer);
+            _watchers.Add(subscription);
             if (knownActivationId != _watchers.ActivationId)
             {
-                await observer.OnPushAsync(new PresencePush(presence));
+                await subscription.SendAsync(new PresencePush(presence));
             }
         }
 
         return _watchers.ActivationId;
     }
 
-    public Task UnwatchAsync(IPushObserver observer)
+    public Task UnwatchAsync(PageSubscription subscription)
     {
-        _watchers.Remove(observer);
+        _watchers.Remove(subscription);
         return Task.CompletedTask;
     }
 

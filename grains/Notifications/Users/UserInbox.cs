@@ -179,20 +179,20 @@ internal sealed class UserInbox(
             : NotificationStatus.Unknown;
     }
 
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
+    public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
-        _watchers.Add(observer);
+        _watchers.Add(subscription);
         if (knownActivationId != _watchers.ActivationId)
         {
-            await observer.OnPushAsync(new UnreadCountPush(await CountUnreadAsync()));
+            await subscription.SendAsync(new UnreadCountPush(await CountUnreadAsync()));
         }
 
         return _watchers.ActivationId;
     }
 
-    public Task UnwatchAsync(IPushObserver observer)
+    public Task UnwatchAsync(PageSubscription subscription)
     {
-        _watchers.Remove(observer);
+        _watchers.Remove(subscription);
         return Task.CompletedTask;
     }
 

@@ -28,7 +28,7 @@ internal sealed class TerminalLease(TimeProvider time)
 /// <summary>
 /// A terminal's active connection. It is kept only in memory, and expires unless the API process renews it.
 /// </summary>
-internal sealed record TerminalConnection(Guid Id, IPushObserver Observer)
+internal sealed record TerminalConnection(Guid Id, ITerminalObserver Observer)
 {
     public required TerminalAbilities Abilities { get; set; }
 

@@ -55,9 +55,9 @@ internal sealed partial class PageFeed(
     public void Stop() => _isStopped = true;
 
     /// <inheritdoc cref="IWatchedGrain.WatchAsync"/>
-    public async Task<Guid> WatchAsync(IPushObserver observer, Guid knownActivationId)
+    public async Task<Guid> WatchAsync(PageSubscription subscription, Guid knownActivationId)
     {
-        _pages.Add(observer);
+        _pages.Add(subscription);
         if (_eventLoop.IsCompleted)
         {
             _pushedCounters = null;
@@ -66,7 +66,7 @@ internal sealed partial class PageFeed(
         }
         else if (knownActivationId != _pages.ActivationId && _pushedCounters is { } current)
         {
-            await observer.OnPushAsync(new CountersPush(current.WithCheckOutsUntil(time.GetUtcNow())));
+            await subscription.SendAsync(new CountersPush(current.WithCheckOutsUntil(time.GetUtcNow())));
         }
 
         if (_areCountersOutdated)
@@ -77,7 +77,7 @@ internal sealed partial class PageFeed(
         return _pages.ActivationId;
     }
 
-    public void Unwatch(IPushObserver observer) => _pages.Remove(observer);
+    public void Unwatch(PageSubscription subscription) => _pages.Remove(subscription);
 
     /// <summary>
     /// Tells the pages to reload their configuration, and refreshes the counters for new zones and capacities.

@@ -139,10 +139,10 @@ internal sealed partial class ReaderGossip(
     public EventPage ReadCachedEvents(long after, int limit) => Tail.ReadKnown(after, limit).WithoutRevocations();
 
     /// <summary>Subscribes the reader's pages to the campaign's pushes, or renews their subscription.</summary>
-    public async Task WatchAsync(IPushObserver observer, Guid knownSubscriptionId)
+    public async Task WatchAsync(PageSubscription subscription, Guid knownSubscriptionId)
     {
         var known = knownSubscriptionId == SubscriptionId ? _directoryActivationId : Guid.Empty;
-        var current = await Directory.WatchAsync(observer, known);
+        var current = await Directory.WatchAsync(subscription, known);
         if (current != _directoryActivationId)
         {
             _directoryActivationId = current;
@@ -152,11 +152,11 @@ internal sealed partial class ReaderGossip(
         if (knownSubscriptionId != Guid.Empty && knownSubscriptionId != SubscriptionId)
         {
             // The pages may have missed a revocation or new rules, which their next sync would not fetch.
-            await observer.OnPushAsync(new ConfigurationPush());
+            await subscription.SendAsync(new ConfigurationPush());
         }
     }
 
-    public Task UnwatchAsync(IPushObserver observer) => Directory.UnwatchAsync(observer);
+    public Task UnwatchAsync(PageSubscription subscription) => Directory.UnwatchAsync(subscription);
 
     /// <summary>Removes an erased reader's name and gate from this silo's caches and from the directory.</summary>
     public async Task ForgetAsync(Guid reader)

@@ -58,6 +58,6 @@ public sealed class BadgeQueueTests
     private static Task<ConnectOutcome> ConnectAsync(PrintWorld world, TerminalScreen screen) =>
         world.Terminal.ConnectAsync(
             new ConnectTerminal(Guid.NewGuid(), false, s_kiosk),
-            world.Cluster.Grains.CreateObjectReference<IPushObserver>(screen)
+            world.Cluster.Grains.CreateObjectReference<ITerminalObserver>(screen)
         );
 }

@@ -32,7 +32,7 @@ public sealed class SheetReleaseTests
         var screen = new TerminalScreen();
         await world.Terminal.ConnectAsync(
             new ConnectTerminal(Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None),
-            world.Cluster.Grains.CreateObjectReference<IPushObserver>(screen)
+            world.Cluster.Grains.CreateObjectReference<ITerminalObserver>(screen)
         );
 
         Assert.Equal(0, await world.Quota.GetReservedSheetsAsync());

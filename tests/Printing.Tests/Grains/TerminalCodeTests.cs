@@ -132,7 +132,7 @@ public sealed class TerminalCodeTests
         await GetTerminalGrain(cluster)
             .RenewConnectionAsync(
                 new(connection, TerminalAbilities.None),
-                cluster.Grains.CreateObjectReference<IPushObserver>(screen)
+                cluster.Grains.CreateObjectReference<ITerminalObserver>(screen)
             );
         cluster.Clock.Advance(TimeSpan.FromSeconds(10));
         await screen.WaitForQrTokenAsync();
@@ -146,7 +146,7 @@ public sealed class TerminalCodeTests
 
     private static async Task<string> ConnectAsync(GrainCluster cluster, TerminalScreen screen, Guid? connection = null)
     {
-        var reference = cluster.Grains.CreateObjectReference<IPushObserver>(screen);
+        var reference = cluster.Grains.CreateObjectReference<ITerminalObserver>(screen);
         var outcome = await GetTerminalGrain(cluster)
             .ConnectAsync(
                 new ConnectTerminal(connection ?? Guid.NewGuid(), IsRepeated: false, TerminalAbilities.None),

@@ -152,6 +152,6 @@ public sealed class TerminalOutcomeTests
     private async Task ConnectAsync(PrintWorld world, TerminalAbilities abilities) =>
         await world.Terminal.ConnectAsync(
             new ConnectTerminal(_connection, IsRepeated: false, abilities),
-            world.Cluster.Grains.CreateObjectReference<IPushObserver>(_screen)
+            world.Cluster.Grains.CreateObjectReference<ITerminalObserver>(_screen)
         );
 }

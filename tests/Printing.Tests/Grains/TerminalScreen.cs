@@ -3,7 +3,7 @@ using System.Threading.Channels;
 namespace Actors.Printing.Tests.Grains;
 
 /// <summary>A passive terminal connection that records the QR codes pushed to it.</summary>
-internal sealed class TerminalScreen : IPushObserver
+internal sealed class TerminalScreen : ITerminalObserver
 {
     private readonly Channel<QrToken> _tokens = Channel.CreateUnbounded<QrToken>();
 

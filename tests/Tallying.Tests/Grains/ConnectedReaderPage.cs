@@ -10,18 +10,19 @@ internal sealed class ConnectedReaderPage(TallyWorld world) : IPushObserver
 
     private readonly Channel<Push> _pushes = Channel.CreateUnbounded<Push>();
 
-    public static async Task<(ConnectedReaderPage Page, IPushObserver Reference)> OpenAsync(
+    public static async Task<(ConnectedReaderPage Page, PageSubscription Subscription)> OpenAsync(
         TallyWorld world,
         Guid reader
     )
     {
         var page = new ConnectedReaderPage(world);
-        var reference = world.Cluster.Grains.CreateObjectReference<IPushObserver>(page);
-        await world.GetReaderGrain(reader).WatchAsync(reference, knownActivationId: Guid.Empty);
-        return (page, reference);
+        var subscription = new PageSubscription(world.Cluster.Grains.CreateObjectReference<IPushObserver>(page), Id: 1);
+        await world.GetReaderGrain(reader).WatchAsync(subscription, knownActivationId: Guid.Empty);
+        return (page, subscription);
     }
 
-    public Task OnPushAsync(Push push) => _pushes.Writer.WriteAsync(push).AsTask();
+    public Task OnPushAsync(Push push, ImmutableArray<long> subscriptionIds) =>
+        _pushes.Writer.WriteAsync(push).AsTask();
 
     /// <summary>
     /// Returns whether a push of the given type has arrived. Discards all pushes up to and including that one.

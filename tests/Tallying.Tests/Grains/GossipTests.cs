@@ -107,13 +107,13 @@ public sealed class GossipTests
         var offline = await CreateOnlineReaderAsync(world, home);
         var reader = await world.CreateReaderAsync();
         var grain = world.GetReaderGrain(reader);
-        var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
-        var known = await grain.WatchAsync(observer, Guid.Empty);
-        Assert.Equal(known, await grain.WatchAsync(observer, known));
+        var (page, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
+        var known = await grain.WatchAsync(subscription, Guid.Empty);
+        Assert.Equal(known, await grain.WatchAsync(subscription, known));
 
         await GetDirectory(world).MoveToAsync(away);
 
-        await Poll.UntilAsync(async () => await grain.WatchAsync(observer, known) != known, Cancellation);
+        await Poll.UntilAsync(async () => await grain.WatchAsync(subscription, known) != known, Cancellation);
         Assert.Contains(await GetDirectory(world).ReadContactsAsync(), contact => contact.Reader == offline);
         await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events);
@@ -149,9 +149,9 @@ public sealed class GossipTests
     {
         await using var world = await TallyWorld.StartAsync();
         var reader = await world.CreateReaderAsync();
-        var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
+        var (page, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
 
-        await world.GetReaderGrain(reader).WatchAsync(observer, knownActivationId: Guid.NewGuid());
+        await world.GetReaderGrain(reader).WatchAsync(subscription, knownActivationId: Guid.NewGuid());
 
         await page.WaitForPushAsync<ConfigurationPush>();
     }
@@ -186,8 +186,8 @@ public sealed class GossipTests
         await world.SyncAsync(reader);
 
         // The directory responds to these calls after the reader's report.
-        var (_, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
-        await world.GetReaderGrain(reader).UnwatchAsync(observer);
+        var (_, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
+        await world.GetReaderGrain(reader).UnwatchAsync(subscription);
         return reader;
     }
 

@@ -61,9 +61,9 @@ public sealed class PushTests
     {
         await using var world = await TallyWorld.StartAsync();
         var (north, south) = (await world.CreateReaderAsync("North"), await world.CreateReaderAsync("South"));
-        var (gone, reference) = await ConnectedReaderPage.OpenAsync(world, south);
+        var (gone, subscription) = await ConnectedReaderPage.OpenAsync(world, south);
         var (page, _) = await ConnectedReaderPage.OpenAsync(world, south);
-        await world.GetReaderGrain(south).UnwatchAsync(reference);
+        await world.GetReaderGrain(south).UnwatchAsync(subscription);
 
         await world.ScanAsync(north, world.CreateScan(Guid.NewGuid()));
 
@@ -76,7 +76,7 @@ public sealed class PushTests
     {
         await using var world = await TallyWorld.StartOnTwoSilosAsync();
         var (certificate, reader) = (await world.CreateCertificateAsync(), await world.CreateReaderAsync());
-        var (page, observer) = await ConnectedReaderPage.OpenAsync(world, reader);
+        var (page, subscription) = await ConnectedReaderPage.OpenAsync(world, reader);
 
         await world
             .GetReaderGrain(reader)
@@ -98,7 +98,7 @@ public sealed class PushTests
         async Task SaveBarcodeAndWaitForPushAsync(Guid id, BarcodeHash barcode)
         {
             // Waiting for a push advances the clock, so renew the subscription.
-            await world.GetReaderGrain(reader).WatchAsync(observer, knownActivationId: Guid.Empty);
+            await world.GetReaderGrain(reader).WatchAsync(subscription, knownActivationId: Guid.Empty);
             var change = new TicketChange(Barcodes: [barcode]);
             var command = new SaveCertificate(TallyWorld.CampaignSlug, [], [], null, null, Ticket: change);
             await world.GetCertificateGrain(id).SaveAsync(command);
