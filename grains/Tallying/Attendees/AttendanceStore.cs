@@ -178,6 +178,12 @@ public sealed class AttendanceStore(Tables tables)
                 $"(CASE WHEN a.certificate IN (SELECT wanted FROM {WantedIdsSql}) THEN a.search_key ELSE a.name_key END)";
         }
 
+        var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = searched };
+        return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
+    }
+
+    internal static ListSql CreateListSql(AttendeeFilterSql sql, ListQuery query)
+    {
         var columns = $"""
             a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
@@ -188,10 +194,9 @@ public sealed class AttendanceStore(Tables tables)
 
         // The order by surname must match its index, which has no name_key.
         var order = query.Sort == SurnameSort ? "a.certificate" : "a.name_key, a.certificate";
-        var list = new ListSql(columns, "tally_attendee a", order)
+        return new ListSql(columns, "tally_attendee a", order)
         {
-            Where = where,
-            NameSearchSql = searched,
+            Key = "a.certificate",
             Sorts =
             {
                 ["name"] = "a.name_key",
@@ -201,7 +206,6 @@ public sealed class AttendanceStore(Tables tables)
                 [SurnameSort] = "a.surname_key",
             },
         };
-        return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
 
     /// <summary>Adds the details that the attendee index does not have to a page of attendees.</summary>

@@ -47,6 +47,12 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition for the whole filter.</summary>
     public string Where => $"{CampaignAndType} AND {StatusCondition}";
 
+    /// <summary><see cref="Where"/> in a form that can use the partial index <c>tally_attendee_export</c>.</summary>
+    public string ExportWhere =>
+        _filter.Status is AttendeeStatuses.Came or AttendeeStatuses.Left
+            ? $"{Where} AND a.first_entry IS NOT NULL"
+            : Where;
+
     public string CampaignAndType => $"{GetCampaignAndTypeCondition("a")} AND {_isSelected}";
 
     public string Status =>

@@ -93,15 +93,7 @@ public sealed class AttendeeSnapshot : IDisposable
     {
         // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
         var sql = new AttendeeFilterSql(tables, campaign, filter);
-        var lines = await tables.ListAsync<Line>(
-            $"""
-            SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
-              a.ticket_type, {WalkInStore.ReaderNameSql} AS walk_in_reader_name
-            FROM tally_attendee a WHERE {sql.Where} ORDER BY a.name_key, a.certificate
-            """,
-            sql.Parameters,
-            cancellationToken
-        );
+        var lines = await tables.ListAsync<Line>(CreateLinesSql(sql), sql.Parameters, cancellationToken);
         var snapshot = new AttendeeSnapshot(lines, createFile);
         try
         {
@@ -114,6 +106,13 @@ public sealed class AttendeeSnapshot : IDisposable
             throw;
         }
     }
+
+    internal static string CreateLinesSql(AttendeeFilterSql sql) =>
+        $"""
+            SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
+              a.ticket_type, {WalkInStore.ReaderNameSql} AS walk_in_reader_name
+            FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.name_key, a.certificate
+            """;
 
     /// <summary>
     /// Copies the attendees' data and metadata to the temporary file. Certificates are paged in order of change. One

@@ -11,6 +11,12 @@ public sealed record ListSql(string Columns, string From, string Order)
     public string Where { get; init; } = "1 = 1";
 
     /// <summary>
+    /// A unique column, or null. With it, <see cref="Sorts"/> orders only the keys, and <see cref="Columns"/> is read
+    /// for one page instead of for every match. Set it if an index covers the sorting but not the columns.
+    /// </summary>
+    public string? Key { get; init; }
+
+    /// <summary>
     /// The SQL expression in which personal names are searched, ignoring case and accents. Its columns must hold text
     /// that was normalized with <see cref="NameKey"/>.
     /// </summary>

@@ -145,12 +145,14 @@ public static class Lists
         return where.ToString();
     }
 
-    private static string BuildSelect(ListSql list, ListQuery query, string where)
+    internal static string BuildSelect(ListSql list, ListQuery query, string where)
     {
         var direction = query.Descending ? "DESC" : "ASC";
         var order = query.Sort is null ? list.Order : $"{list.Sorts[query.Sort]} {direction} NULLS LAST, {list.Order}";
-        return $"SELECT {list.Columns} FROM {list.From} WHERE {where} "
-            + $"ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}";
+        var page = $"FROM {list.From} WHERE {where} ORDER BY {order} LIMIT {query.Limit} OFFSET {query.Offset}";
+        return query.Sort is not null && list.Key is { } key
+            ? $"SELECT {list.Columns} FROM {list.From} WHERE {key} IN (SELECT {key} {page}) ORDER BY {order}"
+            : $"SELECT {list.Columns} {page}";
     }
 
     private static IEnumerable<string> GetSearchWords(ListQuery query) =>

@@ -16,6 +16,21 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Theory]
+    [InlineData("name", "Cy expected", "Bo inside")]
+    [InlineData("status", "Al expected", "Cy expected")]
+    [InlineData("firstEntry", "Al expected", "Cy expected")]
+    public async Task List_DescendingWithAnOffset_ReturnsThatPageInOrder(string sort, string second, string third)
+    {
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Bo")));
+        foreach (var name in (string[])["Di", "Al", "Cy"])
+        {
+            await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", name));
+        }
+
+        Assert.Equal([second, third], await ListAttendeesAsync(new(Sort: sort, Descending: true, Offset: 1, Limit: 2)));
+    }
+
+    [Theory]
     [InlineData("ADA@example.org", 1)]
     [InlineData("417", 1)]
     [InlineData("ada@example", 0)]

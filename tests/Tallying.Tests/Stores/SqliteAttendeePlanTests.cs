@@ -1,0 +1,48 @@
+namespace Actors.Tallying.Tests.Stores;
+
+/// <summary>Checks that queries over all attendees read an index alone, without a table lookup for each row.</summary>
+public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
+{
+    private Tables Tables => Storage.GetService<Tables>();
+
+    [Theory]
+    [InlineData("name")]
+    [InlineData("status")]
+    [InlineData("firstEntry")]
+    [InlineData("type")]
+    [InlineData(AttendanceStore.SurnameSort)]
+    public async Task List_Sorted_FindsThePageInACoveringIndex(string sort)
+    {
+        var filter = CreateFilter(AttendeeStatuses.All);
+        var query = new ListQuery(Sort: sort, Descending: true);
+
+        await AssertIsCoveredAsync(
+            Lists.BuildSelect(AttendanceStore.CreateListSql(filter, query), query, filter.Where),
+            filter
+        );
+    }
+
+    [Theory]
+    [InlineData(AttendeeStatuses.Came)]
+    [InlineData(AttendeeStatuses.Left)]
+    public async Task Export_OfAttendeesWhoCame_ReadsACoveringIndex(string status)
+    {
+        var filter = CreateFilter(status);
+
+        await AssertIsCoveredAsync(AttendeeSnapshot.CreateLinesSql(filter), filter);
+    }
+
+    private AttendeeFilterSql CreateFilter(string status)
+    {
+        var scans = new SampleScans(Storage);
+        return new(Tables, "expo", new AttendeeFilter(scans.Rules, scans.Time) { Status = status });
+    }
+
+    private async Task AssertIsCoveredAsync(string sql, AttendeeFilterSql filter)
+    {
+        var plan = await Tables.ListAsync<SqlitePlanRow>($"EXPLAIN QUERY PLAN {sql}", filter.Parameters, Cancellation);
+        Assert.Contains(plan, step =>
+            step.Detail.StartsWith("SEARCH a USING COVERING INDEX tally_attendee_", StringComparison.Ordinal)
+        );
+    }
+}
