@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Playwright;
 
 namespace Actors.Bench.Gossip;
 
@@ -106,22 +107,15 @@ internal static class DoubleEntry
         /// <summary>Types a QR code's text as a handheld barcode scanner would, and dismisses the result.</summary>
         public async Task ScanAsync(string code)
         {
-            await phone.Page.EvaluateAsync(
-                """
-                typed => [...typed, 'Enter'].forEach((key, i) => {
-                  const stroke = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
-                  Object.defineProperty(stroke, 'timeStamp', { value: performance.now() + i });
-                  document.body.dispatchEvent(stroke);
-                })
-                """,
-                code
-            );
+            await phone.Page.EvaluateAsync(Phone.TypeAsScannerScript, code);
             await phone.Page.Locator("#answer[open][data-tone=admitted][data-local=true]").WaitForAsync();
             await phone.Page.Locator("#answer-dismiss").ClickAsync();
         }
 
         public Task WaitUntilScansAreSentAsync() =>
-            phone.Page.Locator("#pending", new() { HasText = "Tout est envoyé" }).WaitForAsync();
+            phone
+                .Page.Locator("#pending", new() { HasText = "Tout est envoyé" })
+                .WaitForAsync(new() { State = WaitForSelectorState.Attached });
 
         /// <summary>
         /// Waits until the page shows at least <paramref name="count"/> conflicts. Returns the time at which it did, in
@@ -132,7 +126,7 @@ internal static class DoubleEntry
                 """
                 count => new Promise(resolve => {
                   const look = () => {
-                    const shown = Number(/\d+/.exec(document.getElementById('review').textContent)?.[0] ?? 0);
+                    const shown = Number(/\d+/.exec(document.getElementById('review-count').textContent)?.[0] ?? 0);
                     if (shown >= count) resolve(Date.now());
                     else requestAnimationFrame(look);
                   };
