@@ -191,7 +191,7 @@ public sealed class PushSender : IPushSender, IDisposable
     /// one whose audience (the push service's origin) includes the port. The library reads a response body without a
     /// limit, so the body is replaced with the <see cref="RefusalReason"/>.
     /// </summary>
-    private sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
+    internal sealed class RequestHandler(PushSender sender, HttpMessageHandler next) : DelegatingHandler(next)
     {
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
@@ -217,6 +217,10 @@ public sealed class PushSender : IPushSender, IDisposable
                 sender._settings.Http2Cleartext && endpoint.Scheme == Uri.UriSchemeHttp
                     ? HttpVersionPolicy.RequestVersionExact
                     : HttpVersionPolicy.RequestVersionOrLower;
+
+            // The library writes parts of the body synchronously. On HTTP/2, such a write blocks its thread until
+            // another thread has sent the bytes, so many concurrent requests would stall the whole thread pool.
+            await request.Content!.LoadIntoBufferAsync(cancellationToken);
             var response = await base.SendAsync(request, cancellationToken);
             var reason =
                 response.StatusCode >= HttpStatusCode.BadRequest
