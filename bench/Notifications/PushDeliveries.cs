@@ -30,6 +30,19 @@ internal static class PushDeliveries
         await using var sink = new PushSink();
         await sink.StartAsync();
         await using var server = await ApiProcess.StartAsync(CancellationToken.None, s_settings);
+        try
+        {
+            await MeasureAsync(server, sink, users, kills: arguments.Contains("kill", StringComparer.Ordinal));
+        }
+        catch
+        {
+            await Console.Error.WriteLineAsync($"The API process printed:\n{server.Output}");
+            throw;
+        }
+    }
+
+    private static async Task MeasureAsync(ApiProcess server, PushSink sink, int users, bool kills)
+    {
         using var audience = new PushAudience(server, sink);
         var began = Stopwatch.GetTimestamp();
         await audience.SubscribeAsync(users);
@@ -37,7 +50,7 @@ internal static class PushDeliveries
             $"{users} users subscribed a browser each in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s; "
                 + $"the API process uses {GetResidentMegabytes(server)} MB"
         );
-        if (arguments.Contains("kill", StringComparer.Ordinal))
+        if (kills)
         {
             await MeasureKillAsync(
                 server,
