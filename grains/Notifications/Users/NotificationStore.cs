@@ -3,7 +3,7 @@ namespace Actors.Notifications;
 /// <summary>
 /// Stores each user's list of notifications. A notification's content is not copied but read from its message.
 /// </summary>
-internal sealed class NotificationStore(Tables tables)
+internal sealed class NotificationStore : IDisposable
 {
     private const string SelectByUserSql = """
         SELECT n.user_id, n.id, n.message, n.created, n.valid_to, m.content, n.mark, n.marked_at
@@ -20,10 +20,23 @@ internal sealed class NotificationStore(Tables tables)
           WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id;
         """;
 
+    private readonly Tables _tables;
+    private readonly Batcher<Addition, bool> _additions;
+
+    public NotificationStore(Tables tables)
+    {
+        _tables = tables;
+        _additions = new Batcher<Addition, bool>(batch => InsertAsync(batch, replacing: null), FanOut.DefaultLimit);
+    }
+
     /// <summary>
     /// Adds a notification to a user's list, queues its deliveries and withdraws the notification that it replaces, in
     /// one transaction.
     /// </summary>
+    /// <remarks>
+    /// Concurrent calls share a transaction. Otherwise a message to many users would fill the database's queue of
+    /// writes, and every other write would wait behind it.
+    /// </remarks>
     /// <returns>False if the notification already exists, in which case nothing changes.</returns>
     public async ValueTask<bool> AddAsync(
         StoredNotification notification,
@@ -31,31 +44,11 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var insertDeliveries = DeliveryInsertSql.BuildInsertSql(tables, $"NOT EXISTS ({SelectMarkSql})");
-        var withdrawReplaced = notification.ReplacementKey is null ? "" : WithdrawReplacedSql;
-        var inserted = await tables.WriteAndSignalAsync<int>(
-            [DeliveryStore.SignalName],
-            $"""
-            {withdrawReplaced}
-            {insertDeliveries};
-            INSERT INTO notification (user_id, id, message, created, valid_to, devices, replacement_key)
-              VALUES (@user, @id, @Message, @Created, @ValidTo, @devices, @ReplacementKey)
-              ON CONFLICT DO NOTHING RETURNING 1
-            """,
-            new
-            {
-                user = notification.User,
-                id = notification.Id,
-                notification.Message,
-                notification.Created,
-                notification.ValidTo,
-                notification.ReplacementKey,
-                devices = ColumnTypes.ToJson(notification.Devices ?? []),
-                deliveries = DeliveryInsertSql.ToJson(deliveries),
-            },
-            cancellationToken
-        );
-        return !inserted.IsEmpty;
+        cancellationToken.ThrowIfCancellationRequested();
+        var addition = new Addition(notification, deliveries);
+        return notification.ReplacementKey is null
+            ? await _additions.AddAsync(addition)
+            : (await InsertAsync([addition], replacing: notification))[0];
     }
 
     /// <summary>
@@ -71,7 +64,7 @@ internal sealed class NotificationStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.ListAsync(
+        _tables.ListAsync(
             $"""
             {SelectByUserSql} AND n.mark {(
                 unreadOnly ? "= 0" : "< 2"
@@ -91,7 +84,7 @@ internal sealed class NotificationStore(Tables tables)
         );
 
     public ValueTask<ListedNotification?> ReadAsync(string user, string id, CancellationToken cancellationToken) =>
-        tables.FindAsync(
+        _tables.FindAsync(
             $"{SelectByUserSql} AND n.id = @id",
             new { user, id },
             (NotificationRow row) => row.ToNotification(),
@@ -104,7 +97,7 @@ internal sealed class NotificationStore(Tables tables)
         string key,
         CancellationToken cancellationToken
     ) =>
-        tables.FindAsync(
+        _tables.FindAsync(
             $"{SelectByUserSql} AND n.replacement_key = @key",
             new { user, key },
             (NotificationRow row) => row.ToNotification(),
@@ -118,7 +111,7 @@ internal sealed class NotificationStore(Tables tables)
         int limit,
         CancellationToken cancellationToken
     ) =>
-        tables.FindAsync<int>(
+        _tables.FindAsync<int>(
             $"""
             SELECT count(*) FROM (
               SELECT 1 FROM notification WHERE user_id = @user AND mark = 0 AND {IsNotExpiredSql} LIMIT @limit) AS new
@@ -150,10 +143,10 @@ internal sealed class NotificationStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        var before = await tables.WriteAndSignalAsync<NotificationMark>(
+        var before = await _tables.WriteAndSignalAsync<NotificationMark>(
             [DeliveryStore.SignalName],
             $"""
-            {DeliveryInsertSql.BuildInsertSql(tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
+            {DeliveryInsertSql.BuildInsertSql(_tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
             UPDATE push_delivery SET state = 4
               WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
                 AND EXISTS ({SelectMarkSql} AND mark < @mark);
@@ -182,7 +175,7 @@ internal sealed class NotificationStore(Tables tables)
     /// oldest.
     /// </remarks>
     public ValueTask<int> DeleteOldAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
-        tables.WriteAsync(
+        _tables.WriteAsync(
             """
             DELETE FROM notification WHERE place IN (
               SELECT place FROM (SELECT place, created FROM notification ORDER BY place LIMIT @limit) AS oldest
@@ -191,6 +184,61 @@ internal sealed class NotificationStore(Tables tables)
             new { before, limit },
             cancellationToken
         );
+
+    public void Dispose() => _additions.Dispose();
+
+    /// <returns>Whether each notification was added. Of those with the same key, only the first can be.</returns>
+    private async Task<bool[]> InsertAsync(List<Addition> batch, StoredNotification? replacing)
+    {
+        const string Columns =
+            "user_id text, id text, message text, created bigint, valid_to bigint, devices text, replacement_key text";
+        const string IsNew =
+            "NOT EXISTS (SELECT 1 FROM notification n WHERE n.user_id = item.user_id AND n.id = item.notification)";
+        var withdrawReplaced = replacing is null ? "" : WithdrawReplacedSql;
+        var distinct = batch.DistinctBy(addition => addition.Key).ToList();
+        var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
+            [DeliveryStore.SignalName],
+            $"""
+            {withdrawReplaced}
+            {DeliveryInsertSql.BuildInsertSql(_tables, IsNew)};
+            INSERT INTO notification ({Tables.GetColumnNames(Columns)})
+              SELECT * FROM {_tables.JsonRowsSql("@notifications", Columns)} WHERE true
+              ON CONFLICT DO NOTHING RETURNING user_id, id
+            """,
+            new
+            {
+                user = replacing?.User,
+                id = replacing?.Id,
+                replacing?.ReplacementKey,
+                notifications = ToJson(distinct.Select(addition => addition.Notification)),
+                deliveries = DeliveryInsertSql.ToJson([.. distinct.SelectMany(addition => addition.Deliveries)]),
+            },
+            CancellationToken.None
+        );
+        var added = inserted.ToHashSet();
+        return [.. batch.Select(addition => added.Remove(addition.Key))];
+    }
+
+    private static string ToJson(IEnumerable<StoredNotification> notifications) =>
+        JsonSerializer.Serialize(
+            notifications.Select(notification => new
+            {
+                user_id = notification.User,
+                id = notification.Id,
+                message = notification.Message,
+                created = ColumnTypes.ToTicks(notification.Created),
+                valid_to = ColumnTypes.ToTicks(notification.ValidTo),
+                devices = ColumnTypes.ToJson(notification.Devices ?? []),
+                replacement_key = notification.ReplacementKey,
+            })
+        );
+
+    private sealed record Addition(StoredNotification Notification, ImmutableArray<QueuedDelivery> Deliveries)
+    {
+        public KeyRow Key => new(Notification.User, Notification.Id);
+    }
+
+    private sealed record KeyRow(string UserId, string Id);
 
     private sealed record NotificationRow(
         string UserId,

@@ -61,6 +61,26 @@ public abstract class NotificationStoreConformance<THarness> : StorageConformanc
     }
 
     [Fact]
+    public async Task Add_NewAndExistingTogether_QueuesOnlyTheNewDeliveries()
+    {
+        await AddMessagesAsync("n1");
+        await AddAsync("ada", "d1");
+
+        var added = await Task.WhenAll(AddAsync("ada", "d2"), AddAsync("zoé", "d3"), AddAsync("zoé", "d4"));
+
+        Assert.Equal([false, true, false], added);
+        var queued = await Deliveries.ListAsync("n1", 10, Cancellation);
+        Assert.Equal(["d1", "d3"], queued.Select(delivery => delivery.Device));
+
+        async Task<bool> AddAsync(string user, string device) =>
+            await Notifications.AddAsync(
+                Sample.CreateNotification(user, "n1"),
+                [Sample.CreateDelivery("n1", device, user)],
+                Cancellation
+            );
+    }
+
+    [Fact]
     public async Task Add_SameReplacementKey_WithdrawsOnlyThatUsersEarlierNotification()
     {
         await AddMessagesAsync("first", "second", "other", "hers");
