@@ -170,11 +170,6 @@ Scenario[] scenarios =
         _ => MeetingFailover.RunAsync()
     ),
     new(
-        "push-crypto",
-        "messages of 200 bytes encrypted and signed per second on one thread, compared with npm's web-push",
-        _ => PushCrypto.RunAsync()
-    ),
-    new(
         "push-deliveries",
         "a notification to 100,000 users: time to the 202 and to complete delivery, also after a one-minute "
             + "push service outage (arguments: number of users; kill, to kill the API process during delivery)",
