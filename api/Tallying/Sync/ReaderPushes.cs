@@ -131,6 +131,12 @@ internal sealed class ReaderPushes(
             {
                 // Retry after the delay.
             }
+            catch
+            {
+                // Otherwise every later change would wait for this call.
+                Volatile.Write(ref _pendingConfigurationChanges, 0);
+                throw;
+            }
 
             await Task.Delay(s_retryDelay, TimeProvider.System);
         }
