@@ -2,7 +2,7 @@ namespace Actors.Bench.Support;
 
 /// <summary>
 /// Limits the memory of a child process with a control group, as a container does. Without root or the memory
-/// controller of cgroup v1, it limits only the heap, to the share that .NET would allow in such a container.
+/// controller of cgroup v1, it limits only the heap, to the share that Actors would use in such a container.
 /// </summary>
 internal sealed class MemoryLimit : IDisposable
 {
@@ -29,7 +29,7 @@ internal sealed class MemoryLimit : IDisposable
             ? ["env", $"DOTNET_GCHeapHardLimit=0x{HeapBytes:X}"]
             : ["sh", "-c", "echo $$ > \"$0\" && exec \"$@\"", Path.Combine(_group, "cgroup.procs")];
 
-    private long HeapBytes => _bytes / 4 * 3;
+    private long HeapBytes => _bytes * 55 / 100;
 
     /// <summary>Removes the control group. Its process must have exited.</summary>
     public void Dispose()
