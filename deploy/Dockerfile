@@ -72,6 +72,8 @@ WORKDIR /opt/actors
 USER 1654:1654
 # Without PGGSSENCMODE, Npgsql looks for Kerberos, which the base image lacks, and prints an error.
 ENV PATH=/opt/actors:$PATH HOME=/tmp Data__Path=/data PGGSSENCMODE=disable
+# By default, glibc keeps freed memory in up to eight arenas per core (bench/reports/memory.md).
+ENV MALLOC_ARENA_MAX=2
 
 FROM programs AS silo
 ENV Cluster__Endpoint=:11111 Cluster__Gateway=30000 Cluster__HealthPort=8080
