@@ -9,5 +9,5 @@ internal static class PassAccess
 
     /// <summary>The desk role is limited to passes, so that a volunteer at a concert cannot issue tickets.</summary>
     public static string GetIssuingScope(this Caller caller, string slug, TicketType? type) =>
-        PassRules.IsPassType(type) ? caller.GetDeskScope(slug) : TallyScopes.Write;
+        type is { IsPass: true } ? caller.GetDeskScope(slug) : TallyScopes.Write;
 }

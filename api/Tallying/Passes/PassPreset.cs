@@ -54,7 +54,7 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
         var main = rules.Zones[0];
         var policy = main.Policy == EntryPolicy.AfterExit ? EntryPolicy.Once : main.Policy;
         main = main with { Policy = policy, CheckOut = true, DayEnds = EventHours.SuggestDayEnd(rules.Event) };
-        return new EntryRulesChange(Zones: [main], Types: [.. types]);
+        return new EntryRulesChange(Zones: [main], Types: [.. types.Select(MarkIfPass)]);
 
         void AddIfUnused(TicketType type)
         {
@@ -82,6 +82,9 @@ internal sealed partial class PassPreset(EntryRules rules, int entries, Language
 
         return SeasonPassName.IsMatch(name) ? type with { Policy = EntryPolicy.Unlimited } : type;
     }
+
+    private static TicketType MarkIfPass(TicketType type) =>
+        type is { Max: > 1 } or { Policy: EntryPolicy.Unlimited } ? type with { IsPass = true } : type;
 
     /// <summary>Keeps a single ticket from inheriting the entrance's entries, on which others may rely.</summary>
     private TicketType LimitSingleTicket(TicketType type)

@@ -282,7 +282,8 @@ internal static class EntryRulesEndpoints
             new RuleSentences(rules, GetResponseLanguage(http)).DescribeTypeInFull(type),
             type.Policy is { } policy ? WireNames.Format(policy) : null,
             type.Max,
-            type.ValidFor
+            type.ValidFor,
+            type.IsPass
         );
 
     private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>

@@ -55,7 +55,10 @@ internal static class EntryRulesParser
             policy,
             policy == EntryPolicy.Limited ? ParseEntries("max", body.Max) : null,
             ParsePeriod(body.ValidFor)
-        );
+        )
+        {
+            IsPass = body.IsPass ?? rules.FindType(id)?.IsPass ?? false,
+        };
     }
 
     /// <summary>Applies a request to an event's details. Null keeps a value, and an empty string removes it.</summary>

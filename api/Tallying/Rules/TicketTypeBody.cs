@@ -12,6 +12,10 @@ namespace Actors.Api.Tallying;
 /// <param name="Policy">How often these tickets may enter the main zone. Default: that zone's policy.</param>
 /// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
 /// <param name="ValidFor">How long a ticket lasts if it is issued without an end: either months or days.</param>
+/// <param name="IsPass">
+/// Whether the scope <c>tally.desk</c> can issue, top up and renew these tickets. Default: unchanged, or false for a new
+/// type.
+/// </param>
 public sealed record TicketTypeBody(
     string? Name = null,
     string? Colour = null,
@@ -20,5 +24,6 @@ public sealed record TicketTypeBody(
     string? Description = null,
     string? Policy = null,
     int? Max = null,
-    PassPeriod? ValidFor = null
+    PassPeriod? ValidFor = null,
+    bool? IsPass = null
 );

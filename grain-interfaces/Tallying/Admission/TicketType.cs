@@ -17,4 +17,10 @@ public sealed record TicketType(
     EntryPolicy? Policy = null,
     int? Max = null,
     PassPeriod? ValidFor = null
-);
+)
+{
+    /// <summary>Whether these are cards or season passes, which the desk role can issue, top up and renew.</summary>
+    /// <remarks>Version 2.0.0 did not store this. Its types count as passes if they have a balance or a period.</remarks>
+    [Id(0)]
+    public bool IsPass { get; init; } = Max > 1 || ValidFor is not null;
+}

@@ -9,9 +9,6 @@ public static class PassRules
     /// <summary>The scanner page has the same interval in <c>web/src/shared/tally/repeats.ts</c>.</summary>
     private static readonly TimeSpan s_repeatInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Returns whether a ticket type has an allowance or a period of its own.</summary>
-    public static bool IsPassType(TicketType? type) => type is { Policy: not null } or { ValidFor: not null };
-
     /// <summary>Returns the balance in the main zone, or null if the ticket has no fixed number of entries.</summary>
     public static int? GetEntriesLeft(EntryRules rules, TicketTerms ticket, AdmissionState state) =>
         rules.GetZoneFor(Zone.MainId, ticket).Max is { } max

@@ -48,8 +48,7 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
 
     /// <summary>A card for a weekly class is named after its weekday too, but is not for one date.</summary>
     private bool IsDayTicketWithoutDay(TicketClass tickets, TicketType? type) =>
-        type?.Windows is null
-        && !PassRules.IsPassType(type)
+        type is null or { Windows: null, Policy: null, ValidFor: null }
         && EventDays.IsUnlimited(tickets.ValidUntil)
         && GetNamedDays(type?.Name ?? tickets.Type ?? "") is not null;
 

@@ -80,6 +80,11 @@ public sealed class RuleSentences(EntryRules rules, Language language)
             sentences.Add(DescribeType(type));
         }
 
+        if (type.IsPass)
+        {
+            sentences.Add(language.L("The check-in desk can issue it."));
+        }
+
         return string.Join(' ', sentences);
     }
 

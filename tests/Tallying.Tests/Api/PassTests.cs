@@ -7,6 +7,7 @@ public sealed class PassTests(SharedApiFactory api)
         policy = "limited",
         max = 2,
         validFor = new { months = 1 },
+        isPass = true,
     };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -75,6 +76,48 @@ public sealed class PassTests(SharedApiFactory api)
             );
             return (string?)(result["answer"] ?? result["code"]);
         }
+    }
+
+    [Theory]
+    [InlineData("""{"policy":"once"}""")]
+    [InlineData("""{"policy":"unlimited"}""")]
+    [InlineData("""{"policy":"limited","max":3}""")]
+    [InlineData("""{"validFor":{"days":2}}""")]
+    public async Task Desk_TypeThatIsNotStatedToBeAPass_NeitherIssuesNorExtendsIt(string type)
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var desk = await api.CreateLimitedClientAsync(campaign.Slug, "tally.desk");
+        await campaign.PutAsync("/ticket-types/gala", JsonNode.Parse(type)!);
+        var ticket = await campaign.NewCertificateAsync(new { data = new { name = "Ada" }, type = "gala" });
+        var member = new
+        {
+            requestId = Guid.NewGuid(),
+            name = "Eve",
+            type = "gala",
+        };
+
+        var issued = await PostAsync(campaign, "/desk/members", member, desk);
+        using var extended = await desk.PutAsJsonAsync(
+            $"/api/campaigns/{campaign.Slug}/certificates/{ticket}/pass/extensions/{Guid.NewGuid()}",
+            new { entries = 1, renew = true },
+            Cancellation
+        );
+
+        Assert.Equal(403, (int?)issued["status"]);
+        Assert.Equal(HttpStatusCode.Forbidden, extended.StatusCode);
+    }
+
+    [Fact]
+    public async Task SaveType_WithoutSayingWhetherItIsAPass_KeepsThat()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await campaign.PutAsync("/ticket-types/card", s_card);
+
+        await campaign.PutAsync("/ticket-types/card", new { name = "Swim card" });
+        Assert.True((bool?)(await campaign.GetAsync("/ticket-types/card"))["isPass"]);
+
+        await campaign.PutAsync("/ticket-types/card", new { isPass = false });
+        Assert.False((bool?)(await campaign.GetAsync("/ticket-types/card"))["isPass"]);
     }
 
     [Fact]

@@ -28,7 +28,7 @@ internal sealed record AdmissionHistory(EntryRules[] Rules, TicketVersion[] Tick
                 Rules[0] with
                 {
                     Zones = [.. Rules[0].Zones.Select(change)],
-                    Types = Rules[0].Types.RemoveAll(PassRules.IsPassType),
+                    Types = Rules[0].Types.RemoveAll(type => type is { Policy: not null } or { ValidFor: not null }),
                 },
             ],
             Ticket = [.. Ticket.Select(version => version with { Terms = version.Terms with { ExtraEntries = 0 } })],
