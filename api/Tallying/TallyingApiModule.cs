@@ -119,6 +119,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<PassService>();
         services.AddSingleton<PassPeriodService>();
         services.AddSingleton<PassIssueService>();
+        services.AddSingleton<EventSites>();
         services.AddSingleton<NewTicketMailer>();
         services.AddSingleton<BulkScanService>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());

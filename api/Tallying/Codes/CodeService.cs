@@ -7,6 +7,7 @@ internal sealed class CodeService(
     CodeMailStore mails,
     CodeMailCounter counter,
     TicketLookup tickets,
+    EventSites sites,
     MailServerProvider mailServer,
     ActionLimiter actions,
     AuditTrail audit,
@@ -41,7 +42,8 @@ internal sealed class CodeService(
     public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
         {
-            var template = message.ToTemplate(await AuthorizeAndGetContextAsync(caller, slug), caller.BaseUrl);
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
             await grains.EnsureCampaignIsEditableAsync(slug);
             await mails.SaveTemplateAsync(template, CancellationToken.None);
             return message;
@@ -90,7 +92,7 @@ internal sealed class CodeService(
             {
                 var context = await AuthorizeAndGetContextAsync(caller, slug);
                 var message = new TicketMessage(request.Subject, request.Text, request.Language);
-                var template = message.ToTemplate(context, caller.BaseUrl);
+                var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
                 RequireMailServer();
                 await grains.EnsureCampaignIsEditableAsync(slug);
                 await actions.CountMailingAsync(caller, CancellationToken.None);

@@ -6,6 +6,7 @@ internal sealed class AttendeeMessageService(
     AttendeeMessageStore store,
     AudienceService audiences,
     TicketLookup tickets,
+    EventSites sites,
     MailServerProvider mailServer,
     PollCache cache,
     ActionLimiter actions,
@@ -30,7 +31,8 @@ internal sealed class AttendeeMessageService(
             {
                 var context = await tickets.FindContextAsync(slug)
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-                var template = request.Message.ToTemplate(context, caller.BaseUrl, fieldPrefix: "message.");
+                var site = await sites.ChooseAsync(caller, slug);
+                var template = request.Message.ToTemplate(context, site, fieldPrefix: "message.");
                 var audience = request.Audience ?? new();
                 var isNew = await store.FindAsync(slug, id, CancellationToken.None) is null;
                 var addressees = isNew ? await PrepareAsync(caller, slug, audience) : [];

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying;
 internal sealed class NewTicketMailer(
     HolderStore holders,
     CodeMailStore mails,
+    EventSites sites,
     MailServerProvider mailServer,
     PublicOptions organisation
 )
@@ -32,14 +33,14 @@ internal sealed class NewTicketMailer(
         return true;
     }
 
-    /// <summary>Gives an event that has no message the default one.</summary>
+    /// <summary>Gives an event that has no message the default one, and a message without links an address.</summary>
     public async Task EnsureMessageAsync(Caller caller, string slug)
     {
-        if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null)
+        if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null or { Site: "" })
         {
             var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
-            var template = DefaultCodeMail.Create(slug, caller.BaseUrl, language);
-            await mails.SaveTemplateAsync(template, CancellationToken.None);
+            var template = DefaultCodeMail.Create(slug, await sites.ChooseAsync(caller, slug), language);
+            await mails.AddTemplateAsync(template, CancellationToken.None);
         }
     }
 }

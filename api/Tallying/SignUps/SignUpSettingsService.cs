@@ -5,6 +5,7 @@ internal sealed class SignUpSettingsService(
     IGrainFactory grains,
     SignUpStore store,
     SignUpReadiness readiness,
+    EventSites sites,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     PollCache cache,
@@ -18,14 +19,14 @@ internal sealed class SignUpSettingsService(
     public async Task<SignUpSettings> GetSettingsAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         caller.EnsureScope(TallyScopes.Read, slug);
-        return (await ReadAsync(caller, slug, cancellationToken)).Settings;
+        return (await ReadAsync(slug, cancellationToken)).Settings;
     }
 
     public async Task<SignUpOverview> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         caller.EnsureScope(TallyScopes.Read, slug);
-        var page = await ReadAsync(caller, slug, cancellationToken);
-        return CreateOverview(page, await grains.GetSignUpGrain(slug).GetPlacesAsync());
+        var page = await ReadAsync(slug, cancellationToken);
+        return CreateOverview(caller, page, await grains.GetSignUpGrain(slug).GetPlacesAsync());
     }
 
     /// <summary>Returns null, without counting the places, unless the sign-up page is published.</summary>
@@ -81,8 +82,8 @@ internal sealed class SignUpSettingsService(
         caller.EnsureScope(TallyScopes.Admin, slug);
         var change = await PrepareAsync(caller, slug, edit, cancellationToken);
         var grain = grains.GetSignUpGrain(slug);
-        var before = CreateOverview(change.Before, await grain.PreviewAsync(change.Before.Settings));
-        var after = CreateOverview(change.After, await grain.PreviewAsync(change.After.Settings));
+        var before = CreateOverview(caller, change.Before, await grain.PreviewAsync(change.Before.Settings));
+        var after = CreateOverview(caller, change.After, await grain.PreviewAsync(change.After.Settings));
         var signUps = await store.ListAsync(slug, [], new ListQuery(Limit: 1), cancellationToken);
         var findings = await readiness.CheckAsync(
             change.After,
@@ -110,7 +111,7 @@ internal sealed class SignUpSettingsService(
         cache.Invalidate(caller);
         return status switch
         {
-            SaveSignUpStatus.Saved => CreateOverview(page, await grain.GetPlacesAsync()),
+            SaveSignUpStatus.Saved => CreateOverview(caller, page, await grain.GetPlacesAsync()),
             SaveSignUpStatus.CampaignClosed => throw new ProblemException(TallyProblems.CampaignAnonymised),
             _ => throw ProblemException.ForField(ProblemException.WholeBody, Problem.Invalid.Title),
         };
@@ -126,7 +127,7 @@ internal sealed class SignUpSettingsService(
         var campaign = await grains.GetCampaignOrThrowAsync(slug);
         CampaignChecks.EnsureOpen(campaign.Lifecycle);
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
-        var before = await ReadAsync(caller, slug, cancellationToken);
+        var before = await ReadAsync(slug, cancellationToken);
         var settings = edit(before.Settings, rules);
         var publishes = settings.IsPublished && !before.Settings.IsPublished;
         if (publishes)
@@ -139,20 +140,26 @@ internal sealed class SignUpSettingsService(
         }
 
         // A later change by a script that calls an internal address must not break the links in emails.
-        var site = publishes || IsLocal(before.Site) ? caller.BaseUrl : before.Site;
+        var site =
+            publishes || IsLocal(before.Site) ? await sites.ChooseAsync(caller, slug, TallyScopes.Admin) : before.Site;
+        if (publishes && site.Length == 0)
+        {
+            throw new ProblemException(EventSites.NoPublicAddress);
+        }
+
         return new(before, before with { Settings = settings, Site = site }, rules, campaign.Capacity);
     }
 
-    private async Task<SignUpEvent> ReadAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    private async Task<SignUpEvent> ReadAsync(string slug, CancellationToken cancellationToken)
     {
         var campaign = await grains.GetCampaignOrThrowAsync(slug);
         return await store.FindEventAsync(slug, cancellationToken)
-            ?? new(slug, campaign.Name, new SignUpSettings(), caller.BaseUrl, IsActive: true, Details: null);
+            ?? new(slug, campaign.Name, new SignUpSettings(), Site: "", IsActive: true, Details: null);
     }
 
-    private SignUpOverview CreateOverview(SignUpEvent page, SignUpPlaces places)
+    private SignUpOverview CreateOverview(Caller caller, SignUpEvent page, SignUpPlaces places)
     {
-        var site = page.GetSite(organisations.Current);
+        var site = page.Site.Length > 0 ? page.GetSite(organisations.Current) : caller.BaseUrl;
         return new(site + SignUpLinks.GetPagePath(page.Slug), places.Phase, page.Settings, places.Total, places.Types);
     }
 

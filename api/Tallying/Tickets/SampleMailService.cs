@@ -3,6 +3,7 @@ namespace Actors.Api.Tallying;
 /// <summary>Lets staff preview and test a ticket email or a message, with a made-up attendee.</summary>
 internal sealed class SampleMailService(
     TicketLookup tickets,
+    EventSites sites,
     TicketMail ticketMail,
     EventMail eventMail,
     MailQueue queue,
@@ -46,7 +47,7 @@ internal sealed class SampleMailService(
     {
         caller.EnsureScope(TallyScopes.Write, slug);
         var context = await GetContextAsync(slug);
-        var template = message.ToTemplate(context, caller.BaseUrl);
+        var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
         var mail = compose("preview", template, CreateSample(context, template, "camille@example.org"));
         return new TicketMailPreview(mail.Subject, mail.Text, MailLayout.GetStandaloneHtml(mail));
     }
@@ -60,7 +61,11 @@ internal sealed class SampleMailService(
     {
         var context = await GetContextAsync(slug);
         ProblemException.ThrowIfInvalid(request);
-        var template = request.Message.ToTemplate(context, caller.BaseUrl, fieldPrefix: "message.");
+        var template = request.Message.ToTemplate(
+            context,
+            await sites.ChooseAsync(caller, slug),
+            fieldPrefix: "message."
+        );
         if (!MailAddresses.IsValid(request.To))
         {
             throw ProblemException.ForField("to", Translatable("The email address is not valid. Correct it."));

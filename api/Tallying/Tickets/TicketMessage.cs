@@ -29,6 +29,7 @@ public sealed record TicketMessage(
         );
 
     /// <summary>Checks the message, and returns it in the form in which it is stored.</summary>
+    /// <param name="site">The base URL of links, or an empty string if there is none.</param>
     /// <param name="fieldPrefix">The path of the message in the request, for the names in errors.</param>
     /// <exception cref="ProblemException">The message cannot be sent.</exception>
     internal CodeMailTemplate ToTemplate(TicketContext context, string site, string fieldPrefix = "")
@@ -43,6 +44,10 @@ public sealed record TicketMessage(
         if (TicketPlaceholders.FindProblem(Text, context.Rules.Event) is { } textProblem)
         {
             errors[$"{fieldPrefix}text"] = [textProblem];
+        }
+        else if (site.Length == 0 && Text.Contains(TicketPlaceholders.Link, StringComparison.Ordinal))
+        {
+            errors[$"{fieldPrefix}text"] = [EventSites.NoPublicAddress.Title];
         }
 
         var language = Languages.Find(Language, IssuedTicket.LanguageArea);

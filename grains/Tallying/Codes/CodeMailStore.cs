@@ -57,9 +57,13 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Saves a template, unless the campaign already has one.</summary>
+    /// <summary>Saves a template. If the campaign already has one, it only fills in a missing site.</summary>
     public async Task AddTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
-        await tables.WriteAsync($"{InsertTemplateSql} ON CONFLICT DO NOTHING", template, cancellationToken);
+        await tables.WriteAsync(
+            $"{InsertTemplateSql} ON CONFLICT (campaign) DO UPDATE SET site = excluded.site WHERE tally_letter.site = ''",
+            template,
+            cancellationToken
+        );
 
     public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync<CodeMailTemplate>(

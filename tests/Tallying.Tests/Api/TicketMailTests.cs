@@ -45,6 +45,69 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task DeskRequest_WithAForgedHost_ChangesNoLinkOfALaterEmail()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        using var preset = await campaign.StaffClient.PostAsJsonAsync(
+            GetCampaignPath(campaign, "presets/passes"),
+            new { },
+            Cancellation
+        );
+        using var desk = await shared.Api.CreateLimitedClientAsync(campaign.Slug, "tally.desk");
+        desk.DefaultRequestHeaders.Host = "evil.example";
+
+        Assert.DoesNotContain("evil.example", await AddMemberAsync(desk, campaign), StringComparison.Ordinal);
+        Assert.Contains(
+            "http://localhost/ticket/",
+            await AddMemberAsync(campaign.StaffClient, campaign),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("http://localhost/ticket/", await AddMemberAsync(desk, campaign), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ExpiringKey_WithAForgedHost_ChoosesNoAddressForTicketsOrSignUp()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        await campaign.PutAsync("/ticket-types/season-pass", new { policy = "unlimited" });
+        string[] scopes = ["admin"];
+        var key = new
+        {
+            name = "Contractor",
+            scopes,
+            expiresAt = "2099-01-01T00:00:00Z",
+        };
+        using var created = await campaign.StaffClient.PostAsJsonAsync("/api/tokens", key, Cancellation);
+        using var temporary = shared.Api.CreateClientWithToken((string)(await created.ReadJsonAsync())["token"]!);
+        temporary.DefaultRequestHeaders.Host = "evil.example";
+        var message = new { subject = "Ticket", text = "{ticket_link}" };
+        var page = new { isPublished = true };
+
+        Assert.Equal(HttpStatusCode.BadRequest, await PutAsync("mailing/message", message));
+        Assert.Equal(HttpStatusCode.Conflict, await PutAsync("sign-up", page));
+        await campaign.PutAsync("/mailing/message", message);
+        Assert.Equal(HttpStatusCode.OK, await PutAsync("mailing/message", message));
+        Assert.Equal(HttpStatusCode.OK, await PutAsync("sign-up", page));
+
+        Assert.StartsWith(
+            "http://localhost/",
+            (string?)(await campaign.GetAsync("/sign-up"))["url"],
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "http://localhost/ticket/",
+            await AddMemberAsync(temporary, campaign),
+            StringComparison.Ordinal
+        );
+
+        async Task<HttpStatusCode> PutAsync(string path, object body)
+        {
+            using var response = await temporary.PutAsJsonAsync(GetCampaignPath(campaign, path), body, Cancellation);
+            return response.StatusCode;
+        }
+    }
+
+    [Fact]
     public async Task SignUp_InFrench_SendsAConfirmationWithoutTypedTextAndThenTheTicket()
     {
         using var campaign = await shared.Api.NewCampaignAsync();
@@ -276,6 +339,21 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             (int)response["counts"]!["queued"]! == 0
         );
         return ((int)mailing["counts"]!["sent"]!, (int)mailing["counts"]!["failed"]!);
+    }
+
+    /// <summary>Returns the text of the new member's email.</summary>
+    private async Task<string> AddMemberAsync(HttpClient client, TallyCampaign campaign)
+    {
+        var member = new
+        {
+            requestId = Guid.NewGuid(),
+            name = "Ada",
+            type = "season-pass",
+            email = "ada@example.org",
+        };
+        using var added = await client.PostAsJsonAsync(GetCampaignPath(campaign, "desk/members"), member, Cancellation);
+        added.EnsureSuccessStatusCode();
+        return (string)(await shared.Smtp.WaitForNextMailAsync())["text"]!;
     }
 
     private static async Task<List<string>> ReadRecipientsAsync(MailServer smtp, int count)
