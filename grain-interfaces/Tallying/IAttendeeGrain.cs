@@ -25,6 +25,7 @@ public interface IAttendeeGrain : IGrainWithStringKey
     /// <param name="newHolder">
     /// The replacement's content. The ticket type and the block are inherited unless the command sets them. The
     /// replacement gets only the barcodes that the command lists, and takes them from this certificate if it has them.
+    /// It leaves its booking if that is a sign-up, or would address it to a former holder.
     /// </param>
     /// <returns>
     /// The replacement, also for a retry. The status is <see cref="SaveCertificateStatus.Revoked"/> if the certificate

@@ -16,6 +16,7 @@ internal sealed class AttendeeGrain(
     AttendanceStore attendance,
     CertificateStore certificates,
     BarcodeStore barcodes,
+    BookingTransfers bookings,
     PassageStore passages,
     CertificateSecrets secrets,
     EntryRulesCache rules,
@@ -236,7 +237,7 @@ internal sealed class AttendeeGrain(
             {
                 Type = change.Type ?? old.Type,
                 Blocked = change.Blocked ?? old.Blocked,
-                Booking = change.Booking ?? old.Booking,
+                Booking = await bookings.ChooseBookingAsync(old, replacementId, newHolder, CancellationToken.None),
             };
 
         var currentRules = (await rules.GetAsync(campaign)).GetCurrent();

@@ -135,6 +135,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpStore>()
             .AddSingleton<BookingStore>()
             .AddSingleton<BookingWriter>()
+            .AddSingleton<BookingTransfers>()
             .AddSingleton<BuyerDataHandler>()
             .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<BuyerDataHandler>())
             .AddSingleton<SignUpRecordStore>()

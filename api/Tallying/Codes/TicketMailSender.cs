@@ -23,10 +23,11 @@ internal sealed class TicketMailSender(
 
     public async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
     {
+        var signUpPage = await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken);
         var site = requested.Template.GetSite(organisations.Current);
         if (site.Length == 0)
         {
-            site = (await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken))?.Site ?? "";
+            site = signUpPage?.Site ?? "";
         }
 
         var holders = requested.Tickets.Select(ticket => ticket.Holder);
@@ -34,7 +35,7 @@ internal sealed class TicketMailSender(
         {
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
-        if (await HasSignUpAsync(requested, context.Campaign.Slug, cancellationToken))
+        if (signUpPage is not null)
         {
             List<IssuedTicket> tickets = [];
             foreach (var ticket in bundle.Tickets)
@@ -54,13 +55,4 @@ internal sealed class TicketMailSender(
         };
         await store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
-
-    /// <summary>Spares the mailings of other events a lookup for each ticket.</summary>
-    private async Task<bool> HasSignUpAsync(
-        RequestedMail requested,
-        string slug,
-        CancellationToken cancellationToken
-    ) =>
-        requested.Tickets.Any(ticket => ticket.Holder.Booking is not null)
-        && await signUps.FindEventAsync(slug, cancellationToken) is not null;
 }

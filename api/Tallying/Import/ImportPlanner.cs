@@ -75,6 +75,7 @@ internal sealed class ImportPlanner(
         var differences = new ImportDifferences(context, history.GetCurrent(), mayShowTickets);
         new DeskChanges(baselines, questions, differences).Resolve(matched);
         transfers.ResolveRemaining(matched);
+        transfers.KeepOutOfFormerBookings(matched);
         matched.RemoveAll(IsSkipped);
 
         var notInFile = known

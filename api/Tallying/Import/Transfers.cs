@@ -115,6 +115,23 @@ internal sealed class Transfers(
         );
     }
 
+    /// <summary>Keeps a file from putting a ticket back into the booking that its transfer took it out of.</summary>
+    public void KeepOutOfFormerBookings(IEnumerable<PersonRow> rows)
+    {
+        var rejoining = rows.Where(row =>
+            row is { IsTransfer: false, ExistingCertificate.Booking: null, Booking: { } booking }
+            && ListEarlierCertificates(row).Any(earlier => earlier.Booking?.Id == booking.Id)
+        );
+        foreach (var row in rejoining)
+        {
+            row.KeptValues.UnionWith([
+                ImportedValue.BookingKey,
+                ImportedValue.BuyerNameKey,
+                ImportedValue.BuyerEmailKey,
+            ]);
+        }
+    }
+
     /// <summary>Returns the warnings of a row that transfers its ticket.</summary>
     public IEnumerable<ImportProblem> ListWarnings(PersonRow row)
     {
@@ -171,26 +188,23 @@ internal sealed class Transfers(
         ColumnText.Truncate(ImportRow.JoinDetails(name, email));
 
     /// <summary>Returns whether an earlier certificate of the ticket has the row's name, or may have had it.</summary>
-    private bool MayNameFormerHolder(PersonRow row)
+    private bool MayNameFormerHolder(PersonRow row) =>
+        ListEarlierCertificates(row)
+            .Where(earlier => !earlier.Deleted)
+            .Any(earlier =>
+                earlier.Erased
+                || HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Recipient, row.Result.Name, row.Key.Email)
+                    < HolderChange.LikelyTransfer
+            );
+
+    private IEnumerable<Holder> ListEarlierCertificates(PersonRow row)
     {
         var id = row.CertificateId;
         while (_replaced.TryGetValue(id, out var earlier))
         {
-            var change = HolderChangeRules.Classify(
-                earlier.NameOrEmpty,
-                earlier.Recipient,
-                row.Result.Name,
-                row.Key.Email
-            );
-            if (!earlier.Deleted && (earlier.Erased || change < HolderChange.LikelyTransfer))
-            {
-                return true;
-            }
-
+            yield return earlier;
             id = earlier.Id;
         }
-
-        return false;
     }
 
     private ChangeOrigin FindOrigin(PersonRow row)

@@ -97,6 +97,18 @@ public sealed class HolderStore(Tables tables)
         );
     }
 
+    /// <summary>Returns the earlier certificates of a ticket, given its current one, in order of change.</summary>
+    internal ValueTask<ImmutableArray<Holder>> ListReplacedAsync(Guid current, CancellationToken cancellationToken) =>
+        tables.ListAsync(
+            $"""
+            SELECT {Columns} FROM tally_replacement r CROSS JOIN tally_certificate c
+            WHERE r.replacement = @current AND c.certificate = r.certificate ORDER BY c.change
+            """,
+            new { current },
+            (HolderRow row) => row.ToHolder(),
+            cancellationToken
+        );
+
     /// <summary>Returns whether a certificate belonged to an attendee whose ticket has since been transferred.</summary>
     public ValueTask<bool> IsTransferredAsync(Guid certificate, CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(

@@ -66,6 +66,29 @@ public static class BookingRules
             : HolderChangeRules.Classify(current.Name, current.Recipient, next.Name, next.Recipient);
     }
 
+    /// <summary>Returns the booking of a transferred ticket, or <see cref="Booking.None"/>.</summary>
+    /// <param name="next">The new holder, with the booking that the command states, if any.</param>
+    /// <param name="former">The owners of the ticket's earlier certificates, oldest first. There is at least one.</param>
+    /// <param name="isSignUp">Whether the stated booking, or else the current one, comes from a sign-up.</param>
+    /// <remarks>
+    /// A ticket stays in its booking, unless that would hand it back to a former holder. A sign-up's link opens all its
+    /// tickets and its answers describe their holders, so a transfer always leaves it. A person who gets a ticket back
+    /// also gets the booking back.
+    /// </remarks>
+    internal static Booking Transfer(TicketOwner next, IReadOnlyList<TicketOwner> former, bool isSignUp)
+    {
+        var returning = former.LastOrDefault(owner => owner.Booking is not null && owner.IsSamePersonAs(next));
+        var booking = next.Booking ?? former[^1].Booking ?? returning?.Booking ?? Booking.None;
+        if (booking.Id == returning?.Booking?.Id)
+        {
+            return booking;
+        }
+
+        var fallsToFormerHolder =
+            next is { Email: "", Booking: null } && former.Any(owner => (owner with { Booking = booking }).IsBuyer);
+        return isSignUp || fallsToFormerHolder ? Booking.None : booking;
+    }
+
     private static bool IsOtherBooking(Booking current, Booking given) =>
         current.Reference.Length > 0
             ? given.Reference.Length > 0 && given.Id != current.Id

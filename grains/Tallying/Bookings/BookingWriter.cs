@@ -46,7 +46,11 @@ public sealed class BookingWriter(
         foreach (var wanted in command.Tickets.Take(BookingRules.MaxTickets + 1))
         {
             var current = await FindCurrentAsync(campaign, wanted.Id, secret, cancellationToken);
-            edits.Add(new(wanted, current, booking, await holders.IsTransferredAsync(wanted.Id, cancellationToken)));
+            var wasTransferred = await holders.IsTransferredAsync(wanted.Id, cancellationToken);
+
+            // A repeated command must not bring back a ticket that its transfer took out of the booking.
+            var hasLeft = wasTransferred && current?.Booking?.Id != booking.Id;
+            edits.Add(new(wanted, current, hasLeft ? null : booking, wasTransferred));
         }
 
         var unlisted = stored.ExceptBy(edits.ConvertAll(edit => edit.Id), ticket => ticket.Id);

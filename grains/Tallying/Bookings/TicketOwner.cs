@@ -21,4 +21,9 @@ public sealed record TicketOwner(string Name, string Email, Booking? Booking)
     }
 
     public static TicketOwner From(Holder holder) => new(holder.NameOrEmpty, holder.Email, holder.Booking);
+
+    /// <summary>Returns whether the other has this name, and either this address or none.</summary>
+    internal bool IsSamePersonAs(TicketOwner other) =>
+        NameKey.From(Name) == NameKey.From(other.Name)
+        && (other.Email.Length == 0 || other.Email.Equals(Recipient, StringComparison.OrdinalIgnoreCase));
 }

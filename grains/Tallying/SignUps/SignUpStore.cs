@@ -57,6 +57,20 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns whether a sign-up created a ticket, even if it has been transferred since.</summary>
+    /// <param name="certificate">The ticket's current certificate.</param>
+    public ValueTask<bool> IsFromSignUpAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            """
+            SELECT 1 FROM tally_certificate c CROSS JOIN tally_sign_up s
+            WHERE c.certificate IN (
+              SELECT @certificate UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = @certificate)
+              AND s.campaign = c.campaign AND s.booking = c.booking LIMIT 1
+            """,
+            new { certificate },
+            cancellationToken
+        );
+
     /// <summary>Returns a waiting sign-up's position in the waiting list, from 1.</summary>
     public ValueTask<int> GetPositionAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync<int>(

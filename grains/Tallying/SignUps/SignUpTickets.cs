@@ -93,14 +93,14 @@ internal sealed class SignUpTickets(
         await grains.GetAttendeeGrain(certificate).ResumeAsync();
         var ticket = await holders.FindAsync(campaign, certificate, cancellationToken);
         if (
-            ticket is not { Blocked: false, Erased: false, Booking: { } booking }
+            ticket is not { Blocked: false, Erased: false }
             || await attendance.IsReplacedAsync(certificate, cancellationToken)
         )
         {
             return CancelTicketStatus.NotCancellable;
         }
 
-        if (!ticket.Revoked && await signUps.FindByBookingAsync(campaign, booking.Id, cancellationToken) is null)
+        if (!ticket.Revoked && !await signUps.IsFromSignUpAsync(certificate, cancellationToken))
         {
             return CancelTicketStatus.NotCancellable;
         }

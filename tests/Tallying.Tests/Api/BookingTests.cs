@@ -80,6 +80,20 @@ public sealed class BookingTests(SharedApiFactory api) : IAsyncLifetime
         await SaveTicketAsync(transfer with { name = "Sam Wirt" }, HttpStatusCode.Conflict);
     }
 
+    [Theory]
+    [InlineData("Jo Falk", "", false)]
+    [InlineData("Jo Falk", "bo@example.org", true)]
+    [InlineData("Kim Falk", "", true)]
+    public async Task Transfer_OfABookedTicket_NeverAddressesItToItsFormerHolder(string from, string email, bool stays)
+    {
+        await SaveTicketAsync(new { id = _nameless, name = from });
+        var holder = new { data = new { name = "Bo Kern" }, metadata = new { email } };
+
+        var ticket = await PostAsync($"certificates/{_nameless}/transfer", holder, HttpStatusCode.Created);
+
+        Assert.Equal(stays ? _buyerEmail : null, (string?)ticket["booking"]?["buyerEmail"]);
+    }
+
     [Fact]
     public async Task Save_DetachedTicket_StaysValidOutsideTheBooking()
     {

@@ -1,14 +1,9 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Finds the tickets that an attendee may open or cancel with a link.</summary>
-internal sealed class OwnTicketReader(
-    BookingStore bookings,
-    HolderStore holders,
-    SignUpStore signUps,
-    TimeProvider time
-)
+internal sealed class OwnTicketReader(BookingStore bookings, SignUpStore signUps, TimeProvider time)
 {
-    /// <summary>A ticket that was passed to another address stays in its booking, but is left out here.</summary>
+    /// <summary>A guest's ticket that has an address of its own is in the booking, but is left out here.</summary>
     public async Task<IReadOnlyList<IssuedTicket>> ListAsync(
         EventVisit visit,
         SignUp signUp,
@@ -43,15 +38,8 @@ internal sealed class OwnTicketReader(
     }
 
     /// <summary>Returns whether to offer a cancellation. The grain decides whether it takes place.</summary>
-    public async Task<bool> CanCancelAsync(IssuedTicket ticket, CancellationToken cancellationToken)
-    {
-        if (ticket.Status is not TicketStatus.Valid || SignUpRules.IsOver(ticket.Validity.Rules, time.GetUtcNow()))
-        {
-            return false;
-        }
-
-        var holder = await holders.FindAsync(ticket.Links.Campaign, ticket.Links.Certificate, cancellationToken);
-        return holder is { Booking: { } booking }
-            && await signUps.FindByBookingAsync(ticket.Links.Campaign, booking.Id, cancellationToken) is not null;
-    }
+    public async Task<bool> CanCancelAsync(IssuedTicket ticket, CancellationToken cancellationToken) =>
+        ticket.Status is TicketStatus.Valid
+        && !SignUpRules.IsOver(ticket.Validity.Rules, time.GetUtcNow())
+        && await signUps.IsFromSignUpAsync(ticket.Links.Certificate, cancellationToken);
 }

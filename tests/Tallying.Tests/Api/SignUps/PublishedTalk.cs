@@ -42,10 +42,13 @@ internal sealed class PublishedTalk(ApiFactory api) : IDisposable
     public string GetEmail(string name) => $"{name}@{Slug}.example";
 
     /// <summary>Sends the form, and returns the path that the confirmation email links to.</summary>
-    public async Task<string> SubmitAsync(string name, string places = "1")
+    public async Task<string> SubmitAsync(string name, string places = "1", params (string, string)[] answers)
     {
         var form = await OpenAsync(Path);
-        var sent = await form.PressAsync("", ("name", name), ("email", GetEmail(name)), ("places", places));
+        var sent = await form.PressAsync(
+            "",
+            [("name", name), ("email", GetEmail(name)), ("places", places), .. answers]
+        );
         Assert.Equal("Check your email", sent.Heading);
         var secret = await api.Services.GetRequiredService<CertificateSecrets>().FindAsync(Slug);
         return SignUpLinks.GetPath(Slug, secret!, (await ListAsync()).Single(signUp => signUp.Name == name).Id);

@@ -27,6 +27,37 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
+    public async Task Upgrade_TicketsThatWereTransferred_LeaveTheirSignUpUnlessTheyCameBack()
+    {
+        await PublishAsync();
+        var booking = SignUpTickets.GetBooking(_secret, await JoinAsync(SignUpForms.Create()));
+        Guid[] tickets = [await TransferAsync("Bob"), await TransferAsync("Cy"), await TransferAsync("Ada")];
+        var holders = Storage.GetService<HolderStore>();
+        var lastChange = (await holders.FindAsync(Campaign, tickets[2], Cancellation))!.Change;
+        var script = Repository.PathOf("grains/Tallying/Schema/tallying-011-transferred-sign-ups.sql");
+
+        await Storage
+            .GetService<Tables>()
+            .WriteAsync(await File.ReadAllTextAsync(script, Cancellation), null, Cancellation);
+
+        var booked = await Storage.GetService<BookingStore>().ListTicketsAsync(Campaign, booking.Id, Cancellation);
+        Assert.Equal(tickets[2], Assert.Single(booked).Id);
+        Assert.True((await holders.FindAsync(Campaign, tickets[0], Cancellation))!.Change > lastChange);
+        Assert.Equal("Ada", Assert.Single(await holders.ListReplacedAsync(tickets[0], Cancellation)).Name);
+        Assert.True(await SignUps.IsFromSignUpAsync(tickets[0], Cancellation));
+        Assert.False(await SignUps.IsFromSignUpAsync(await SaveTicketAsync(), Cancellation));
+
+        async Task<Guid> TransferAsync(string name)
+        {
+            var former = await SaveTicketAsync(booking, isRevoked: true, "Ada");
+            var current = await SaveTicketAsync(booking, isRevoked: false, name);
+            await Storage.GetService<AttendanceStore>().SaveReplacementAsync(former, current, Cancellation);
+            await Storage.GetService<AttendanceStore>().SaveTransferAsync(former, current, Cancellation);
+            return current;
+        }
+    }
+
+    [Fact]
     public async Task AddressFilter_BookingAddedAfterItsFirstUse_KnowsOnlyTheBuyer()
     {
         var filter = new TicketAddressFilter(Campaign, Store);
@@ -149,9 +180,10 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         return Store.TryWriteAsync(Campaign, stored.Version, ledger, Cancellation);
     }
 
-    private async Task<Guid> SaveTicketAsync(Booking? booking = null, bool isRevoked = false)
+    private async Task<Guid> SaveTicketAsync(Booking? booking = null, bool isRevoked = false, string name = "")
     {
-        var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, [], [], null, null, 1, isRevoked, "AC1:");
+        var data = Holder.SetField([], Attendee.NameField, name);
+        var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, data, [], null, null, 1, isRevoked, "AC1:");
         await Storage.GetService<CertificateStore>().SaveAsync(ticket with { Booking = booking }, "ABCD1234");
         return ticket.Id;
     }
