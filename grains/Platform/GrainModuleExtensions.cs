@@ -21,7 +21,7 @@ public static class GrainModuleExtensions
             module.AddStores(services);
         }
 
-        return services.AddWebhookStores().AddSharedRetentionRules().AddSingleton<StatusStore>();
+        return services.AddWebhookStores().AddSharedDataStores().AddSingleton<StatusStore>();
     }
 
     /// <summary>Returns the schemas of the modules that have tables.</summary>

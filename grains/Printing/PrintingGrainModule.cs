@@ -87,6 +87,7 @@ public sealed class PrintingGrainModule : IGrainModule
                 provider.GetRequiredService<IGrainFactory>()
             ))
             .AddSingleton<IPersonalDataHandler, MemberDataHandler>()
+            .AddSingleton<IMailHistory, UnconfirmedAddresses>()
             .AddSingleton(PrintRetention.Files)
             .AddSingleton(PrintRetention.History)
             .AddSingleton(PrintRetention.Members)

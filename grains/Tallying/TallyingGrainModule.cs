@@ -142,6 +142,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpDataHandler>()
             .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<SignUpDataHandler>())
             .AddSingleton<ICopyEraser, MailboxQuotaEraser>()
+            .AddSingleton<IMailHistory, FormerAddresses>()
             .AddSingleton<CampaignLifecycleStore>()
             .AddSingleton<CampaignRetentionStore>()
             .AddSingleton<CampaignErasureStore>()

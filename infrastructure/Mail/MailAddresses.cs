@@ -27,6 +27,9 @@ public static class MailAddresses
     /// <summary>Returns whether <see cref="Parse"/> accepts the text.</summary>
     public static bool IsValid(string text) => TryParse(text) is not null;
 
+    /// <summary>Returns what all spellings of an address have in common. An invalid one only loses its case.</summary>
+    public static string GetKey(string text) => (TryParse(text.Trim())?.Address ?? text.Trim()).ToLowerInvariant();
+
     /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];

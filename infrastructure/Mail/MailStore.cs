@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Mail;
 
 /// <summary>Stores the rows of the mail outbox. A row whose id already exists is not added again.</summary>
@@ -297,44 +299,88 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// Deletes the rows that have one of these addresses in their id, and keeps them from being queued again. An email
     /// that is still queued for another record stays, because people can share an address.
     /// </summary>
+    /// <param name="addresses">The addresses as <see cref="MailAddresses.GetKey"/> returns them.</param>
     public async Task EraseByRecipientAsync(
-        IEnumerable<string> addresses,
+        IReadOnlySet<string> addresses,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        var recipients = addresses
-            .Where(MailAddresses.IsValid)
-            .Select(address => MailAddresses.Parse(address).Address)
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        if (recipients.Count == 0)
+        await foreach (var page in ReadPagesAsync(cancellationToken))
         {
-            return;
-        }
-
-        // The address ends the id, so no index finds it.
-        ImmutableArray<MailKey> page = [];
-        do
-        {
-            page = await tables.ListAsync<MailKey>(
-                $"""
-                SELECT id, state FROM mail WHERE id > @after AND state <> {TombstoneState}
-                ORDER BY id LIMIT {EraseBatchSize}
-                """,
-                new { after = page.LastOrDefault()?.Id ?? "" },
-                cancellationToken
-            );
-            var ids = page.Where(row => recipients.Contains(row.Id.Split('>')[^1]))
+            var ids = page.Where(row => addresses.Contains(row.Address))
                 .Where(row => row.State is not MailState.Queued || IsUnowned(row.Id))
                 .Select(row => row.Id);
             await ReplaceWithTombstonesAsync([.. ids], now, cancellationToken);
-        } while (page.Length == EraseBatchSize);
+        }
+    }
+
+    /// <summary>Reads the recipients of all emails, for a data-subject request.</summary>
+    /// <remarks>The content of a mailing is not read, because it is large and its recipients have tickets.</remarks>
+    public async IAsyncEnumerable<RecordedMail> ReadAllAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await foreach (var page in ReadPagesAsync(cancellationToken))
+        {
+            foreach (var row in page)
+            {
+                var isQueued = row.State is MailState.Queued;
+                var content =
+                    isQueued && row.Mailing.Length == 0 ? await ReadContentAsync(row.Id, cancellationToken) : null;
+                yield return new(row.Address, row.LastError)
+                {
+                    QueuedId = isQueued ? row.Id : null,
+                    At = row.NextAttemptAt,
+                    Name = content?.To.FirstOrDefault(to => MailAddresses.GetKey(to.Address) == row.Address)?.Name,
+                    Subject = content?.Subject,
+                };
+            }
+        }
     }
 
     private static string GetTombstoneId(string id) => $"erased-{TextHash.ToHex(id.Split('>')[0])}";
 
     private bool IsUnowned(string id) =>
         unownedKinds.Any(kind => id.StartsWith(kind.IdPrefix, StringComparison.Ordinal));
+
+    /// <summary>Reads all rows but the tombstones. The address ends the id, so no index finds it.</summary>
+    private async IAsyncEnumerable<ImmutableArray<RecipientRow>> ReadPagesAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        ImmutableArray<RecipientRow> page = [];
+        do
+        {
+            page = await tables.ListAsync<RecipientRow>(
+                $"""
+                SELECT id, state, next_attempt_at, last_error, mailing FROM mail
+                WHERE id > @after AND state <> {TombstoneState} ORDER BY id LIMIT {EraseBatchSize}
+                """,
+                new { after = page.LastOrDefault()?.Id ?? "" },
+                cancellationToken
+            );
+            yield return page;
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        } while (page.Length == EraseBatchSize);
+    }
+
+    private async Task<OutgoingMail?> ReadContentAsync(string id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await ReadAsync(id, cancellationToken) is { } row
+                ? JsonSerializer.Deserialize<MailPayload>(row.Payload)?.Mail
+                : null;
+        }
+        catch (JsonException)
+        {
+            // The email has been sent since, or is damaged. Its address must still be found.
+            return null;
+        }
+    }
 
     private async Task ReplaceWithTombstonesAsync(
         IReadOnlyCollection<string> ids,
@@ -367,4 +413,15 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     }
 
     private sealed record MailKey(string Id, MailState State);
+
+    private sealed record RecipientRow(
+        string Id,
+        MailState State,
+        DateTimeOffset NextAttemptAt,
+        string? LastError,
+        string Mailing
+    )
+    {
+        public string Address => Id[(Id.LastIndexOf('>') + 1)..];
+    }
 }

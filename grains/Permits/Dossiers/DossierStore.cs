@@ -247,7 +247,7 @@ public sealed class DossierStore(Tables tables)
     }
 
     /// <summary>Reads all dossiers, ordered by key. A dossier that cannot be decoded is skipped.</summary>
-    internal IAsyncEnumerable<Dossier> ReadAllAsync(CancellationToken cancellationToken) =>
+    internal IAsyncEnumerable<Document> ReadAllAsync(CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<RecordRow>(last =>
                 tables.ListAsync<RecordRow>(
@@ -256,8 +256,8 @@ public sealed class DossierStore(Tables tables)
                     cancellationToken
                 )
             )
-            .SelectMany(page => page.Select(row => DossierCodec.DecodeOrNull<Document>(row.Record)?.Case))
-            .OfType<Dossier>();
+            .SelectMany(page => page.Select(row => DossierCodec.DecodeOrNull<Document>(row.Record)))
+            .OfType<Document>();
 
     /// <summary>Counts the dossiers that were imported from any source but this one.</summary>
     internal ValueTask<long> CountWithOtherOriginAsync(string origin, CancellationToken cancellationToken) =>

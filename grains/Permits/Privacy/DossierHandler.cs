@@ -75,20 +75,38 @@ internal sealed class DossierHandler(
     public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
         dossiers.ReadKeyPagesAsync(cancellationToken).SelectMany(page => page);
 
-    private static bool IsMatch(Dossier dossier, string text, PersonMatch match)
+    /// <remarks>The values that imports replaced match too, because they are kept for an undo.</remarks>
+    private static bool IsMatch(DossierStore.Document stored, string text, PersonMatch match)
     {
+        var dossier = stored.Case;
         var number = $"{dossier.Number}";
         var isIdentified = dossier.Key == text || dossier.Key[(dossier.Key.LastIndexOf('-') + 1)..] == text;
-        return isIdentified || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""]);
+        return isIdentified
+            || match.IsMatch([number, GetName(dossier), dossier.Email ?? "", dossier.Reference ?? ""])
+            || ListReplaced(stored).Any(entry => match.IsMatch([number, GetName(entry), entry.Reference ?? ""]));
     }
+
+    private static IEnumerable<PermitEntry> ListReplaced(DossierStore.Document stored) =>
+        (stored.Imports ?? []).Select(step => step.Replaced).OfType<PermitEntry>();
 
     private static string GetName(Dossier dossier) => $"{dossier.FirstName} {dossier.LastName}".Trim();
 
-    private static PersonalRecord ToRecord(Dossier dossier)
+    private static string GetName(PermitEntry entry) => $"{entry.FirstName} {entry.LastName}".Trim();
+
+    private static PersonalRecord ToRecord(DossierStore.Document stored)
     {
+        var dossier = stored.Case;
         var name = GetName(dossier);
+        var formerNames = ListReplaced(stored).Select(GetName).Except([name], StringComparer.Ordinal);
         string[] emails = string.IsNullOrWhiteSpace(dossier.Email) ? [] : [dossier.Email];
-        string[] details = [dossier.Key, $"{dossier.BirthDate:yyyy-MM-dd}", .. emails, dossier.Group.Label];
+        string[] details =
+        [
+            dossier.Key,
+            .. formerNames,
+            $"{dossier.BirthDate:yyyy-MM-dd}",
+            .. emails,
+            dossier.Group.Label,
+        ];
         return new PersonalRecord(
             dossier.Key,
             name.Length > 0 ? name : dossier.Key,

@@ -104,19 +104,30 @@ public sealed class BookingStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>
-    /// Returns the tickets that undoing an import would put back into a booking, with their old values.
-    /// </summary>
-    internal ValueTask<ImmutableArray<CertificateInfo>> ListFormerTicketsAsync(
-        Guid booking,
-        CancellationToken cancellationToken
-    ) =>
-        tables.ListAsync(
-            "SELECT before_import FROM tally_certificate WHERE import_id IS NOT NULL AND before_import LIKE @pattern",
-            new { pattern = $"%{booking}%" },
-            (string json) => ColumnTypes.FromJson<TicketBeforeImport>(json).Usage.Ticket,
-            cancellationToken
-        );
+    /// <summary>Returns the buyers that the latest imports replaced, and that an undo would bring back.</summary>
+    /// <param name="booking">The only booking to read, or null for all.</param>
+    internal IAsyncEnumerable<BuyerCopy> ReadFormerBuyersAsync(Guid? booking, CancellationToken cancellationToken) =>
+        KeysetPaging
+            .ReadAsync<FormerTicketRow>(last =>
+                tables.ListAsync<FormerTicketRow>(
+                    $"""
+                    SELECT c.import_id, c.certificate, c.before_import, c.buyer_name, c.buyer_email, c.booking,
+                      {BuyerCopy.CampaignNameSql} AS campaign_name
+                    FROM tally_certificate c
+                    WHERE c.import_id IS NOT NULL AND (c.import_id, c.certificate) > (@import, @certificate)
+                      AND c.before_import LIKE @pattern
+                    ORDER BY c.import_id, c.certificate LIMIT {RowsPerRead}
+                    """,
+                    new
+                    {
+                        import = last?.ImportId ?? Guid.Empty,
+                        certificate = last?.Certificate ?? Guid.Empty,
+                        pattern = $"%{booking}%",
+                    },
+                    cancellationToken
+                )
+            )
+            .SelectMany(page => page.Select(row => row.FindFormerBuyer()).OfType<BuyerCopy>());
 
     /// <summary>Removes the buyer from the values that undoing an import would restore.</summary>
     internal async Task EraseFormerBuyerAsync(Guid certificate, CancellationToken cancellationToken)
@@ -151,4 +162,43 @@ public sealed class BookingStore(Tables tables)
     }
 
     private sealed record BuyerNameRow(Guid Certificate, string BuyerName);
+
+    private sealed record FormerTicketRow(
+        Guid ImportId,
+        Guid Certificate,
+        string BeforeImport,
+        string? BuyerName,
+        string? BuyerEmail,
+        Guid? Booking,
+        string CampaignName
+    )
+    {
+        public BuyerCopy? FindFormerBuyer()
+        {
+            var ticket = ColumnTypes.FromJson<TicketBeforeImport>(BeforeImport).Usage.Ticket;
+            if (ticket.Booking is not { } former || former is { BuyerName: "", BuyerEmail: "" })
+            {
+                return null;
+            }
+
+            var isCurrent =
+                (former.Id, former.BuyerName, former.BuyerEmail) == (Booking, BuyerName ?? "", BuyerEmail ?? "");
+            return isCurrent
+                ? null
+                : new(
+                    ticket.Campaign,
+                    CampaignName,
+                    Change: 0,
+                    Certificate,
+                    former.Id,
+                    former.Reference,
+                    former.BuyerName,
+                    former.BuyerEmail,
+                    MailId: null,
+                    MailAddress: null,
+                    HasOwnAddress: false,
+                    HasMessages: false
+                );
+        }
+    }
 }

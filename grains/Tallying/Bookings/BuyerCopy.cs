@@ -17,9 +17,11 @@ internal sealed record BuyerCopy(
     bool HasMessages
 )
 {
+    public const string CampaignNameSql =
+        "coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), c.campaign)";
+
     public const string SelectSql = $"""
-        SELECT c.campaign,
-          coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), c.campaign) AS campaign_name,
+        SELECT c.campaign, {CampaignNameSql} AS campaign_name,
           c.change, c.certificate, c.booking, coalesce(c.booking_reference, '') AS reference,
           coalesce(c.buyer_name, '') AS name, coalesce(c.buyer_email, '') AS email,
           m.mail AS mail_id, m.address AS mail_address, {OutboxSql.HasOwnAddress} AS has_own_address,

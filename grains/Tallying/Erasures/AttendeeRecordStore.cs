@@ -26,9 +26,9 @@ public sealed class AttendeeRecordStore(Tables tables)
             var page = await tables.ListAsync<SearchRow>(
                 $"""
                 SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
-                  c.booking_reference, c.buyer_name, c.buyer_email,
                   (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate
-                    AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))) AS address
+                    AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))
+                    AND (c.booking IS NULL OR {OutboxSql.HasOwnAddress})) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
                 ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
                 """,
@@ -140,9 +140,6 @@ public sealed class AttendeeRecordStore(Tables tables)
         string Metadata,
         string? BeforeImport,
         string? Note,
-        string? BookingReference,
-        string? BuyerName,
-        string? BuyerEmail,
         string? Address
     )
     {
@@ -150,9 +147,7 @@ public sealed class AttendeeRecordStore(Tables tables)
             [
                 .. ParseValues(Data),
                 .. ParseValues(Metadata),
-                .. TicketBeforeImport
-                    .ParseFields(BeforeImport, [BookingReference, BuyerName, BuyerEmail])
-                    .Select(pair => pair.Value),
+                .. TicketBeforeImport.ParseFields(BeforeImport).Select(pair => pair.Value),
                 Note ?? "",
                 Address ?? "",
             ];

@@ -21,6 +21,5 @@ public sealed record AttendeeTicket : CertificateRow
 
     public required string? MailError { get; init; }
 
-    internal ImmutableArray<TextPair> ListOldValues() =>
-        TicketBeforeImport.ParseFields(BeforeImport, [BookingReference, BuyerName, BuyerEmail]);
+    internal ImmutableArray<TextPair> ListOldValues() => TicketBeforeImport.ParseFields(BeforeImport);
 }

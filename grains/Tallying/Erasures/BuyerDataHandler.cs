@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Actors.Privacy;
 
 namespace Actors.Tallying;
@@ -28,29 +29,29 @@ internal sealed class BuyerDataHandler(
     {
         var match = new PersonMatch(query.Text);
         var found = new Dictionary<string, PersonalRecord>(StringComparer.Ordinal);
-        var page = await bookings.ReadBuyerCopiesAsync(after: null, cancellationToken);
-        while (!page.IsEmpty && found.Count <= IPersonalDataHandler.MaxResults)
+        var matches = ReadCopiesAsync(cancellationToken)
+            .Concat(bookings.ReadFormerBuyersAsync(booking: null, cancellationToken))
+            .Where(buyer => match.IsMatch([buyer.Name, buyer.Email, buyer.Reference]));
+        await foreach (var copy in matches.WithCancellation(cancellationToken))
         {
-            foreach (var copy in page.Where(buyer => match.IsMatch([buyer.Name, buyer.Email, buyer.Reference])))
+            if (await secrets.FindAsync(copy.Campaign) is { } secret)
             {
-                if (await secrets.FindAsync(copy.Campaign) is { } secret)
-                {
-                    var id = GetId(copy.Campaign, copy.ToBooking(), secret);
-                    found[id] = ToRecord(id, copy);
-                }
+                var id = GetId(copy.Campaign, copy.ToBooking(), secret);
+                found.TryAdd(id, ToRecord(id, copy));
             }
 
-            // SQLite's driver completes synchronously. Let waiting scans use this thread.
-            await Task.Yield();
-            page = await bookings.ReadBuyerCopiesAsync(page[^1], cancellationToken);
+            if (found.Count > IPersonalDataHandler.MaxResults)
+            {
+                break;
+            }
         }
 
-        return [.. found.Values.Take(IPersonalDataHandler.MaxResults + 1)];
+        return [.. found.Values];
     }
 
     public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
     {
-        var copies = await ListCopiesAsync(id, cancellationToken);
+        var copies = await ListAllCopiesAsync(id, cancellationToken);
         IReadOnlyList<PersonalDataField>[] items = [.. copies.Take(PersonalDataSection.MaxItems).Select(Describe)];
         return items is []
             ? null
@@ -59,7 +60,7 @@ internal sealed class BuyerDataHandler(
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
     {
-        var copies = await ListCopiesAsync(id, cancellationToken);
+        var copies = await ListAllCopiesAsync(id, cancellationToken);
         return new RecordTraces
         {
             MailIds =
@@ -138,19 +139,9 @@ internal sealed class BuyerDataHandler(
     /// </summary>
     private async Task EraseFromOldValuesAsync(string id, CancellationToken cancellationToken)
     {
-        if (
-            id.Split(':') is not [var campaign, var uuid, _]
-            || !Guid.TryParse(uuid, out var booking)
-            || await secrets.FindAsync(campaign) is not { } secret
-        )
+        foreach (var copy in await ListFormerCopiesAsync(id, cancellationToken))
         {
-            return;
-        }
-
-        var former = await bookings.ListFormerTicketsAsync(booking, cancellationToken);
-        foreach (var ticket in former.Where(old => old.Booking is { } copy && GetId(old.Campaign, copy, secret) == id))
-        {
-            await bookings.EraseFormerBuyerAsync(ticket.Id, cancellationToken);
+            await bookings.EraseFormerBuyerAsync(copy.Certificate, cancellationToken);
         }
     }
 
@@ -180,8 +171,42 @@ internal sealed class BuyerDataHandler(
         return copies.Count <= MaxErasuresPerCall;
     }
 
+    private async IAsyncEnumerable<BuyerCopy> ReadCopiesAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var pages = KeysetPaging.ReadAsync<BuyerCopy>(last => bookings.ReadBuyerCopiesAsync(last, cancellationToken));
+        await foreach (var page in pages.WithCancellation(cancellationToken))
+        {
+            foreach (var copy in page)
+            {
+                yield return copy;
+            }
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        }
+    }
+
+    private async Task<List<BuyerCopy>> ListAllCopiesAsync(string id, CancellationToken cancellationToken) =>
+        [.. await ListCopiesAsync(id, cancellationToken), .. await ListFormerCopiesAsync(id, cancellationToken)];
+
+    private Task<List<BuyerCopy>> ListCopiesAsync(string id, CancellationToken cancellationToken) =>
+        SelectCopiesAsync(id, async (campaign, booking) =>
+            await bookings.ListBuyerCopiesAsync(campaign, booking, cancellationToken)
+        );
+
+    private Task<List<BuyerCopy>> ListFormerCopiesAsync(string id, CancellationToken cancellationToken) =>
+        SelectCopiesAsync(id, async (_, booking) =>
+            await bookings.ReadFormerBuyersAsync(booking, cancellationToken).ToListAsync(cancellationToken)
+        );
+
+    /// <summary>Reads the buyers of an ID's campaign and booking, and returns the copies of the ID's buyer.</summary>
     /// <remarks>In order of change, which an erasure must preserve because it orders a ticket's replacements.</remarks>
-    private async Task<List<BuyerCopy>> ListCopiesAsync(string id, CancellationToken cancellationToken)
+    private async Task<List<BuyerCopy>> SelectCopiesAsync(
+        string id,
+        Func<string, Guid, Task<IEnumerable<BuyerCopy>>> read
+    )
     {
         if (
             id.Split(':') is not [var campaign, var uuid, _]
@@ -192,7 +217,10 @@ internal sealed class BuyerDataHandler(
             return [];
         }
 
-        var copies = await bookings.ListBuyerCopiesAsync(campaign, booking, cancellationToken);
-        return [.. copies.Where(copy => GetId(campaign, copy.ToBooking(), secret) == id).OrderBy(copy => copy.Change)];
+        var copies = await read(campaign, booking);
+        return
+        [
+            .. copies.Where(copy => GetId(copy.Campaign, copy.ToBooking(), secret) == id).OrderBy(copy => copy.Change),
+        ];
     }
 }

@@ -12,26 +12,17 @@ public sealed record TicketBeforeImport(ImportAction Action, TicketUsage Usage, 
         return new(action, found with { Ticket = values, BeforeImport = null }, Hash(result));
     }
 
-    /// <summary>Returns the personal values in the column <c>before_import</c>, for a data request.</summary>
-    /// <param name="currentBooking">Details that are left out, because the buyer's own record covers them.</param>
-    internal static ImmutableArray<TextPair> ParseFields(string? json, string?[] currentBooking)
+    /// <summary>Returns the attendee's values in the column <c>before_import</c>, for a data request.</summary>
+    /// <remarks>The booking is left out, because its buyer is a record of its own.</remarks>
+    internal static ImmutableArray<TextPair> ParseFields(string? json)
     {
         if (ColumnTypes.FromJsonOrNull<TicketBeforeImport>(json)?.Usage.Ticket is not { } ticket)
         {
             return [];
         }
 
-        var booking = ticket.Booking ?? Booking.None;
-        TextPair[] details =
-        [
-            new("bookingReference", booking.Reference),
-            new("buyerName", booking.BuyerName),
-            new("buyerEmail", booking.BuyerEmail),
-        ];
-        var others = details
-            .Where(pair => Array.IndexOf(currentBooking, pair.Value) < 0)
-            .Prepend(new("note", ticket.Note ?? ""));
-        return [.. ticket.Data.Concat(ticket.Metadata).Concat(others).Where(pair => pair.Value.Length > 0)];
+        TextPair[] fields = [.. ticket.Data, .. ticket.Metadata, new("note", ticket.Note ?? "")];
+        return [.. fields.Where(pair => pair.Value.Length > 0)];
     }
 
     /// <summary>Tells the import's change from one that staff made after the import was interrupted.</summary>

@@ -3,7 +3,8 @@ namespace Actors.Privacy;
 /// <summary>
 /// Deletes the emails about a record, whether or not they were sent, and the rows that name its addresses.
 /// </summary>
-internal sealed class MailCopyEraser(MailStore mails, TimeProvider time) : ICopyEraser
+internal sealed class MailCopyEraser(MailStore mails, IEnumerable<IMailHistory> histories, TimeProvider time)
+    : ICopyEraser
 {
     public async Task EraseAsync(IReadOnlyList<RecordTraces> records, CancellationToken cancellationToken)
     {
@@ -13,7 +14,19 @@ internal sealed class MailCopyEraser(MailStore mails, TimeProvider time) : ICopy
             time.GetUtcNow(),
             cancellationToken
         );
-        var recipients = records.SelectMany(record => record.MailRecipients);
+        var recipients = records
+            .SelectMany(record => record.MailRecipients)
+            .Select(MailAddresses.GetKey)
+            .ToHashSet(StringComparer.Ordinal);
+        if (recipients.Count == 0)
+        {
+            return;
+        }
+
         await mails.EraseByRecipientAsync(recipients, time.GetUtcNow(), cancellationToken);
+        foreach (var history in histories)
+        {
+            await history.EraseAsync(recipients, cancellationToken);
+        }
     }
 }

@@ -11,9 +11,10 @@ internal static class SharedDataServiceCollectionExtensions
             .AddHostedService<SharedDataCleanUp>()
             .AddHostedService<StorageScrubJob>();
 
-    /// <summary>Adds the retention rules, which every process needs.</summary>
-    public static IServiceCollection AddSharedRetentionRules(this IServiceCollection services) =>
+    /// <summary>Adds the handler and the retention rules, which every process needs.</summary>
+    public static IServiceCollection AddSharedDataStores(this IServiceCollection services) =>
         services
+            .AddSingleton<IPersonalDataHandler, MailDataHandler>()
             .AddSingleton(SharedRetention.Mail)
             .AddSingleton(SharedRetention.UnsentMail)
             .AddSingleton(SharedRetention.AuditLog)

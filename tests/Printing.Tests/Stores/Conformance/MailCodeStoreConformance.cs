@@ -32,6 +32,21 @@ public abstract class MailCodeStoreConformance<THarness> : StorageConformance<TH
         Assert.Null(await ConfirmationCodes.RedeemAsync("own", "1", Cancellation));
     }
 
+    [Fact]
+    public async Task Erase_OneAddress_KeepsTheCodesOfOthers()
+    {
+        await AddAsync();
+        await AddAsync(address: "bo@example.org");
+        var history = new UnconfirmedAddresses(Storage.GetService<Tables>());
+
+        await history.EraseAsync(ImmutableHashSet.Create(EmailAddress), Cancellation);
+
+        Assert.Equal(
+            "bo@example.org",
+            Assert.Single(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation)).Address
+        );
+    }
+
     [Theory]
     [InlineData("recipient", MailCodeStore.MaxCodesPerRecipient)]
     [InlineData("member", MailCodeStore.MaxCodesPerMember)]

@@ -59,8 +59,10 @@ public abstract partial class CertificateStoreConformance<THarness>
         await Store.SaveAsync(ticket with { Revision = 11, Booking = null }, "ABCD1234");
         var bookings = Storage.GetService<BookingStore>();
 
-        var former = Assert.Single(await bookings.ListFormerTicketsAsync(ticket.Booking!.Id, Cancellation));
-        await bookings.EraseFormerBuyerAsync(former.Id, Cancellation);
+        var former = Assert.Single(
+            await bookings.ReadFormerBuyersAsync(ticket.Booking!.Id, Cancellation).ToListAsync(Cancellation)
+        );
+        await bookings.EraseFormerBuyerAsync(former.Certificate, Cancellation);
 
         Assert.Empty((await ReadUsageAsync()).BeforeImport!.Usage.Ticket.Booking!.BuyerName);
     }

@@ -106,6 +106,16 @@ public abstract partial class CodeMailStoreConformance<THarness>
         var copies = await Storage.GetService<BookingStore>().ReadBuyerCopiesAsync(after: null, Cancellation);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.WasSentToBuyer).Certificate);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.HasMessages).Certificate);
+        Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
+        var history = new FormerAddresses(
+            Storage.GetService<Tables>(),
+            Storage.GetService<CodeMailStore>(),
+            Storage.GetService<MessageQueueStore>()
+        );
+        var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
+        Assert.Equal(["old@example.org", "old@example.org"], former.Select(mail => mail.Address));
+        await history.EraseAsync(former.Select(mail => mail.Address).ToHashSet(), Cancellation);
+        Assert.Empty(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
     }
 
     private async Task<bool> AddMessageAsync(string? search = null)

@@ -1,0 +1,74 @@
+namespace Actors.Privacy;
+
+/// <summary>Finds, exports and erases the emails to one address, which is the record's ID.</summary>
+/// <remarks>
+/// An email outlives the record that caused it, for example when a person leaves a waiting list. No other handler can
+/// find it then.
+/// </remarks>
+internal sealed class MailDataHandler(MailStore queue, IEnumerable<IMailHistory> histories) : IPersonalDataHandler
+{
+    public string Kind => "email";
+
+    public LocalizableText Title { get; } = Translatable("Emails to this address");
+
+    public bool HasPersonalIds => true;
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var match = new PersonMatch(query.Text);
+        var address = MailAddresses.GetKey(query.Text);
+        return await ReadAllAsync(cancellationToken)
+            .Where(mail => mail.Address == address || match.IsMatch([mail.Address, mail.Name ?? ""]))
+            .DistinctBy(mail => mail.Address)
+            .Take(IPersonalDataHandler.MaxResults + 1)
+            .Select(mail => new PersonalRecord(
+                mail.Address,
+                mail.Address,
+                mail.Name is { } name ? [name] : [],
+                [mail.Address]
+            ))
+            .ToListAsync(cancellationToken);
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        var mails = await ListAsync(id, cancellationToken);
+        IReadOnlyList<PersonalDataField>[] items =
+        [
+            .. mails.OrderByDescending(mail => mail.At).Take(PersonalDataSection.MaxItems).Select(Describe),
+        ];
+        return items is []
+            ? null
+            : [new("emails", Translatable("Emails"), items, IsTruncated: items.Length < mails.Count)];
+    }
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        var mails = await ListAsync(id, cancellationToken);
+        return new() { MailIds = [.. mails.Select(mail => mail.QueuedId).OfType<string>()], MailRecipients = [id] };
+    }
+
+    /// <remarks>The record consists only of copies, which <see cref="MailCopyEraser"/> erases by its traces.</remarks>
+    public Task<bool> EraseAsync(string id, CancellationToken cancellationToken) => Task.FromResult(true);
+
+    public IAsyncEnumerable<string> ListIdsAsync(CancellationToken cancellationToken) =>
+        ReadAllAsync(cancellationToken).Select(mail => mail.Address);
+
+    private static PersonalDataField[] Describe(RecordedMail mail) =>
+        [
+            new("address", Translatable("Email"), mail.Address),
+            new("name", Translatable("Name"), mail.Name),
+            new("subject", Translatable("Subject"), mail.Subject),
+            new("at", Translatable("Date"), mail.At),
+            new("isQueued", Translatable("Waiting to be sent"), mail.QueuedId is not null),
+            new("error", Translatable("Problem"), mail.Error),
+        ];
+
+    private ValueTask<List<RecordedMail>> ListAsync(string address, CancellationToken cancellationToken) =>
+        ReadAllAsync(cancellationToken).Where(mail => mail.Address == address).ToListAsync(cancellationToken);
+
+    private IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>
+        histories.Aggregate(queue.ReadAllAsync(cancellationToken), (all, history) =>
+            all.Concat(history.ReadAllAsync(cancellationToken))
+        );
+}
