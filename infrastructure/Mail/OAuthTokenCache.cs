@@ -64,7 +64,7 @@ public sealed class OAuthTokenCache(OutboundConnections outbound, TimeProvider t
         {
             using var response = await http.PostAsync(new Uri(client.TokenUrl), form, cancellationToken);
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-            return ((int)response.StatusCode, ParseOrDefault(body));
+            return ((int)response.StatusCode, PartnerJson.Parse(body, maxTokens: MaxResponseBytes).Root);
         }
         catch (Exception exception)
             when (exception is HttpRequestException or OperationCanceledException
@@ -80,21 +80,16 @@ public sealed class OAuthTokenCache(OutboundConnections outbound, TimeProvider t
         }
     }
 
-    private static JsonElement ParseOrDefault(byte[] body)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<JsonElement>(body);
-        }
-        catch (JsonException)
-        {
-            return default;
-        }
-    }
-
     /// <summary>Returns a member as text. Some token endpoints send numbers as strings.</summary>
-    private static string? GetMember(JsonElement body, string name) =>
-        body.ValueKind is JsonValueKind.Object && body.TryGetProperty(name, out var value) ? value.ToString() : null;
+    private static string? GetMember(JsonElement body, string name)
+    {
+        if (body.ValueKind is not JsonValueKind.Object || !body.TryGetProperty(name, out var value))
+        {
+            return null;
+        }
+
+        return value.ValueKind is JsonValueKind.Number ? value.GetRawText() : PartnerJson.FindString(value);
+    }
 
     private static string DescribeRefusal(OAuthClient client, int status, JsonElement body)
     {

@@ -53,6 +53,24 @@ public sealed class DossierSourceTests(PermitApi api) : IClassFixture<PermitApi>
         Assert.NotNull(problem["errors"]?[field]);
     }
 
+    [Theory]
+    [InlineData("""{"data":{},"\ud800":1}""", "")]
+    [InlineData("This is not compressed.", "br")]
+    public async Task Test_UnreadableResponse_IsExplained(string body, string encoding)
+    {
+        await using var source = await DemarcheDouble.StartAsync();
+        source.InterceptRequest = async (_, http) =>
+        {
+            http.Response.Headers.ContentEncoding = encoding;
+            await http.Response.Body.WriteAsync(Encoding.UTF8.GetBytes(body), http.RequestAborted);
+            return true;
+        };
+
+        using var response = await api.SendAsync(HttpMethod.Post, $"{SourcePath}/test", await DescribeAsync(source));
+
+        await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "invalid");
+    }
+
     /// <summary>Connects a source, waits until it has been read, and returns its origin.</summary>
     private async Task<string> ConnectAsync(DemarcheDouble source)
     {

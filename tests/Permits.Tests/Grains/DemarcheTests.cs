@@ -278,6 +278,16 @@ public sealed class DemarcheTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sync_ResponseHasTooManyValues_AsksForFewerDossiers()
+    {
+        AddDossiers(1);
+        var body = $$"""{"data":[{{string.Join(',', Enumerable.Repeat(0, 1_000_000))}}]}""";
+        _source.InterceptRequest = async (index, http) => index == 0 && await RespondAsync(http, body);
+
+        Assert.Equal((1, null), await SyncAsync());
+    }
+
+    [Fact]
     public async Task Sync_RateLimited_WaitsUntilTheResetBySourceTime()
     {
         _source.Now = _world.Now.AddHours(5);

@@ -249,6 +249,36 @@ public sealed class KintoTests : IAsyncLifetime
         Assert.Equal((2, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
     }
 
+    [Fact]
+    public async Task Sync_RecordWithTooManyValues_IsSkipped()
+    {
+        var zeros = string.Join(',', Enumerable.Repeat(0, 1_000_000));
+        _kinto.Put("x", $$"""{"id":"x","ds_key":"1-2","other":[{{zeros}}]}""", _world.Now);
+        AddDossiersToKinto(1);
+
+        Assert.Equal((1, null), GetImportedCountAndError(await _world.RunScheduleAsync(PermitJobs.FetchDossiersJob)));
+    }
+
+    [Fact]
+    public async Task ReadSample_LargeRecordsAndALoneSurrogate_KeepsOnlyWhatFits()
+    {
+        var large = $$"""{"other":"{{new string('e', 3 << 20)}}"}""";
+        _kinto.InterceptRequest = async (_, http) =>
+        {
+            http.Response.ContentType = "application/json";
+            await http.Response.WriteAsync(
+                $$"""{"data":[{"\ud800abcde":1},{{large}},{{large}}]}""",
+                http.RequestAborted
+            );
+            return true;
+        };
+        var kinto = _world.Cluster.Services.GetRequiredService<KintoSource>();
+
+        var sample = await kinto.ReadSampleAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(2, sample.Records.Length);
+    }
+
     private static (long, string?) GetImportedCountAndError(ScheduleRun run) => (run.Done, run.Error);
 
     private void AddDossiersToKinto(int count)

@@ -1,4 +1,6 @@
 using Actors.Http;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 
 namespace Actors.Platform.Tests.Mail;
 
@@ -38,6 +40,21 @@ public sealed class MailOAuthTests
             "No access token was issued (HTTP 401, invalid_client, AADSTS7000215). "
                 + "Mail:OAuthClientSecret is wrong or has expired.",
             failure.Message
+        );
+    }
+
+    [Theory]
+    [InlineData("""{"access_token":"\ud800"}""")]
+    [InlineData("""{"\ud800abcdefghijkl":1}""")]
+    public async Task Token_ResponseWithALoneSurrogate_FailsAsASignIn(string body)
+    {
+        await using var endpoint = LoopbackServer.Create();
+        endpoint.MapPost("/token", http => http.Response.WriteAsync(body, http.RequestAborted));
+        await endpoint.StartAsync(Cancellation);
+        var client = CreateOptions($"{endpoint.Urls.Single()}/token").GetOAuthClient()!;
+
+        await Assert.ThrowsAsync<SignInFailedException>(() =>
+            new OAuthTokenCache(OutboundConnections.CreateDirect(), _time).GetAsync(client, Cancellation)
         );
     }
 

@@ -7,6 +7,9 @@ internal sealed class DemarcheClient(SourceHttpClient http, DemarcheConnection c
 {
     public const int MaxResponseBytes = 32 << 20;
 
+    /// <summary>Enough for 50 dossiers with 300 fields each.</summary>
+    private const int MaxResponseTokens = 300_000;
+
     /// <summary>The API returns at most 100 items, and aborts a query after 30 seconds.</summary>
     private const int InitialPageSize = 50;
 
@@ -65,9 +68,13 @@ internal sealed class DemarcheClient(SourceHttpClient http, DemarcheConnection c
             throw new DossierSourceException(CodedText.Encode(RunError.DemarcheTooLarge), exception);
         }
 
-        await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
-        using var json = await JsonDocument.ParseAsync(body, cancellationToken: cancellationToken);
-        return new DemarcheResponse(json.RootElement.Clone(), response.Headers.Date);
+        var json = PartnerJson.Parse(await response.Content.ReadAsByteArrayAsync(cancellationToken), MaxResponseTokens);
+        return json switch
+        {
+            { IsTooLarge: true } => throw DossierSourceException.Create(RunError.DemarcheTooLarge),
+            { Root.ValueKind: JsonValueKind.Undefined } => throw new JsonException("The response is not JSON."),
+            _ => new DemarcheResponse(json.Root, response.Headers.Date),
+        };
     }
 
     private Task<DemarcheResponse> QueryAsync(

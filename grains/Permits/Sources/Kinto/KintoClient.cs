@@ -5,7 +5,7 @@ namespace Actors.Permits;
 /// <summary>Reads the <c>dossiers</c> collection of the configured Kinto bucket.</summary>
 internal sealed class KintoClient(SourceHttpClient http, IOptions<PermitOptions> options)
 {
-    private const int MaxRecordBytes = 64 << 20;
+    private const int MaxRecordBytes = 16 << 20;
 
     /// <summary>Bounds the memory for a server that ignores <c>_limit</c>. It is Kinto's own default limit.</summary>
     private const int MaxRecordsPerPage = 10_000;
@@ -23,7 +23,7 @@ internal sealed class KintoClient(SourceHttpClient http, IOptions<PermitOptions>
             : null;
 
     /// <summary>Requests a page and parses its records as they arrive.</summary>
-    /// <param name="parse">Parses a record, or returns null to skip it. One over 64 MiB is passed as empty.</param>
+    /// <param name="parse">Parses a record, or returns null to skip it. One over 16 MiB is passed as empty.</param>
     public Task<KintoPage<T>> GetPageAsync<T>(
         Uri address,
         Func<ReadOnlyMemory<byte>, T?> parse,

@@ -18,6 +18,10 @@ internal sealed partial class KintoSource(
 {
     private const int PageSize = 500;
     private const int KeysPerRequest = 50;
+    private const int MaxRecordTokens = 300_000;
+
+    /// <summary>A sample's records are in memory together. Those that do not fit are left out.</summary>
+    private const int MaxSampleBytes = 4 << 20;
 
     /// <summary>How long after its timestamp a change can appear in Kinto.</summary>
     private static readonly TimeSpan s_overlap = TimeSpan.FromMinutes(10);
@@ -27,15 +31,27 @@ internal sealed partial class KintoSource(
     public async Task<SourceSample> ReadSampleAsync(CancellationToken cancellationToken)
     {
         var query = $"_sort=-last_modified&_limit={SourceSample.MaxRecords}&metadata.state=closed";
+        var bytesLeft = MaxSampleBytes;
         var page = await client.GetPageAsync<byte[]>(
             new Uri($"{client.RecordsUrl}?{query}"),
-            element => element.IsEmpty ? null : element.ToArray(),
+            KeepIfItFits,
             isInteractive: true,
             cancellationToken
         );
         ImmutableArray<JsonElement> records = [.. page.Records.Take(SourceSample.MaxRecords).Select(ParseSample)];
         var fields = records.SelectMany(reader.ListFields).Distinct().Take(SourceSample.MaxFields);
         return new SourceSample(Title: null, [.. fields], records);
+
+        byte[]? KeepIfItFits(ReadOnlyMemory<byte> element)
+        {
+            if (element.IsEmpty || element.Length > bytesLeft)
+            {
+                return null;
+            }
+
+            bytesLeft -= element.Length;
+            return element.ToArray();
+        }
     }
 
     public async Task<SyncResult> SyncAsync(
@@ -80,17 +96,7 @@ internal sealed partial class KintoSource(
     }
 
     /// <summary>Parses a record. An invalid one becomes an undefined value, which the reader rejects.</summary>
-    private static JsonElement ParseSample(byte[] record)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<JsonElement>(record);
-        }
-        catch (JsonException)
-        {
-            return default;
-        }
-    }
+    private static JsonElement ParseSample(byte[] record) => PartnerJson.Parse(record, MaxRecordTokens).Root;
 
     private async Task<(long Changed, KintoPage<Dossier> First)> ImportPagesAsync(
         Uri address,
@@ -207,8 +213,12 @@ internal sealed partial class KintoSource(
     {
         try
         {
-            using var json = JsonDocument.Parse(element);
-            var root = json.RootElement;
+            var root = PartnerJson.Parse(element.Span, MaxRecordTokens).Root;
+            if (root.ValueKind is JsonValueKind.Undefined)
+            {
+                throw new JsonException("The record is too large, or is not valid JSON.");
+            }
+
             if (root.TryGetProperty("last_modified", out var modified))
             {
                 run.NewestModified = KintoClient.ParseTimestamp(modified.GetRawText()) ?? run.NewestModified;
@@ -216,9 +226,10 @@ internal sealed partial class KintoSource(
 
             if (root.TryGetProperty("deleted", out var deleted) && deleted.ValueKind is JsonValueKind.True)
             {
-                if (root.TryGetProperty("id", out var id) && id.ValueKind is JsonValueKind.String)
+                // The ID is truncated like that of a stored dossier.
+                if (new LenientJsonValue(root, "", new DossierFaultCollector())["id"].GetText() is { } id)
                 {
-                    run.DeletedRecordIds.Add(id.GetString()!);
+                    run.DeletedRecordIds.Add(id);
                 }
 
                 return null;
@@ -235,7 +246,7 @@ internal sealed partial class KintoSource(
         }
         catch (JsonException exception)
         {
-            LogRecordSkipped(element.IsEmpty ? "The record is larger than 64 MiB." : exception.Message);
+            LogRecordSkipped(exception.Message);
             skipped.RecordSkippedItem(nameof(KintoSource), "an unreadable record", exception);
         }
         catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
