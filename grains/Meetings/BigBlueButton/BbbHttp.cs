@@ -51,6 +51,11 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
         {
             throw new IOException("The request to the BigBlueButton server timed out.", exception);
         }
+        catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)
+        {
+            // gzip throws the first, and Brotli the second.
+            throw new IOException("The BigBlueButton server's response cannot be decompressed.", exception);
+        }
         catch (HttpRequestException exception)
         {
             var cause = OutboundFailures.FindProxyOrTlsFailure(exception) ?? $"{exception.HttpRequestError}";

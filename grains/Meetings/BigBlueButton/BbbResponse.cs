@@ -20,6 +20,8 @@ internal sealed record BbbResponse(
 
     private const int MaxValues = 200;
     private const int MaxDepth = 32;
+    private const int MaxNodes = 500_000;
+    private const int MaxAttributes = 100_000;
     private const int MaxAttendees = 1_000;
     private const int MaxRecordings = 1_000;
     private const int MaxPlaybacks = 10;
@@ -30,6 +32,7 @@ internal sealed record BbbResponse(
     {
         DtdProcessing = DtdProcessing.Prohibit,
         XmlResolver = null,
+        IgnoreWhitespace = true,
         MaxCharactersInDocument = 32 << 20,
     };
 
@@ -44,7 +47,8 @@ internal sealed record BbbResponse(
         XElement root;
         try
         {
-            CheckDepth(body);
+            CheckAttributes(body);
+            CheckNodes(body);
             using var xml = XmlReader.Create(body, s_settings);
             root = XElement.Load(xml);
         }
@@ -81,16 +85,36 @@ internal sealed record BbbResponse(
         string GetValue(string name) => values.FirstOrDefault(value => value.Name == name)?.Value ?? "";
     }
 
-    /// <summary>
-    /// Rejects deeply nested XML before it is loaded. The load time grows with the square of the depth, so 300 kB of
-    /// opening tags would take 20 seconds.
-    /// </summary>
-    private static void CheckDepth(Stream body)
+    /// <summary>Counts equals signs, because a reader allocates all attributes of an element at once.</summary>
+    private static void CheckAttributes(Stream body)
     {
+        Span<byte> buffer = stackalloc byte[4_096];
+        var count = 0;
+        for (var length = body.Read(buffer); length > 0; length = body.Read(buffer))
+        {
+            count += buffer[..length].Count((byte)'=');
+        }
+
+        if (count > MaxAttributes)
+        {
+            throw new IOException(InvalidResponseMessage);
+        }
+
+        body.Position = 0;
+    }
+
+    /// <summary>
+    /// Rejects XML with too many or too deeply nested nodes before it is loaded. An empty element takes 16 times its
+    /// size. The load time grows with the square of the depth, so 300 kB of opening tags would take 20 seconds.
+    /// </summary>
+    private static void CheckNodes(Stream body)
+    {
+        var nodes = 0;
         using var xml = XmlReader.Create(body, s_settings);
         while (xml.Read())
         {
-            if (xml.Depth > MaxDepth)
+            nodes += xml.NodeType is XmlNodeType.EndElement ? 0 : 1;
+            if (xml.Depth > MaxDepth || nodes > MaxNodes)
             {
                 throw new IOException(InvalidResponseMessage);
             }
