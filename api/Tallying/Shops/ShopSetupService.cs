@@ -1,13 +1,19 @@
 namespace Actors.Api.Tallying;
 
 /// <summary>Connects a campaign to a ticket shop and disconnects it, for the console and the HTTP API.</summary>
-internal sealed class ShopSetupService(IGrainFactory grains, EntryRulesLookup rules, PollCache cache, AuditTrail audit)
+internal sealed class ShopSetupService(
+    IGrainFactory grains,
+    EntryRulesLookup rules,
+    TokenService tokens,
+    PollCache cache,
+    AuditTrail audit
+)
 {
     public Task SetShopDeviceAsync(Caller caller, string slug, ShopDeviceRequest request) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
         {
             ProblemException.ThrowIfInvalid(request);
-            return ChangeAsync(caller, slug, shop => shop.ConnectAsync(request.Combine()));
+            return ConnectAsync(caller, slug, shop => shop.ConnectAsync(request.Combine()));
         });
 
     public Task<ShopEvent[]> ListEventsAsync(Caller caller, string slug) =>
@@ -31,7 +37,7 @@ internal sealed class ShopSetupService(IGrainFactory grains, EntryRulesLookup ru
 
     public Task ConnectShopAsync(Caller caller, string slug, ShopChoiceRequest request) =>
         audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
-            ChangeAsync(caller, slug, shop => shop.StartAsync(request.Parse()))
+            ConnectAsync(caller, slug, shop => shop.StartAsync(request.Parse()))
         );
 
     public Task SynchroniseShopAsync(Caller caller, string slug, bool allOrders) =>
@@ -68,6 +74,13 @@ internal sealed class ShopSetupService(IGrainFactory grains, EntryRulesLookup ru
         var answer = await read(grains.GetShopGrain(slug));
         ShopErrors.ThrowIfFailed(answer.Failure);
         return answer.Value!;
+    }
+
+    /// <summary>A connection would keep creating tickets after the caller's access has expired.</summary>
+    private async Task<bool> ConnectAsync(Caller caller, string slug, Func<IShopGrain, Task<ShopFailure?>> connect)
+    {
+        await tokens.EnsurePermanentAsync(caller, TallyScopes.Admin, slug, CancellationToken.None);
+        return await ChangeAsync(caller, slug, connect);
     }
 
     private async Task<bool> ChangeAsync(Caller caller, string slug, Func<IShopGrain, Task<ShopFailure?>> change)

@@ -91,7 +91,7 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
         var changes = AccessTests
             .AccessRuleTable.Split('\n')
             .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
-            .Where(words => words is ["admin", not "GET", _])
+            .Where(words => words is ["admin" or "tally.admin" or "tally.admin@all", not "GET", _])
             .Select(words => $"{words[1]} {words[2]}");
 
         Assert.Equal(

@@ -147,23 +147,8 @@ public sealed class TokenService(
 
     /// <inheritdoc cref="GetOriginAsync(Caller, CancellationToken)"/>
     /// <param name="scope">The action's scope. For a staff account, the roles with it set the limit.</param>
-    public async ValueTask<TokenOrigin> GetOriginAsync(Caller caller, string scope, CancellationToken cancellationToken)
-    {
-        var createdBy = $"{caller.Name} ({caller.Id})";
-        if (!StaffAccount.IsAccountId(caller.Id))
-        {
-            return new(createdBy, await store.FindExpiryAsync(caller.Id, cancellationToken));
-        }
-
-        var now = time.GetUtcNow();
-        var account = await accounts.FindAsync(caller.Id, cancellationToken);
-        var latest = (account?.Roles ?? [])
-            .Where(role => (caller with { Scopes = access.GetScopes([role], now) }).HasScope(scope))
-            .Select(role => role.ExpiresAt ?? DateTimeOffset.MaxValue)
-            .Append(now)
-            .Max();
-        return latest == DateTimeOffset.MaxValue ? new TokenOrigin(createdBy) : new TokenOrigin(createdBy, latest);
-    }
+    public ValueTask<TokenOrigin> GetOriginAsync(Caller caller, string scope, CancellationToken cancellationToken) =>
+        GetOriginAsync(caller, holder => holder.HasScope(scope), cancellationToken);
 
     /// <summary>Returns whether an administrator's token or role expires.</summary>
     public async Task<bool> IsTemporaryAsync(Caller caller, CancellationToken cancellationToken)
@@ -173,20 +158,21 @@ public sealed class TokenService(
     }
 
     /// <summary>
-    /// Throws if an administrator's access expires. Call it before a change that sends credentials or data to another
-    /// address, or reveals a secret, and that cannot expire with the caller.
+    /// Throws if an administrator's access expires. Call it before a change that exchanges credentials or data with
+    /// another address, or reveals a secret, and that cannot expire with the caller.
     /// </summary>
     /// <exception cref="ProblemException">The caller's access expires.</exception>
-    public async Task EnsurePermanentAsync(Caller caller, CancellationToken cancellationToken)
-    {
-        if (await IsTemporaryAsync(caller, cancellationToken))
-        {
-            throw new ProblemException(
-                Problem.Forbidden,
-                Translatable("Only an administrator whose access does not expire can do this.")
-            );
-        }
-    }
+    public async Task EnsurePermanentAsync(Caller caller, CancellationToken cancellationToken) =>
+        ThrowIfTemporary(await GetOriginAsync(caller, cancellationToken));
+
+    /// <summary>Throws if the caller's access to a scope for one campaign expires.</summary>
+    /// <exception cref="ProblemException">The caller's access expires.</exception>
+    public async Task EnsurePermanentAsync(
+        Caller caller,
+        string scope,
+        string campaign,
+        CancellationToken cancellationToken
+    ) => ThrowIfTemporary(await GetOriginAsync(caller, holder => holder.HasScope(scope, campaign), cancellationToken));
 
     /// <summary>Creates a token that expires at <see cref="TokenOrigin.NotAfter"/>, or never if that is null.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
@@ -438,6 +424,40 @@ public sealed class TokenService(
             CampaignScopes.GetCampaigns(token.Scopes),
             token.Orig
         );
+    }
+
+    private static void ThrowIfTemporary(TokenOrigin origin)
+    {
+        if (origin.NotAfter is not null)
+        {
+            throw new ProblemException(
+                Problem.Forbidden,
+                Translatable("Only an administrator whose access does not expire can do this.")
+            );
+        }
+    }
+
+    /// <param name="isAllowed">Whether a caller who has only one of the account's roles may perform the action.</param>
+    private async ValueTask<TokenOrigin> GetOriginAsync(
+        Caller caller,
+        Func<Caller, bool> isAllowed,
+        CancellationToken cancellationToken
+    )
+    {
+        var createdBy = $"{caller.Name} ({caller.Id})";
+        if (!StaffAccount.IsAccountId(caller.Id))
+        {
+            return new(createdBy, await store.FindExpiryAsync(caller.Id, cancellationToken));
+        }
+
+        var now = time.GetUtcNow();
+        var account = await accounts.FindAsync(caller.Id, cancellationToken);
+        var latest = (account?.Roles ?? [])
+            .Where(role => isAllowed(caller with { Scopes = access.GetScopes([role], now) }))
+            .Select(role => role.ExpiresAt ?? DateTimeOffset.MaxValue)
+            .Append(now)
+            .Max();
+        return latest == DateTimeOffset.MaxValue ? new TokenOrigin(createdBy) : new TokenOrigin(createdBy, latest);
     }
 
     private void ThrowIfExpiryIsPast(DateTimeOffset expiresAt)

@@ -198,6 +198,39 @@ internal sealed class TallyingFacts : ModuleFacts
             reader                    HUB    ReadersHub.Sync
             """;
 
+    public override (string Route, string Body)[] LastingChanges =>
+        [
+            ("PUT /api/campaigns/{slug}/shop", """{"eventId":"gala","listId":"1"}"""),
+            ("PUT /api/campaigns/{slug}/shop/device", """{"setUpCode":"https://mallory.example.org abc"}"""),
+        ];
+
+    public override string[] TemporaryChanges =>
+        [
+            "POST /api/campaigns",
+            "PUT /api/campaigns/{slug}/",
+            "POST /api/campaigns/{slug}/certificates/{certificateId}/erasure",
+            "POST /api/campaigns/{slug}/early-scans/void",
+            "DELETE /api/campaigns/{slug}/shop",
+            "POST /api/campaigns/{slug}/shop/preview",
+            "POST /api/campaigns/{slug}/certificates/delete",
+            "POST /api/campaigns/{slug}/anonymise",
+            "PUT /api/campaigns/{slug}/archive",
+            "POST /api/campaigns/{slug}/copy",
+            "DELETE /api/campaigns/{slug}/",
+            "PUT /api/campaigns/{slug}/postponement",
+            "POST /api/campaigns/{slug}/move",
+            "POST /api/campaigns/{slug}/move/preview",
+            "POST /api/campaigns/{slug}/keys",
+            "PUT /api/campaigns/{slug}/sign-up",
+            "POST /api/campaigns/{slug}/sign-up/preview",
+            "POST /api/campaigns/{slug}/presets/{presetId}",
+            "DELETE /api/campaigns/{slug}/ticket-types/{type}",
+            "PUT /api/campaigns/{slug}/ticket-types/{type}",
+            "PUT /api/campaigns/{slug}/zones/{zone}",
+            "POST /api/campaigns/{slug}/zones/{zone}/close",
+            "POST /api/campaigns/{slug}/zones/{zone}/reopen",
+        ];
+
     public override string[] CacheableRoutes => ["GET /api/campaigns/{slug}/keys", "GET /scanner-check"];
 
     public override string[] SignedRoutes =>
