@@ -104,7 +104,7 @@ internal static class ShopErrors
             ),
             _ => new(
                 "shop_invalid_order",
-                Translatable("The order has a value that cannot be stored, such as a very short barcode."),
+                Translatable("The order has a value that cannot be read or stored, such as a very short barcode."),
                 Translatable("Correct it in pretix, or add its attendees here.")
             ),
         };

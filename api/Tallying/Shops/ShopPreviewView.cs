@@ -40,7 +40,7 @@ public sealed record ShopPreviewView(
             policy == zone.Policy ? null : sentences.DescribePolicy(zone),
             !preview.Limitations.Contains(ShopLimitation.CannotUndo),
             [
-                .. ShopWarnings.CompareDates(preview.Event, rules.Event, language),
+                .. ShopWarnings.CompareDates(preview.Event, preview.List, rules.Event, language),
                 .. ShopWarnings.List(preview.Limitations, language),
             ]
         );

@@ -8,7 +8,7 @@ internal sealed class ShopReadiness(IGrainFactory grains, ShopOverviewStore stor
         CancellationToken cancellationToken
     )
     {
-        var (_, campaign, _, _, language) = context;
+        var (_, campaign, forecast, _, language) = context;
         var status = await grains.GetShopGrain(campaign.Slug).GetStatusAsync();
         if (status.Stage is not (ShopStage.Loading or ShopStage.Live))
         {
@@ -20,6 +20,7 @@ internal sealed class ShopReadiness(IGrainFactory grains, ShopOverviewStore stor
         return
         [
             .. Describe(status, skipped, language)
+                .Concat(ShopWarnings.CompareDates(theirs: null, status.List, forecast.Rules.Event, language))
                 .Select(notice => new ReadinessFinding(notice.Code, notice.Message, notice.Remedy, remedy)),
         ];
     }

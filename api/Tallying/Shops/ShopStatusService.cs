@@ -5,6 +5,7 @@ internal sealed class ShopStatusService(
     IGrainFactory grains,
     ShopOverviewStore orders,
     ShopScanOverviewStore scans,
+    EntryRulesLookup rules,
     PollCache cache
 )
 {
@@ -32,6 +33,7 @@ internal sealed class ShopStatusService(
             cancel => CountAsync(slug, status, cancel),
             cancellationToken
         );
+        var details = (await rules.GetCurrentAsync(slug)).Event;
         return new(
             status.Stage,
             status.Address,
@@ -42,7 +44,10 @@ internal sealed class ShopStatusService(
             status.SyncedAt,
             status.Failure is { } failure ? ShopErrors.Describe(failure).Translate(language) : null,
             status.RetryAt,
-            ShopWarnings.List(status.Limitations, language),
+            [
+                .. ShopWarnings.CompareDates(theirs: null, status.List, details, language),
+                .. ShopWarnings.List(status.Limitations, language),
+            ],
             status.OrdersRead,
             status.Orders,
             figures.Tickets.Total,

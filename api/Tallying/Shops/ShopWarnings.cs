@@ -52,11 +52,18 @@ internal static class ShopWarnings
             _ => throw new ArgumentOutOfRangeException(nameof(limitation)),
         };
 
-    /// <summary>Only for a preview, because a connection does not read the event's dates again.</summary>
-    public static IEnumerable<ShopNotice> CompareDates(ShopEvent theirs, EventDetails ours, Language language)
+    /// <summary>Compares the start of a single event, or that of the list's date in a series, with ours.</summary>
+    /// <param name="theirs">Null once connected, because only the list is read again.</param>
+    public static IEnumerable<ShopNotice> CompareDates(
+        ShopEvent? theirs,
+        ShopList? list,
+        EventDetails ours,
+        Language language
+    )
     {
         // The start of a series says nothing about its dates.
-        if (theirs is not { IsSeries: false, StartsAt: { } start })
+        var eventStart = theirs is { IsSeries: false } ? theirs.StartsAt : null;
+        if ((list?.StartsAt ?? eventStart) is not { } start)
         {
             yield break;
         }
@@ -82,7 +89,9 @@ internal static class ShopWarnings
                     language.FormatLongDate(theirDay),
                     language.FormatLongDate(ourDay)
                 ),
-                language.L("Check that it is the right event, or change the dates in the settings.")
+                list?.StartsAt is null
+                    ? language.L("Check that it is the right event, or change the dates in the settings.")
+                    : language.L("Choose the check-in list of the right date, or change the dates in the settings.")
             );
         }
     }

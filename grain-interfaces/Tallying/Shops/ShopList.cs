@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="DateName">That date as staff know it. The lists of a series often have the same name.</param>
 /// <param name="CheckOutAt">When the shop next checks all attendees out, which it repeats daily, or null.</param>
 /// <param name="Limitations">Its rules that our doors do not apply, or null if there are none.</param>
+/// <param name="StartsAt">When its date of a series starts, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.shop-list")]
 public sealed record ShopList(
     string Id,
@@ -15,5 +16,6 @@ public sealed record ShopList(
     string? DateId = null,
     string? DateName = null,
     DateTimeOffset? CheckOutAt = null,
-    ShopLimitation[]? Limitations = null
+    ShopLimitation[]? Limitations = null,
+    DateTimeOffset? StartsAt = null
 );

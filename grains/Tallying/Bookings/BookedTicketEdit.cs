@@ -8,8 +8,11 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
 {
     public Guid Id => Current?.Id ?? Wanted.Id;
 
+    /// <summary>Whether the caller has decided on a transfer, even if the ticket already has the new name.</summary>
+    public bool ForcesTransfer { get; init; }
+
     /// <summary>A retry finds the new holder on the ticket, and so does not transfer it again.</summary>
-    public bool IsTransfer => Wanted.IsTransfer is true && ChangesPerson;
+    public bool IsTransfer => ForcesTransfer || (Wanted.IsTransfer is true && ChangesPerson);
 
     private bool ChangesName => Wanted.Name is { Length: > 0 } name && name != Current?.NameOrEmpty;
 

@@ -89,6 +89,19 @@ public static class BookingRules
         return isSignUp || fallsToFormerHolder ? Booking.None : booking;
     }
 
+    /// <summary>Returns whether a change leaves any doubt that the person is the same. A typo leaves none.</summary>
+    internal static bool MayBeAnotherPerson(TicketOwner current, TicketOwner next)
+    {
+        var oldName = GetShownName(current);
+        var newName = GetShownName(next);
+        return Differ(current.Recipient, next.Recipient)
+            || (oldName.Length == 0) != (newName.Length == 0)
+            || HolderChangeRules.Classify(oldName, current.Recipient, newName, next.Recipient) != HolderChange.None;
+
+        static string GetShownName(TicketOwner owner) =>
+            owner.Name.Length > 0 ? owner.Name : owner.Booking?.BuyerName ?? "";
+    }
+
     private static bool IsOtherBooking(Booking current, Booking given) =>
         current.Reference.Length > 0
             ? given.Reference.Length > 0 && given.Id != current.Id

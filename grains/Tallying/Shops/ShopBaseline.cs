@@ -23,6 +23,9 @@ internal sealed class ShopBaseline(CertificateSecret secret, IEnumerable<string>
 
     public bool Has(ShopField field, string value) => _entries.Contains(ToEntry(field, value));
 
+    /// <summary>The booking does not show this, because staff can change it. Rows of 2.0.0 have no order.</summary>
+    public bool MayBeInOrder(string code) => !Knows(ShopField.Order) || Has(ShopField.Order, code);
+
     public void Add(ShopField field, string value) => _entries.Add(ToEntry(field, value));
 
     public void Remove(ShopField field) => _entries.RemoveWhere(entry => IsOf(field, entry));

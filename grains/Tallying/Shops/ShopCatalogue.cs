@@ -3,6 +3,9 @@ namespace Actors.Tallying;
 /// <summary>A check-in list and the products of its event, which decide what becomes a ticket.</summary>
 internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
 {
+    /// <summary>Raise this when orders are interpreted differently. Each connection then reads them again.</summary>
+    private const int ReadingVersion = 2;
+
     /// <summary>The products that get a ticket type before their first sale, so that staff can prepare zones.</summary>
     public IEnumerable<ShopProduct> AdmissionProducts =>
         Products
@@ -23,10 +26,10 @@ internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
     public ShopProduct? FindProduct(string id, string? variationId) =>
         Array.Find(Products, product => product.Id == id && product.VariationId == variationId);
 
-    /// <remarks>An add-on such as a T-shirt is not an attendee, unless the list names its product.</remarks>
+    /// <remarks>A towel or a donation is not an attendee, unless the list names its product.</remarks>
     public bool Admits(ShopTicket ticket)
     {
-        var isMerchandise = ticket.ParentId is not null && FindProduct(ticket) is { IsAdmission: false };
+        var isMerchandise = FindProduct(ticket.ProductId, variationId: null) is { IsAdmission: false };
         return (List.DateId is null || List.DateId == ticket.DateId)
             && (List.ProductIds?.Contains(ticket.ProductId, StringComparer.Ordinal) ?? !isMerchandise);
     }
@@ -42,6 +45,6 @@ internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
             .Where(product => product.Note is not null || !product.IsAdmission)
             .Select(product => $"{product.Id}/{product.VariationId} {product.IsAdmission} {product.Note}");
         var parts = special.Concat(List.ProductIds ?? ["all"]).Order(StringComparer.Ordinal).Append(List.DateId);
-        return TextHash.ToHex(string.Join('\n', parts));
+        return TextHash.ToHex(string.Join('\n', parts.Append($"{ReadingVersion}")));
     }
 }

@@ -77,7 +77,7 @@ internal sealed class ShopOrderFeed(
         CancellationToken cancellationToken
     )
     {
-        var catalogue = await GetCatalogueAsync(link, page, cancellationToken);
+        var catalogue = await GetCatalogueAsync(link, subscription, page, cancellationToken);
         subscription = await rules.FollowAsync(
             link.Campaign,
             subscription,
@@ -110,19 +110,40 @@ internal sealed class ShopOrderFeed(
 
     private async Task<ShopCatalogue> GetCatalogueAsync(
         ShopLink link,
+        ShopSubscription subscription,
         ShopOrderPage page,
         CancellationToken cancellationToken
     )
     {
         if (
             _catalogue is { } cached
-            && page.Orders.SelectMany(order => order.Tickets).All(ticket => cached.FindProduct(ticket) is not null)
+            && page.Orders.SelectMany(order => order.Tickets)
+                .All(ticket => ticket.IsPartial || cached.FindProduct(ticket) is not null)
         )
         {
             return cached;
         }
 
-        _catalogue = await ShopCatalogue.ReadAsync(shop, link, cancellationToken);
+        try
+        {
+            _catalogue = await ShopCatalogue.ReadAsync(shop, link, cancellationToken);
+        }
+        catch (ShopException)
+        {
+            // A cancellation needs no catalogue. The cursor stays, so the rest of the page is applied later.
+            var orders = page.Orders.Select(order => order.ToPartial()).ToList();
+            var batch = new ShopOrderBatch(
+                link,
+                new(subscription.List, []),
+                subscription.Types,
+                orders,
+                AddsDeleted: false
+            );
+            _owesNotification |= await writer.WriteAsync(batch, cancellationToken);
+            NotifyReaders(link.Campaign);
+            throw;
+        }
+
         _catalogueReadAt = time.GetTimestamp();
         return _catalogue;
     }

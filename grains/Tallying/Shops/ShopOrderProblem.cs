@@ -6,7 +6,7 @@ public sealed record ShopOrderProblem(string OrderCode, ShopProblemKind Kind);
 /// <summary>What is wrong with an order. The values are stored.</summary>
 public enum ShopProblemKind
 {
-    /// <summary>The order cannot be read, or has a value that cannot be stored, such as a very short barcode.</summary>
+    /// <summary>The order has a value that cannot be read or stored, such as a very short barcode.</summary>
     Invalid = 0,
 
     /// <summary>Another ticket of the campaign has one of its barcodes.</summary>

@@ -22,6 +22,19 @@ internal sealed class ShopOrderTranslator(
 
     public ShopTicketValues Translate(ShopTicket ticket, Booking? booking, string? type)
     {
+        if (ticket.IsPartial)
+        {
+            return new(
+                ticket.State,
+                Name: null,
+                Email: null,
+                Booking: null,
+                Type: null,
+                GetNote(ticket, ticket.State),
+                Validity: null
+            );
+        }
+
         var state = catalogue.Admits(ticket) ? ticket.State : ShopTicketState.NotOnList;
         var name = GetName(ticket);
         var email = CleanAddress(ticket.Email);
@@ -34,7 +47,8 @@ internal sealed class ShopOrderTranslator(
             booking,
             type,
             GetNote(ticket, state),
-            new OwnValidity(ticket.ValidFrom, ticket.ValidUntil)
+            new OwnValidity(ticket.ValidFrom, ticket.ValidUntil),
+            order.Code.Length > 0 ? order.Code : null
         );
     }
 
@@ -55,6 +69,7 @@ internal sealed class ShopOrderTranslator(
             ShopTicketState.Cancelled => language.L("Cancelled in the ticket shop"),
             ShopTicketState.Blocked => language.L("Blocked in the ticket shop"),
             ShopTicketState.NotOnList => language.L("For another date or product in the shop"),
+            ShopTicketState.Unreadable => language.L("The shop’s details are unreadable. Check the order there."),
             _ => JoinWarnings(order.Note, catalogue.FindProduct(ticket)?.Note),
         };
 

@@ -20,6 +20,10 @@ internal sealed class ShopOrderWriter(
         var planned = await planner.PlanAsync(batch, cancellationToken);
         var changed = planned.Where(ticket => ticket.Merge?.Edit is not null).Select(ticket => ticket.Merge!).ToList();
         await store.SaveAsync(link, changed.ConvertAll(merge => merge.RowBeforeEdit), cancellationToken);
+
+        // A rejected release needs no handling, because the transfer is then rejected for the same reason.
+        var releases = changed.Select(merge => merge.Release).OfType<BookedTicketEdit>().ToList();
+        await bookings.SaveEachAsync(link.Campaign, releases, cancellationToken);
         var rejected = await bookings.SaveEachAsync(
             link.Campaign,
             changed.ConvertAll(merge => merge.Edit!),

@@ -4,6 +4,7 @@ namespace Actors.Tallying;
 internal sealed class ShopPreviewer(IShop shop, ShopOrderPlanner planner, IGrainFactory grains)
 {
     private const int SampledPages = 4;
+    private const int SampledTickets = 5_000;
 
     /// <summary>Returns the subscription with which the choice would start.</summary>
     public async Task<(ShopSubscription Subscription, ShopCatalogue Catalogue)> PrepareAsync(
@@ -51,7 +52,7 @@ internal sealed class ShopPreviewer(IShop shop, ShopOrderPlanner planner, IGrain
             new(link, catalogue, plan.Types, orders, AddsDeleted: true),
             cancellationToken
         );
-        planned.RemoveAll(ticket => ticket is { Merge: null, Match.Current: null });
+        planned.RemoveAll(ticket => ticket is { Merge: null, Match.Current: null } or { Match.Ticket.IsPartial: true });
         var valid = planned.Count(ticket =>
             ticket is { State: ShopTicketState.Valid, Merge.Problem: not ShopProblemKind.RefusedHere }
         );
@@ -77,7 +78,7 @@ internal sealed class ShopPreviewer(IShop shop, ShopOrderPlanner planner, IGrain
     )
     {
         List<ShopOrderPage> pages = [await shop.ReadOrdersAsync(link, cursor: null, cancellationToken)];
-        while (pages[^1].HasMore && pages.Count < SampledPages)
+        while (pages[^1].HasMore && pages.Count < SampledPages && CountTickets() < SampledTickets)
         {
             pages.Add(await shop.ReadOrdersAsync(link, pages[^1].Cursor, cancellationToken));
         }
@@ -87,5 +88,7 @@ internal sealed class ShopPreviewer(IShop shop, ShopOrderPlanner planner, IGrain
             .DistinctBy(order => order.Code, StringComparer.Ordinal)
             .ToList();
         return (orders, Math.Max(orders.Count, pages[0].Total));
+
+        int CountTickets() => pages.SelectMany(page => page.Orders).Sum(order => order.Tickets.Count);
     }
 }

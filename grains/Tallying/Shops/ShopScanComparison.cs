@@ -33,20 +33,21 @@ internal sealed class ShopScanComparison(
     /// <summary>Returns the records that new scans and undos add or change.</summary>
     public IEnumerable<ShopScanRecord> FollowHistory() => ListRecords().Where(IsChanged);
 
-    /// <summary>Returns what to store, given all scans that the shop now has for the ticket.</summary>
+    /// <summary>Returns what to store, given the scans that the shop now has for the ticket.</summary>
     /// <param name="retention">Older scans are left alone, because the log may have deleted them.</param>
-    public ShopScanChanges FollowShop(IReadOnlyList<ShopScan> scans, DateTimeOffset now, TimeSpan retention)
+    public ShopScanChanges FollowShop(ShopTicket ticket, DateTimeOffset now, TimeSpan retention)
     {
-        var matches = Match(scans);
+        var matches = Match(ticket.Scans);
         var changed = ListRecords()
+            .Where(record => ticket.HasAllScans || matches.ContainsKey(record.EventId))
             .Select(record => ApplyMatch(record, matches.GetValueOrDefault(record.EventId)))
             .Where(IsChanged);
         var withdrawn = ShopPassages
-            .Where(row => !matches.ContainsKey(row.Scan.EventId) && FindUndo(row) is null)
+            .Where(row => ticket.HasAllScans && !matches.ContainsKey(row.Scan.EventId) && FindUndo(row) is null)
             .Where(row => now - row.Scan.Time < retention)
             .Select(row => CreateWithdrawal(row, now));
-        var added = scans
-            .Except(matches.Values)
+        var added = ticket
+            .Scans.Except(matches.Values)
             .Where(scan => !IsFromOwnDevice(scan) && now - scan.Time < retention)
             .OrderBy(scan => scan.Time)
             .Select(scan => CreatePassage(scan, now));
@@ -67,7 +68,7 @@ internal sealed class ShopScanComparison(
             { State: ShopScanState.Annulled or ShopScanState.NotAnnulled } => ShopScanState.NotAnnulled,
             _ => ShopScanState.ToAnnul,
         };
-        return record.WithState(state) with { Device = match.DeviceId };
+        return record.WithState(state) with { Device = match.DeviceId ?? record.Device };
     }
 
     private IEnumerable<ShopScanRecord> ListRecords()
@@ -113,8 +114,8 @@ internal sealed class ShopScanComparison(
         MatchByTime(s_precision, IsFromOwnDevice);
         MatchByTime(s_recoveryDrift, IsFromOwnDevice);
 
-        // A restore can make the connection forget one of its devices.
-        MatchByTime(s_precision, scan => scan.DeviceId is not null);
+        // A restore can make the connection forget one of its devices, and an older shop names none.
+        MatchByTime(s_precision, scan => scan.DeviceId is not null || !scan.IsDeviceKnown);
         return matches;
 
         void MatchByTime(TimeSpan tolerance, Func<ShopScan, bool> isCandidate)
@@ -130,7 +131,7 @@ internal sealed class ShopScanComparison(
                 var match = unmatched.Find(scan =>
                     scan.IsExit == record.IsExit
                     && (scan.Time - record.Time).Duration() < tolerance
-                    && (record.Device is null || record.Device == scan.DeviceId)
+                    && (record.Device is null || !scan.IsDeviceKnown || record.Device == scan.DeviceId)
                     && isCandidate(scan)
                 );
                 if (match is not null)

@@ -35,7 +35,7 @@ internal sealed class ShopScanReceiver(
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         var changes = tickets
             .Select(linked =>
-                comparisons.GetValueOrDefault(linked.Ticket.Id)?.FollowShop(linked.Ticket.Scans, now, retention)
+                comparisons.GetValueOrDefault(linked.Ticket.Id)?.FollowShop(linked.Ticket, now, retention)
             )
             .OfType<ShopScanChanges>()
             .ToList();

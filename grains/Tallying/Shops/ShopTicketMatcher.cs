@@ -17,6 +17,9 @@ internal sealed class ShopTicketMatcher(
     /// </summary>
     private const int CheckedAttempts = 4;
 
+    /// <summary>How many later holders are checked too. Their certificates may have been lost or deleted.</summary>
+    private const int CheckedResales = 2;
+
     /// <param name="addsDeleted">Whether a ticket whose certificate was deleted gets a new one.</param>
     public async Task<List<ShopTicketMatch>> MatchAsync(
         ShopLink link,
@@ -50,6 +53,7 @@ internal sealed class ShopTicketMatcher(
                     Barcode = isTaken ? null : search.Barcode,
                     BarcodeProblem = search switch
                     {
+                        { Ticket.IsPartial: true } => null,
                         { Barcode: null } => ShopProblemKind.Invalid,
 
                         // The barcode of a ticket that staff replaced stays on the revoked certificate.
@@ -69,9 +73,15 @@ internal sealed class ShopTicketMatcher(
     private static bool IsOpen(Search search) => search.First is null;
 
     private static IEnumerable<string> GetErasureIds(Search search) =>
-        search.First is null
-            ? Enumerable.Range(0, search.Attempt + CheckedAttempts).Select(attempt => $"{search.DeriveId(attempt)}")
-            : [$"{search.Row.Certificate}"];
+        search.First switch
+        {
+            null => Enumerable
+                .Range(0, search.Attempt + CheckedAttempts)
+                .Select(search.DeriveId)
+                .SelectMany(search.ListHolderIds),
+            { IsReplaced: false } => search.ListHolderIds(search.Row.Certificate),
+            _ => [$"{search.Row.Certificate}"],
+        };
 
     private async Task<Search> StartSearchAsync(
         ShopLink link,
@@ -196,5 +206,15 @@ internal sealed class ShopTicketMatcher(
         public int Attempt { get; set; }
 
         public Guid DeriveId(int attempt) => secret.GetAttendeeId($"shop:{attempt}:{source} {ticket.Id}");
+
+        /// <summary>Returns a certificate's UUID, and those that its next resales would create.</summary>
+        public IEnumerable<string> ListHolderIds(Guid id)
+        {
+            for (var resales = 0; resales <= CheckedResales; resales++)
+            {
+                yield return $"{id}";
+                id = secret.GetReplacementId(id);
+            }
+        }
     }
 }

@@ -15,4 +15,7 @@ public enum ShopTicketState
 
     /// <summary>The check-in list excludes its product or date. Actors derives this state itself.</summary>
     NotOnList = 5,
+
+    /// <summary>Something that decides whether it may enter cannot be read.</summary>
+    Unreadable = 6,
 }

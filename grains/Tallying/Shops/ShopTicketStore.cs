@@ -62,6 +62,40 @@ internal sealed class ShopTicketStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns, for each booking, the rows of the tickets whose current certificate is in it.</summary>
+    public async Task<ILookup<Guid, ShopTicketRow>> ListByBookingAsync(
+        ShopLink link,
+        IEnumerable<Guid> bookings,
+        CancellationToken cancellationToken
+    )
+    {
+        var tickets = await tables.ListAsync<BookedRow>(
+            $"""
+            SELECT c.booking, {ShopScanStore.GetTicketIdSql("c.certificate")} AS ticket_id
+            FROM {tables.JsonRowsSql("@ids", "wanted uuid")} CROSS JOIN tally_certificate c
+            WHERE c.campaign = @Campaign AND c.booking = wanted AND NOT c.revoked
+            """,
+            new
+            {
+                link.Campaign,
+                source = link.Source,
+                ids = ToJson(bookings.Distinct()),
+            },
+            cancellationToken
+        );
+        var ids = tickets.Select(ticket => ticket.TicketId).OfType<string>();
+        var rows = await ListAsync(link, ids, cancellationToken);
+        return tickets
+            .Join(
+                rows,
+                ticket => ticket.TicketId,
+                row => row.TicketId,
+                (ticket, row) => (ticket.Booking, Row: row),
+                StringComparer.Ordinal
+            )
+            .ToLookup(found => found.Booking, found => found.Row);
+    }
+
     public async Task SaveAsync(
         ShopLink link,
         IReadOnlyCollection<ShopTicketRow> rows,
@@ -169,4 +203,6 @@ internal sealed class ShopTicketStore(Tables tables)
     }
 
     private static string ToJson<T>(IEnumerable<T> ids) => ColumnTypes.ToJson(ids.Select(wanted => new { wanted }));
+
+    private sealed record BookedRow(Guid Booking, string? TicketId);
 }

@@ -8,5 +8,6 @@ internal sealed record ShopTicketValues(
     Booking? Booking,
     string? Type,
     string Note,
-    OwnValidity Validity
+    OwnValidity? Validity,
+    string? OrderCode = null
 );

@@ -1,3 +1,7 @@
+using Actors.Api.Auth;
+using Actors.Api.Problems;
+using Actors.Api.Tallying;
+
 namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]
@@ -151,6 +155,45 @@ public sealed class ShopConsoleTests(ConsoleHost host) : IAsyncLifetime
 
         using var disconnected = await host.AdminClient.DeleteAsync($"{undated}/shop".ToUri(), Cancellation);
         Assert.Contains(preview["warnings"]!.AsArray(), warning => (string?)warning!["code"] == "shop_date_missing");
+    }
+
+    [Fact]
+    public async Task Connect_ListOfAnotherDateOfASeries_WarnsBeforeAndAfter()
+    {
+        const string Warning = "12 January 2037 in pretix, but on";
+        _pretix.Event.List.Date = _pretix.Event.AddDate("Second evening", new(2037, 1, 12, 12, 0, 0, TimeSpan.Zero));
+        await host.PutAsync($"{Route}/shop/device", new { setUpCode = _pretix.AddDevice().SetupCode });
+        await using var page = await host.OpenPageAsync(PagePath);
+        await page.WaitUntilAsync(() => page.ShowsText("Connect and load the tickets"));
+        page.ShouldShow(Warning);
+
+        await page.SubmitAsync();
+
+        await page.RefreshUntilAsync(() => page.ShowsText("Last sync"));
+        page.ShouldShow(Warning);
+        Assert.Contains("shop_dates_differ", await ListFindingsAsync());
+    }
+
+    [Fact]
+    public async Task SetDevice_RoleForThisEventExpires_IsForbiddenDespiteAnotherRole()
+    {
+        var other = $"{_slug}-other";
+        await host.PutAsync($"/api/campaigns/{other}", new { name = "Fair" });
+        var expiresAt = TimeProvider.System.GetUtcNow().AddHours(1);
+        var invitation = new InviteStaffRequest(
+            $"{_slug}@example.org",
+            "Mallory",
+            [new("tallying", [other]), new("admin", [], expiresAt)]
+        );
+        var invited = await host.PostAsync("/api/staff", invitation);
+        var caller = new Caller((string)invited["accountId"]!, "Mallory", [Scopes.Admin]);
+        var shops = host.Factory.Services.GetRequiredService<ShopSetupService>();
+        var request = new ShopDeviceRequest(_pretix.AddDevice().SetupCode);
+
+        var error = await Assert.ThrowsAsync<ProblemException>(() => shops.SetShopDeviceAsync(caller, _slug, request));
+        await shops.SetShopDeviceAsync(caller, other, request);
+
+        Assert.Equal(Problem.Forbidden, error.Problem);
     }
 
     private async Task ConnectAsync(string profile = FakePretixDevice.FullProfile)

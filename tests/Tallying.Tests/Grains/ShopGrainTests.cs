@@ -55,7 +55,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
         Gala.Change(sold, ticket =>
         {
             ticket.Order.Status = FakePretixOrder.Paid;
-            ticket.Name = "Alan Turing";
+            ticket.Name = "Ada King Lovelace";
             ticket.Secret = FakePretixTicket.NewSecret();
             ticket.Product = Gala.AddProduct("VIP");
         });
@@ -64,7 +64,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
 
         var paid = (await FindAsync(sold.Secret))!;
         Assert.Equal(
-            (unpaid.Id, 2L, false, "Alan Turing"),
+            (unpaid.Id, 2L, false, "Ada King Lovelace"),
             (paid.Id, paid.Revision, paid.Blocked, Attendee.FindName(paid.Data))
         );
         Assert.Null(paid.Note);
@@ -192,6 +192,76 @@ public sealed class ShopGrainTests : IAsyncLifetime
         );
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Resale_InterruptedAfterSomeEdits_IsTransferredOnce(int savedEdits)
+    {
+        var sold = Gala.Sell("Paul Veld");
+        var (link, subscription) = await LoadWithoutTheGrainAsync();
+        var seller = (await FindAsync(sold.Secret))!;
+        Gala.Change(sold, ticket =>
+        {
+            ticket.Name = "Paul Kern";
+            ticket.Secret = FakePretixTicket.NewSecret();
+        });
+        var page = await Get<IShop>().ReadOrdersAsync(link, cursor: null, Cancellation);
+        var catalogue = await ShopCatalogue.ReadAsync(Get<IShop>(), link, Cancellation);
+        var batch = new ShopOrderBatch(link, catalogue, subscription.Types, page.Orders, AddsDeleted: false);
+        var merge = Assert.Single(await Get<ShopOrderPlanner>().PlanAsync(batch, Cancellation)).Merge!;
+        await Get<ShopTicketStore>().SaveAsync(link, [merge.RowBeforeEdit], Cancellation);
+        foreach (var edit in new[] { merge.Release!, merge.Edit! }.Take(savedEdits))
+        {
+            Assert.Empty(await Get<BookingWriter>().SaveEachAsync(Slug, [edit], Cancellation));
+        }
+
+        await Get<ShopOrderWriter>().WriteAsync(batch, Cancellation);
+
+        var buyer = (await FindAsync(sold.Secret))!;
+        Assert.Equal((_secret.GetReplacementId(seller.Id), "Paul Kern"), (buyer.Id, Attendee.FindName(buyer.Data)));
+        var row = Assert.Single(await Get<ShopTicketStore>().ListAsync(link, [$"{sold.Id}"], Cancellation));
+        Assert.Equal(buyer.Id, row.Certificate);
+        Assert.False(await Get<ShopOrderWriter>().WriteAsync(batch, Cancellation));
+    }
+
+    [Fact]
+    public async Task Order_WhoseBookingStaffGaveAnotherTicket_DoesNotBlockThatOne()
+    {
+        var stayed = Gala.Sell("Ada");
+        var regrouped = Gala.Sell("Alan");
+        await StartAsync();
+        var booking = (await FindAsync(stayed.Secret))!.Booking;
+        await _world
+            .GetCertificateGrain((await FindAsync(regrouped.Secret))!.Id)
+            .ChangeAsync(Slug, new(Booking: booking));
+        regrouped.Order.LastModified = _world.Now.AddHours(-1);
+
+        Gala.Change(stayed, ticket => ticket.IsCanceled = true);
+        await PollAsync();
+
+        Assert.True((await FindAsync(stayed.Secret))!.Blocked);
+        Assert.False((await FindAsync(regrouped.Secret))!.Blocked);
+    }
+
+    [Fact]
+    public async Task Upgrade_MerchandiseThatVersion2Loaded_IsBlocked()
+    {
+        var towel = Gala.AddProduct("Towel");
+        var sold = Gala.Sell("Ada", ticket => ticket.Product = towel);
+        _world.Advance(TimeSpan.FromHours(1));
+        var (link, subscription) = await LoadWithoutTheGrainAsync();
+        towel.IsAdmission = false;
+        var stored = subscription with { Fingerprint = TextHash.ToHex($"{towel.Id}/ False \nall\n") };
+
+        var feed = Get<ShopOrderFeed>();
+        var upgraded = await feed.ReadChangesAsync(link, stored, isUrgent: false, Cancellation);
+        Assert.NotNull(upgraded.Load);
+        await feed.LoadAsync(link, upgraded, Cancellation);
+
+        Assert.True((await FindAsync(sold.Secret))!.Blocked);
+    }
+
     [Fact]
     public async Task CatchUp_BetweenPagesOfChanges_WaitsForTheNextPass()
     {
@@ -296,6 +366,14 @@ public sealed class ShopGrainTests : IAsyncLifetime
     {
         Assert.Null(await Shop.StartAsync(Choice));
         await AdvanceUntilAsync(status => status.Stage == ShopStage.Live);
+    }
+
+    private async Task<(ShopLink Link, ShopSubscription Subscription)> LoadWithoutTheGrainAsync()
+    {
+        var access = await Get<IShop>().ConnectAsync(_pretix.AddDevice().SetupCode, Cancellation);
+        var link = new ShopState { Access = access }.GetLink(Slug, Choice);
+        var (subscription, _) = await Get<ShopPreviewer>().PrepareAsync(link, Choice, Cancellation);
+        return (link, await Get<ShopOrderFeed>().LoadAsync(link, subscription, Cancellation));
     }
 
     private async Task RemoveAsync()

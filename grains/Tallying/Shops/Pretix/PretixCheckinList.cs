@@ -1,77 +1,83 @@
 namespace Actors.Tallying;
 
-/// <summary>A check-in list in pretix.</summary>
-internal sealed record PretixCheckinList(
-    long Id,
-    string Name,
-    bool AllProducts,
-    long[] LimitProducts,
-    bool AllowMultipleEntries,
-    bool AllowEntryAfterExit,
-    PretixCheckinList.Date? Subevent = null,
-    bool IncludePending = false,
-    bool AddonMatch = false,
-    DateTimeOffset? ExitAllAt = null,
-    JsonElement? Rules = null
-)
+/// <summary>Reads a check-in list in pretix.</summary>
+/// <param name="questionedProducts">The products that have a question at check-in.</param>
+internal sealed class PretixCheckinList(PretixValue json, PretixEvent source, IReadOnlySet<string> questionedProducts)
 {
     /// <summary>The two counts are slow to compute for a large event.</summary>
     public const string Query = "expand=subevent&exclude=checkin_count&exclude=position_count";
 
-    /// <param name="questionedProducts">The products that have a question at check-in.</param>
-    public ShopList ToShopList(PretixEvent source, long[] questionedProducts, string language)
+    /// <summary>The date of a series that the list admits.</summary>
+    private PretixValue Date => json["subevent"];
+
+    /// <summary>Returns null if it is not clear which tickets the list admits.</summary>
+    public ShopList? ToShopList(string language)
     {
-        var policy = this switch
+        var admitsAll = json["all_products"].IsTrue;
+        var limit = json["limit_products"];
+        var hasProducts = admitsAll || (json["all_products"].IsFalse && limit.IsArray);
+        var hasDate = Date.IsMissingOrNull || Date.Id is not null;
+        if (json["id"].Id is not { } id || !hasProducts || !hasDate || limit.Length > PretixShop.MaxListRows)
         {
-            { AllowMultipleEntries: true } => EntryPolicy.Unlimited,
-            { AllowEntryAfterExit: true } => EntryPolicy.AfterExit,
-            _ => EntryPolicy.Once,
-        };
-        var limitations = FindLimitations(source, questionedProducts).ToArray();
+            return null;
+        }
+
+        string[]? products = admitsAll ? null : [.. limit.Items.Select(product => product.Id).OfType<string>()];
+        var limitations = FindLimitations(products).ToArray();
+        var startsAt = Date["date_from"].Time;
         return new(
-            $"{Id}",
-            Name,
-            policy,
-            AllProducts ? null : [.. LimitProducts.Select(id => $"{id}")],
-            Subevent?.Id.ToString(),
-            Subevent?.Describe(source, language),
-            ExitAllAt?.ToUniversalTime(),
-            limitations.Length > 0 ? limitations : null
+            id,
+            json["name"].Translate(language),
+            GetPolicy(),
+            products,
+            Date.Id,
+            startsAt is { } start
+                ? $"{Date["name"].Translate(language)}, {source.ToLocalTime(start):yyyy-MM-dd HH:mm}"
+                : null,
+            json["exit_all_at"].Time,
+            limitations.Length > 0 ? limitations : null,
+            startsAt
         );
     }
 
-    private IEnumerable<ShopLimitation> FindLimitations(PretixEvent source, long[] questionedProducts)
+    private EntryPolicy GetPolicy()
     {
-        if (Rules is { ValueKind: JsonValueKind.Object } rules && rules.GetPropertyCount() > 0)
+        if (json["allow_multiple_entries"].IsTrue)
+        {
+            return EntryPolicy.Unlimited;
+        }
+
+        // Entry after exit is pretix's default.
+        return json["allow_entry_after_exit"] is { IsTrue: true } or { IsMissing: true }
+            ? EntryPolicy.AfterExit
+            : EntryPolicy.Once;
+    }
+
+    private IEnumerable<ShopLimitation> FindLimitations(string[]? products)
+    {
+        if (json["rules"] is { IsObject: true } rules && rules.Json.GetPropertyCount() > 0)
         {
             yield return ShopLimitation.CustomRules;
         }
 
-        if (AddonMatch)
+        if (json["addon_match"].IsTrue)
         {
             yield return ShopLimitation.AddOnMatch;
         }
 
-        if (IncludePending)
+        if (json["include_pending"].IsTrue)
         {
             yield return ShopLimitation.AdmitsUnpaid;
         }
 
-        if (questionedProducts.Any(product => AllProducts || LimitProducts.Contains(product)))
+        if (products is null ? questionedProducts.Count > 0 : questionedProducts.Overlaps(products))
         {
             yield return ShopLimitation.Questions;
         }
 
-        if (source.HasSubevents && Subevent is null)
+        if (source.IsSeries && Date.IsMissingOrNull)
         {
             yield return ShopLimitation.AllDates;
         }
-    }
-
-    /// <summary>A date of a series.</summary>
-    internal sealed record Date(long Id, JsonElement Name, DateTimeOffset DateFrom)
-    {
-        public string Describe(PretixEvent source, string language) =>
-            $"{PretixJson.Translate(Name, language)}, {source.ToLocalTime(DateFrom):yyyy-MM-dd HH:mm}";
     }
 }

@@ -23,7 +23,8 @@ internal sealed record PretixCursor(
 
     private bool IsQuick => (Since - ThoroughSince)?.Duration() < s_thoroughInterval;
 
-    public static PretixCursor Parse(string? text) => PretixJson.Read<PretixCursor>(text ?? "{}") ?? new();
+    public static PretixCursor Parse(string? text) =>
+        JsonSerializer.Deserialize<PretixCursor>(text ?? "{}", PretixJson.Options) ?? new();
 
     /// <summary>With either ordering, a change between two pages repeats an order, and never skips one.</summary>
     public string ToQuery()

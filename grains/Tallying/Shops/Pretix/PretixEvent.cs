@@ -1,17 +1,18 @@
 namespace Actors.Tallying;
 
-/// <summary>An event or a series in pretix.</summary>
-internal sealed record PretixEvent(
-    string Slug,
-    JsonElement Name,
-    DateTimeOffset? DateFrom = null,
-    bool HasSubevents = false,
-    string Timezone = "UTC"
-)
+/// <summary>Reads an event or a series in pretix.</summary>
+internal sealed class PretixEvent(PretixValue json)
 {
-    public ShopEvent ToEvent(string language) =>
-        new(Slug, PretixJson.Translate(Name, language), DateFrom?.ToUniversalTime(), HasSubevents);
+    public bool IsSeries => json["has_subevents"].IsTrue;
+
+    /// <summary>Returns null if the event has no usable slug.</summary>
+    public ShopEvent? ToEvent(string language) =>
+        json["slug"].Text is { Length: > 0 and <= ColumnText.MaxLength } slug
+            ? new(slug, json["name"].Translate(language), json["date_from"].Time, IsSeries)
+            : null;
 
     public DateTimeOffset ToLocalTime(DateTimeOffset time) =>
-        TimeZoneInfo.TryFindSystemTimeZoneById(Timezone, out var zone) ? TimeZoneInfo.ConvertTime(time, zone) : time;
+        json["timezone"].Text is { } zone && TimeZones.IsIanaId(zone)
+            ? TimeZoneInfo.ConvertTime(time, TimeZones.Find(zone))
+            : time;
 }

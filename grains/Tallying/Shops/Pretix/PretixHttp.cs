@@ -10,7 +10,7 @@ namespace Actors.Tallying;
 internal sealed class PretixHttp(OutboundConnections outbound, IOptions<WebhookOptions> options, TimeProvider time)
     : IDisposable
 {
-    /// <summary>Enough for 50 orders of 500 tickets, which is pretix's default limit.</summary>
+    /// <summary>Enough for <see cref="PretixPage.MaxTickets"/> tickets.</summary>
     internal const int MaxResponseBytes = 16 * 1_024 * 1_024;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);

@@ -1,33 +1,26 @@
 namespace Actors.Tallying;
 
-/// <summary>A product in pretix.</summary>
-internal sealed record PretixItem(
-    long Id,
-    JsonElement Name,
-    PretixItem.Variation[] Variations,
-    bool Admission = true,
-    bool CheckinAttention = false,
-    string? CheckinText = null
-)
+/// <summary>Reads a product in pretix.</summary>
+internal static class PretixItem
 {
-    public IEnumerable<ShopProduct> ToProducts(string language)
+    /// <summary>Returns the product and its variations, such as a reduced price. Each needs only its ID.</summary>
+    public static IEnumerable<ShopProduct> ToProducts(PretixValue item, string language)
     {
-        var name = PretixJson.Translate(Name, language);
-        yield return new($"{Id}", null, name, Admission, PretixJson.ToNote(CheckinAttention, CheckinText));
-        foreach (var variation in Variations.OfType<Variation>())
+        if (item["id"].Id is not { } id)
         {
-            var fullName = $"{name} – {PretixJson.Translate(variation.Value, language)}";
-            var needsAttention = CheckinAttention || variation.CheckinAttention;
-            var note = PretixJson.ToNote(needsAttention, CheckinText, variation.CheckinText);
-            yield return new($"{Id}", $"{variation.Id}", fullName, Admission, note);
+            yield break;
+        }
+
+        var name = item["name"].Translate(language);
+        var isAdmission = !item["admission"].IsFalse;
+        yield return new(id, null, name, isAdmission, PretixJson.ToNote(item));
+        foreach (var variation in item["variations"].Items)
+        {
+            if (variation["id"].Id is { } variationId)
+            {
+                var fullName = $"{name} – {variation["value"].Translate(language)}";
+                yield return new(id, variationId, fullName, isAdmission, PretixJson.ToNote(item, variation));
+            }
         }
     }
-
-    /// <summary>A variant of the product, such as a reduced price.</summary>
-    internal sealed record Variation(
-        long Id,
-        JsonElement Value,
-        bool CheckinAttention = false,
-        string? CheckinText = null
-    );
 }

@@ -1,66 +1,26 @@
 namespace Actors.Tallying;
 
-/// <summary>Maps pretix's JSON to records. Parameters without a default are required.</summary>
+/// <summary>Writes and parses JSON in pretix's conventions.</summary>
 internal static class PretixJson
 {
-    private static readonly JsonSerializerOptions s_options = new()
+    /// <summary>Enough for <see cref="PretixPage.MaxTickets"/> tickets that have been scanned.</summary>
+    public const int MaxTokens = 1_500_000;
+
+    public static JsonSerializerOptions Options { get; } =
+        new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+
+    public static string Write(object value) => JsonSerializer.Serialize(value, Options);
+
+    /// <summary>Returns a missing value if the text is not JSON.</summary>
+    public static PretixValue Parse(string text) =>
+        new(PartnerJson.Parse(Encoding.UTF8.GetBytes(text), MaxTokens).Root);
+
+    /// <summary>Combines the warnings and the texts for the door. See <see cref="ShopProduct.Note"/>.</summary>
+    /// <param name="sources">An order, or a product and its variation.</param>
+    public static string? ToNote(params PretixValue[] sources)
     {
-        PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-    };
-
-    public static string Write(object value) => JsonSerializer.Serialize(value, s_options);
-
-    /// <summary>Returns an undefined element if the text is not JSON.</summary>
-    public static JsonElement Parse(byte[] utf8)
-    {
-        try
-        {
-            return JsonElement.Parse(utf8);
-        }
-        catch (JsonException)
-        {
-            return default;
-        }
-    }
-
-    /// <summary>Returns null if the element has another shape.</summary>
-    public static T? Read<T>(JsonElement element)
-        where T : class
-    {
-        try
-        {
-            return element.ValueKind == JsonValueKind.Undefined ? null : element.Deserialize<T>(s_options);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-
-    public static T? Read<T>(string json)
-        where T : class => Read<T>(Parse(Encoding.UTF8.GetBytes(json)));
-
-    /// <summary>Reads a text that has a member for each language, such as "fr" or "de-informal".</summary>
-    public static string Translate(JsonElement text, string language)
-    {
-        if (text.ValueKind != JsonValueKind.Object)
-        {
-            return Read<string>(text) ?? "";
-        }
-
-        var translations = text.EnumerateObject()
-            .OrderByDescending(member => member.Name.StartsWith(language, StringComparison.Ordinal))
-            .ThenByDescending(member => member.Name == "en")
-            .Select(member => Read<string>(member.Value));
-        return translations.FirstOrDefault(translation => !string.IsNullOrWhiteSpace(translation)) ?? "";
-    }
-
-    /// <summary>Combines the warning and the texts for the door. See <see cref="ShopProduct.Note"/>.</summary>
-    public static string? ToNote(bool needsAttention, params string?[] texts)
-    {
-        var note = string.Join(' ', texts).Trim();
-        return needsAttention || note.Length > 0 ? note : null;
+        var note = string.Join(' ', sources.Select(source => source["checkin_text"].Text)).Trim();
+        var needsAttention = Array.Exists(sources, source => source["checkin_attention"].IsTrue);
+        return needsAttention || note.Length > 0 ? ColumnText.Truncate(note) : null;
     }
 }

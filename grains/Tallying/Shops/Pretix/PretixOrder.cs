@@ -1,17 +1,10 @@
 namespace Actors.Tallying;
 
-/// <summary>The fields of a pretix order that the doors need.</summary>
-internal sealed record PretixOrder(
-    string Code,
-    string Status,
-    PretixOrder.Position[] Positions,
-    string? Email = null,
-    PretixOrder.Address? InvoiceAddress = null,
-    bool ValidIfPending = false,
-    bool RequireApproval = false,
-    bool CheckinAttention = false,
-    string? CheckinText = null
-)
+/// <summary>Reads the fields of a pretix order that the doors need.</summary>
+/// <remarks>An unreadable field affects only what depends on it, so it cannot hide a cancellation.</remarks>
+/// <param name="listId">The list whose scans are read.</param>
+/// <param name="readAt">The time to assume for a scan whose own is unreadable.</param>
+internal sealed class PretixOrder(PretixValue order, string listId, DateTimeOffset readAt)
 {
     private const string OrderFields =
         "code status email invoice_address.name valid_if_pending require_approval checkin_attention checkin_text";
@@ -28,83 +21,108 @@ internal sealed record PretixOrder(
         + string.Concat(OrderFields.Split(' ').Select(name => $"&include={name}"))
         + string.Concat(PositionFields.Split(' ').Select(name => $"&include=positions.{name}"));
 
-    /// <summary>Maps an order with its scans on one list. A malformed order is marked as unreadable.</summary>
-    public static ShopOrder Read(JsonElement json, string listId)
+    public ShopOrder ToShopOrder()
     {
-        var order = PretixJson.Read<PretixOrder>(json);
-        if (order is null || order.Positions.Any(position => position is null))
-        {
-            return new(PretixJson.Read<Identity>(json)?.Code ?? "?", "", "", [], IsUnreadable: true);
-        }
-
+        var positions = order["positions"];
+        var tickets = positions.Items.Select(ToTicket).OfType<ShopTicket>().ToList();
         return new(
-            order.Code,
-            order.InvoiceAddress?.Name ?? "",
-            order.Email ?? "",
-            [.. order.Positions.Select(position => order.ToTicket(position, listId))],
-            PretixJson.ToNote(order.CheckinAttention, order.CheckinText)
+            order["code"].Text ?? "",
+            order["invoice_address"]["name"].Text ?? "",
+            order["email"].Text ?? "",
+            tickets,
+            PretixJson.ToNote(order),
+            IsUnreadable: !positions.IsArray
+                || tickets.Count < positions.Length
+                || tickets.Exists(ticket => ticket.IsPartial)
         );
     }
 
-    private ShopTicket ToTicket(Position position, string listId) =>
-        new($"{position.Id}", position.Secret, $"{position.Item}", GetState(position))
+    private static bool IsTimeLimitOrAbsent(PretixValue value) => value.IsMissingOrNull || value.TimeLimit is not null;
+
+    private static bool HasKnownType(PretixValue checkin) => checkin["type"].Text is null or "entry" or "exit";
+
+    private ShopTicket? ToTicket(PretixValue position)
+    {
+        if (position["id"].Id is not { } id)
         {
-            Name = position.AttendeeName ?? "",
-            Email = position.AttendeeEmail ?? "",
-            VariationId = position.Variation?.ToString(),
-            DateId = position.Subevent?.ToString(),
-            ParentId = position.AddonTo?.ToString(),
-            ValidFrom = position.ValidFrom?.ToUniversalTime(),
-            ValidUntil = position.ValidUntil?.ToUniversalTime(),
+            return null;
+        }
+
+        var state = GetState(position);
+        var secret = position["secret"].Text;
+        if (
+            state == ShopTicketState.Unreadable
+            || secret is null
+            || position["item"].Id is not { } product
+            || !IsTimeLimitOrAbsent(position["valid_from"])
+            || !IsTimeLimitOrAbsent(position["valid_until"])
+        )
+        {
+            var refusal = state == ShopTicketState.Valid ? ShopTicketState.Unreadable : state;
+            return ShopTicket.CreatePartial(id, secret ?? "", refusal);
+        }
+
+        var checkins = position["checkins"];
+        return new(id, secret, product, state)
+        {
+            Name = position["attendee_name"].Text ?? "",
+            Email = position["attendee_email"].Text ?? "",
+
+            // An unreadable variation matches no product, so the ticket keeps its type.
+            VariationId = position["variation"].IsMissingOrNull ? null : position["variation"].Id ?? "",
+            DateId = position["subevent"].Id,
+            ParentId = position["addon_to"].Id,
+            ValidFrom = position["valid_from"].TimeLimit,
+            ValidUntil = position["valid_until"].TimeLimit,
             Scans =
             [
-                .. position
-                    .Checkins.Where(scan => scan is { Type: "entry" or "exit" } && $"{scan.List}" == listId)
-                    .OrderBy(scan => scan.Datetime)
-                    .Select(scan => scan.ToScan()),
+                .. checkins
+                    .Items.Where(checkin => checkin["list"].Id == listId && HasKnownType(checkin))
+                    .Select(ToScan)
+                    .OrderBy(scan => scan.Time),
             ],
+            HasAllScans = checkins.IsArray && checkins.Items.All(IsReadable),
         };
+    }
 
-    private ShopTicketState GetState(Position position) =>
-        Status switch
+    private ShopTicketState GetState(PretixValue position)
+    {
+        // Older versions have neither field.
+        var canceled = position["canceled"];
+        var blocked = position["blocked"];
+        var isClear =
+            (canceled.IsFalse || canceled.IsMissing) && (blocked.IsArray || blocked.IsFalse || blocked.IsMissingOrNull);
+        var isApproved = order["require_approval"] is { IsFalse: true } or { IsMissing: true };
+        return order["status"].Text switch
         {
-            _ when position.Canceled => ShopTicketState.Cancelled,
+            _ when canceled.IsTrue => ShopTicketState.Cancelled,
             "c" => ShopTicketState.Cancelled,
             "e" => ShopTicketState.Expired,
-            _ when position.Blocked is [_, ..] => ShopTicketState.Blocked,
+            _ when blocked.Length > 0 => ShopTicketState.Blocked,
+            _ when !isClear => ShopTicketState.Unreadable,
+            null => ShopTicketState.Unreadable,
             "p" => ShopTicketState.Valid,
-            "n" when ValidIfPending && !RequireApproval => ShopTicketState.Valid,
+            "n" when order["valid_if_pending"].IsTrue && isApproved => ShopTicketState.Valid,
             "n" => ShopTicketState.Unpaid,
             // A status that a later version adds must not open the door.
             _ => ShopTicketState.Blocked,
         };
-
-    /// <summary>A ticket.</summary>
-    internal sealed record Position(
-        long Id,
-        string Secret,
-        long Item,
-        Checkin[] Checkins,
-        long? Variation = null,
-        long? Subevent = null,
-        long? AddonTo = null,
-        string? AttendeeName = null,
-        string? AttendeeEmail = null,
-        bool Canceled = false,
-        JsonElement[]? Blocked = null,
-        DateTimeOffset? ValidFrom = null,
-        DateTimeOffset? ValidUntil = null
-    );
-
-    /// <summary>A successful scan on any list.</summary>
-    /// <param name="DeviceId">Required, because our own scans would count twice without it.</param>
-    internal sealed record Checkin(long Id, long List, string Type, DateTimeOffset Datetime, long? DeviceId)
-    {
-        public ShopScan ToScan() => new($"{Id}", Type == "exit", Datetime.ToUniversalTime(), DeviceId?.ToString());
     }
 
-    /// <summary>The invoice address.</summary>
-    internal sealed record Address(string? Name = null);
+    private bool IsReadable(PretixValue checkin) =>
+        checkin["list"].Id is { } list
+        && (list != listId || (HasKnownType(checkin) && checkin["datetime"].Time is not null));
 
-    private sealed record Identity(string Code);
+    /// <remarks>Older versions have no <c>device_id</c>, and the oldest have only entries and no IDs.</remarks>
+    private ShopScan ToScan(PretixValue checkin)
+    {
+        var isExit = checkin["type"].Text == "exit";
+        var time = checkin["datetime"].Time;
+        var device = checkin["device_id"];
+        var id = checkin["id"].Id ?? string.Create(CultureInfo.InvariantCulture, $"{isExit} {time?.UtcTicks}");
+        return new(id, isExit, time ?? readAt, device.Id)
+        {
+            IsDeviceKnown = device.Id is not null || device.Json.ValueKind is JsonValueKind.Null,
+        };
+    }
 }

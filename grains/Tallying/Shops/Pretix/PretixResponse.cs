@@ -3,16 +3,18 @@ using System.Net;
 namespace Actors.Tallying;
 
 /// <summary>A response from pretix, or from a proxy in front of it.</summary>
-/// <param name="Body">Undefined if it is not JSON.</param>
 /// <param name="GeneratedAt">For a page of orders, when the request began by pretix's clock.</param>
 internal sealed record PretixResponse(
     HttpStatusCode Status,
-    JsonElement Body,
+    PartnerJson Content,
     DateTimeOffset? GeneratedAt,
     TimeSpan? RetryAfter
 )
 {
     private static readonly TimeSpan s_longestPause = TimeSpan.FromHours(1);
+
+    /// <summary>Missing if it is not JSON, or has too many values.</summary>
+    public PretixValue Body => new(Content.Root);
 
     public static async Task<PretixResponse> ReadAsync(
         HttpResponseMessage response,
@@ -20,18 +22,17 @@ internal sealed record PretixResponse(
         CancellationToken cancellationToken
     )
     {
-        var body = PretixJson.Parse(await response.Content.ReadAsByteArrayAsync(cancellationToken));
-        var header = response.Headers.TryGetValues("X-Page-Generated", out var values) ? values.First() : null;
-        DateTimeOffset? generatedAt = DateTimeOffset.TryParse(header, out var parsed) ? parsed : null;
-        return new(response.StatusCode, body, generatedAt, GetPause(response, now));
+        var content = PartnerJson.Parse(
+            await response.Content.ReadAsByteArrayAsync(cancellationToken),
+            PretixJson.MaxTokens
+        );
+        return new(response.StatusCode, content, FindGeneratedAt(response), GetPause(response, now));
     }
 
-    public bool Has(string member) => Body.ValueKind == JsonValueKind.Object && Body.TryGetProperty(member, out _);
+    public bool Has(string member) => !Body[member].IsMissing;
 
     /// <summary>Returns the body of a successful response, and throws for any other.</summary>
-    public T Expect<T>()
-        where T : class =>
-        Status == HttpStatusCode.OK && PretixJson.Read<T>(Body) is { } value ? value : throw ToException();
+    public PretixValue ExpectObject() => Status == HttpStatusCode.OK && Body.IsObject ? Body : throw ToException();
 
     public ShopException ToException()
     {
@@ -46,6 +47,18 @@ internal sealed record PretixResponse(
             _ => ShopFailure.InvalidAnswer,
         };
         return new(failure, RetryAfter);
+    }
+
+    /// <remarks><c>Date</c> is later by the duration of the request, which a thorough pass covers.</remarks>
+    private static DateTimeOffset? FindGeneratedAt(HttpResponseMessage response)
+    {
+        var header = response.Headers.TryGetValues("X-Page-Generated", out var values) ? values.First() : null;
+        DateTimeOffset?[] times =
+        [
+            DateTimeOffset.TryParse(header, out var parsed) ? parsed : null,
+            response.Headers.Date,
+        ];
+        return Array.Find(times, time => time is { } known && !EventDays.IsUnlimited(known));
     }
 
     private static TimeSpan? GetPause(HttpResponseMessage response, DateTimeOffset now)

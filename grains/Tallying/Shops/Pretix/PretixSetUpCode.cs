@@ -1,22 +1,14 @@
 namespace Actors.Tallying;
 
 /// <summary>What pretix shows for a new device: its own URL, and a token that works once.</summary>
-internal sealed record PretixSetUpCode(string Url, string Token, int HandshakeVersion = 1)
+internal sealed record PretixSetUpCode(string Url, string Token)
 {
     /// <summary>Reads the JSON of the QR code, or the URL followed by the token. Returns null for other text.</summary>
     public static PretixSetUpCode? Parse(string text)
     {
-        var code = PretixJson.Read<PretixSetUpCode>(text);
-        if (code is null && text.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries) is [var url, var token])
-        {
-            code = new(url, token);
-        }
-
-        if (
-            code is not { HandshakeVersion: 1 }
-            || !IsToken(code.Token)
-            || !Uri.TryCreate(code.Url, UriKind.Absolute, out var address)
-        )
+        var json = PretixJson.Parse(text);
+        var code = json.IsObject ? FromQrCode(json) : FromWords(text);
+        if (code is null || !IsToken(code.Token) || !Uri.TryCreate(code.Url, UriKind.Absolute, out var address))
         {
             return null;
         }
@@ -35,6 +27,16 @@ internal sealed record PretixSetUpCode(string Url, string Token, int HandshakeVe
 
     /// <summary>Leaves out the token.</summary>
     public override string ToString() => Url;
+
+    private static PretixSetUpCode? FromQrCode(PretixValue json) =>
+        json["handshake_version"] is { IsMissing: true } or { Number: 1 }
+            ? new(json["url"].Text ?? "", json["token"].Text ?? "")
+            : null;
+
+    private static PretixSetUpCode? FromWords(string text) =>
+        text.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries) is [var url, var token]
+            ? new(url, token)
+            : null;
 
     /// <summary>Staff often copy the URL from the address bar, which shows a page below <c>/control/</c>.</summary>
     private static Uri RemoveControlPage(Uri address)

@@ -10,6 +10,9 @@ namespace Actors.Tallying;
 /// </summary>
 internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisation) : IShop
 {
+    /// <summary>The most events, check-in lists, or products with their variations.</summary>
+    public const int MaxListRows = 10_000;
+
     private const int MaxEventPages = 10;
     private const int MaxPages = 60;
     private static readonly TimeSpan s_listTimeout = TimeSpan.FromSeconds(20);
@@ -24,20 +27,22 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
         {
             HttpStatusCode.BadRequest when response.Has("token") => throw new ShopException(ShopFailure.CodeRefused),
             // The route is public, so these come from another kind of server.
-            HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.NotFound => null,
-            _ => response.Expect<Device>(),
+            HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.NotFound => default,
+            _ => response.ExpectObject(),
         };
+        var token = device["api_token"].Text ?? "";
+        var organizer = device["organizer"].Text ?? "";
         if (
-            device is not { Name.Length: <= 400 }
-            || !PretixSetUpCode.IsToken(device.ApiToken)
-            || !PretixSetUpCode.IsToken(device.Organizer)
+            !PretixSetUpCode.IsToken(token)
+            || !PretixSetUpCode.IsToken(organizer)
+            || device["device_id"].Id is not { } id
         )
         {
             throw new ShopException(ShopFailure.InvalidAnswer);
         }
 
-        var canAnnul = device.SecurityProfile is null or "full";
-        return new(code.Url, device.Organizer, device.ApiToken, $"{device.DeviceId}", device.Name, canAnnul);
+        var canAnnul = device["security_profile"].Text is null or "full";
+        return new(code.Url, organizer, token, id, device["name"].Translate(Language), canAnnul);
     }
 
     public async Task RevokeAsync(ShopAccess access, CancellationToken cancellationToken)
@@ -52,8 +57,13 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
     public async Task<ShopEvent[]> ListEventsAsync(ShopAccess access, CancellationToken cancellationToken)
     {
         var path = $"{OrganizerPath(access)}/events/?ordering=-date_from";
-        var events = await ListAsync<PretixEvent>(access, path, MaxEventPages, cancellationToken);
-        return [.. events.Select(found => found.ToEvent(Language))];
+        return await ListAsync<ShopEvent>(
+            access,
+            path,
+            MaxEventPages,
+            row => [new PretixEvent(row).ToEvent(Language)],
+            cancellationToken
+        );
     }
 
     public async Task<ShopList[]> ListCheckInListsAsync(
@@ -64,15 +74,26 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
     {
         var path = EventPath(access, eventId);
         var response = await http.SendAsync(access, new($"{path}/"), cancellationToken);
-        var source = response.Expect<PretixEvent>();
+        var source = new PretixEvent(response.ExpectObject());
 
         var questionsPath = $"{path}/questions/?ask_during_checkin=true";
-        var questions = await ListAsync<Question>(access, questionsPath, MaxPages, cancellationToken);
-        var questionedProducts = questions.SelectMany(question => question.Items).ToArray();
+        var products = await ListAsync<string>(
+            access,
+            questionsPath,
+            MaxPages,
+            row => row["items"].Items.Select(item => item.Id),
+            cancellationToken
+        );
+        var questioned = products.ToHashSet(StringComparer.Ordinal);
 
         var listsPath = $"{path}/checkinlists/?{PretixCheckinList.Query}";
-        var lists = await ListAsync<PretixCheckinList>(access, listsPath, MaxPages, cancellationToken);
-        return [.. lists.Select(list => list.ToShopList(source, questionedProducts, Language))];
+        return await ListAsync<ShopList>(
+            access,
+            listsPath,
+            MaxPages,
+            row => [new PretixCheckinList(row, source, questioned).ToShopList(Language)],
+            cancellationToken
+        );
     }
 
     public async Task<ShopProduct[]> ListProductsAsync(
@@ -82,8 +103,13 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
     )
     {
         var path = $"{EventPath(access, eventId)}/items/?ordering=id";
-        var items = await ListAsync<PretixItem>(access, path, MaxPages, cancellationToken);
-        return [.. items.SelectMany(item => item.ToProducts(Language))];
+        return await ListAsync<ShopProduct>(
+            access,
+            path,
+            MaxPages,
+            row => PretixItem.ToProducts(row, Language),
+            cancellationToken
+        );
     }
 
     public async Task<ShopOrderPage> ReadOrdersAsync(ShopLink link, string? cursor, CancellationToken cancellationToken)
@@ -97,17 +123,21 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
             return await ReadFirstPageAsync();
         }
 
-        var page = response.Expect<PretixPage>();
+        var page = PretixPage.Read(response);
         var generatedAt = response.GeneratedAt ?? throw new ShopException(ShopFailure.InvalidAnswer);
-        var hasMore = page is { Next: not null, Results.Length: > 0 };
-        var orders = page.Results.Select(order => PretixOrder.Read(order, link.ListId)).ToList();
+        var orders = page.Rows.Select(row => new PretixOrder(row, link.ListId, generatedAt).ToShopOrder()).ToList();
         if (position.LooksBack())
         {
             var newest = await ReadFirstPageAsync();
-            orders = [.. newest.Orders.UnionBy(orders, order => order.Code, StringComparer.Ordinal)];
+            var codes = newest.Orders.Select(order => order.Code).ToHashSet(StringComparer.Ordinal);
+            orders =
+            [
+                .. newest.Orders,
+                .. orders.Where(order => order.Code.Length == 0 || !codes.Contains(order.Code)),
+            ];
         }
 
-        return new(orders, PretixJson.Write(position.Advance(generatedAt, hasMore)), hasMore, page.Count);
+        return new(orders, PretixJson.Write(position.Advance(generatedAt, page.HasMore)), page.HasMore, page.Total);
 
         Task<ShopOrderPage> ReadFirstPageAsync() =>
             ReadOrdersAsync(link, PretixJson.Write(position with { Page = 1 }), cancellationToken);
@@ -136,7 +166,7 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
             response = await http.SendAsync(link.Access, new(path, body), cancellationToken);
         }
 
-        return (response.Status, PretixJson.Read<Outcome>(response.Body)?.Status) switch
+        return (response.Status, response.Body["status"].Text) switch
         {
             (HttpStatusCode.Created or HttpStatusCode.OK, "ok") => true,
             (HttpStatusCode.OK or HttpStatusCode.BadRequest or HttpStatusCode.NotFound, not null) => false,
@@ -172,7 +202,7 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
 
     /// <summary>pretix has no code for this case, but it does not translate the message.</summary>
     private static bool IsAlreadyAnnulled(PretixResponse response) =>
-        PretixJson.Read<string?[]>(response.Body) is [{ } message]
+        response.Body.Items.FirstOrDefault().Text is { } message
         && message.Contains("unsuccessful", StringComparison.Ordinal);
 
     private async Task<PretixResponse> InitializeAsync(PretixSetUpCode code, CancellationToken cancellationToken)
@@ -199,11 +229,13 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
         }
     }
 
-    /// <summary>Reads the first pages of a list, and skips malformed rows.</summary>
-    private async Task<List<T>> ListAsync<T>(
+    /// <summary>Reads the first pages of a list, within one memory limit for all of them.</summary>
+    /// <param name="read">Converts a row. Null stands for something unreadable, and is skipped.</param>
+    private async Task<T[]> ListAsync<T>(
         ShopAccess access,
         string path,
         int maxPages,
+        Func<PretixValue, IEnumerable<T?>> read,
         CancellationToken cancellationToken
     )
         where T : class
@@ -213,32 +245,27 @@ internal sealed class PretixShop(PretixHttp http, OrganisationProvider organisat
         try
         {
             List<T> rows = [];
+            var tokens = 0;
             var hasMore = true;
             for (var number = 1; hasMore && number <= maxPages; number++)
             {
                 var response = await http.SendAsync(access, new($"{path}&page={number}"), timeout.Token);
-                var page = response.Expect<PretixPage>();
-                rows.AddRange(page.Results.Select(PretixJson.Read<T>).OfType<T>());
-                hasMore = page.Next is not null;
+                var page = PretixPage.Read(response);
+                rows.AddRange(page.Rows.SelectMany(read).OfType<T>().Take(MaxListRows + 1));
+                tokens += response.Content.Tokens;
+                if (rows.Count > MaxListRows || tokens > PretixJson.MaxTokens)
+                {
+                    throw new ShopException(ShopFailure.InvalidAnswer);
+                }
+
+                hasMore = page.HasMore;
             }
 
-            return rows;
+            return [.. rows];
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
             throw new ShopException(ShopFailure.Unreachable, innerException: exception);
         }
     }
-
-    private sealed record Device(
-        string Organizer,
-        string ApiToken,
-        long DeviceId,
-        string Name,
-        string? SecurityProfile = null
-    );
-
-    private sealed record Question(long[] Items);
-
-    private sealed record Outcome(string Status);
 }

@@ -11,7 +11,7 @@ public sealed class PretixItemTests
               {"id": 3, "value": {"de": "Gast"}}]}
             """;
 
-        var products = PretixJson.Read<PretixItem>(Item)!.ToProducts("fr");
+        var products = PretixItem.ToProducts(PretixJson.Parse(Item), "fr");
 
         ShopProduct[] expected =
         [

@@ -85,7 +85,7 @@ public sealed class ShopTicketMergeTests
     [InlineData(true, true)]
     public void Merge_AfterACrash_FollowsTheShop(bool wasTicketSaved, bool changesBack)
     {
-        var changed = s_unpaid with { Name = "Alan" };
+        var changed = s_unpaid with { Name = "ADA" };
         Apply(s_paid);
         _row = (wasTicketSaved ? Apply(changed, "second") : Plan(changed, "second")).RowBeforeEdit;
 

@@ -20,7 +20,7 @@ public abstract partial class CertificateStoreConformance<THarness>
     [Fact]
     public async Task ShopTickets_Saved_AreFoundCountedErasedAndRemoved()
     {
-        await RecordImportAsync();
+        var booking = (await RecordImportAsync()).Ticket.Booking!.Id;
         var adopted = new ShopTicketRow("1", _certificateId, IsAdopted: true, "Type:", "Name:x");
         var added = new ShopTicketRow("2", Guid.NewGuid(), IsAdopted: false);
         await ShopTickets.SubscribeAsync("expo", _shopLink.Source, Cancellation);
@@ -30,6 +30,7 @@ public abstract partial class CertificateStoreConformance<THarness>
         Assert.Equal([adopted], await ShopTickets.ListAsync(_shopLink, ["1"], Cancellation));
         Assert.Equal([added], await ShopTickets.ListAddedAsync("expo", _shopLink.Source, Cancellation));
         Assert.Single(await ShopTickets.ListLinkedAsync(_shopLink.Source, [_certificateId], Cancellation));
+        Assert.Equal([adopted], (await ShopTickets.ListByBookingAsync(_shopLink, [booking], Cancellation))[booking]);
         Assert.Equal(new(Total: 2, Added: 1), await ShopOverview.CountAsync("expo", Cancellation));
         Assert.True((await ReadUsageAsync()).FollowsShop);
         Assert.True(await ShopOverview.IsLinkedAsync(_certificateId, Cancellation));

@@ -286,7 +286,8 @@ public abstract class ShopScanConformance<THarness> : StorageConformance<THarnes
     private async Task<ShopScanChanges> ReceiveAsync()
     {
         var comparisons = await Store.CompareAsync(_link, [_ticket], Cancellation);
-        var changes = comparisons[TicketId].FollowShop(_shop.Scans, Scans.Time, TimeSpan.FromDays(365));
+        var ticket = new ShopTicket(TicketId, "barcode", "1", ShopTicketState.Valid) { Scans = _shop.Scans };
+        var changes = comparisons[TicketId].FollowShop(ticket, Scans.Time, TimeSpan.FromDays(365));
         await Store.SaveAsync(_link, changes.Records, Cancellation);
         foreach (var step in changes.Steps)
         {
