@@ -4,7 +4,12 @@ namespace Actors.Tallying;
 
 /// <summary>The results of the emails that went to an address which their ticket no longer has.</summary>
 /// <remarks>Such an address can be a former buyer's, or a stranger's after a typing mistake.</remarks>
-internal sealed class FormerAddresses(Tables tables, CodeMailStore mails, MessageQueueStore messages) : IMailHistory
+internal sealed class FormerAddresses(
+    Tables tables,
+    CodeMailStore mails,
+    MessageQueueStore messages,
+    AttendanceIndex index
+) : IMailHistory
 {
     private const int RowsPerRead = 5_000;
 
@@ -16,6 +21,12 @@ internal sealed class FormerAddresses(Tables tables, CodeMailStore mails, Messag
         var rows = ReadRowsAsync(cancellationToken).Where(row => addresses.Contains(MailAddresses.GetKey(row.Address)));
         await foreach (var row in rows.WithCancellation(cancellationToken))
         {
+            // The attendee list can still have the address. Update it first, while a retry can find the row.
+            if (!await index.TryCatchUpAsync(row.Campaign, cancellationToken))
+            {
+                throw new DependencyUnavailableException("The attendee list is still being updated.");
+            }
+
             if (row.IsMessage)
             {
                 await messages.EraseAsync(row.Campaign, row.Certificate, cancellationToken);

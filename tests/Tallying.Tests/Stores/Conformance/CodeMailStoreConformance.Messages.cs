@@ -110,7 +110,8 @@ public abstract partial class CodeMailStoreConformance<THarness>
         var history = new FormerAddresses(
             Storage.GetService<Tables>(),
             Storage.GetService<CodeMailStore>(),
-            Storage.GetService<MessageQueueStore>()
+            Storage.GetService<MessageQueueStore>(),
+            Storage.GetService<AttendanceIndex>()
         );
         var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
         Assert.Equal(["old@example.org", "old@example.org"], former.Select(mail => mail.Address));
