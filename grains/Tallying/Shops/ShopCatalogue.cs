@@ -26,17 +26,23 @@ internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
     public ShopProduct? FindProduct(string id, string? variationId) =>
         Array.Find(Products, product => product.Id == id && product.VariationId == variationId);
 
-    /// <remarks>A towel or a donation is not an attendee, unless the list names its product.</remarks>
-    public bool Admits(ShopTicket ticket)
-    {
-        var isMerchandise = FindProduct(ticket.ProductId, variationId: null) is { IsAdmission: false };
-        return (List.DateId is null || List.DateId == ticket.DateId)
-            && (List.ProductIds?.Contains(ticket.ProductId, StringComparer.Ordinal) ?? !isMerchandise);
-    }
+    /// <summary>Returns whether the shop's own scanners accept a ticket's product and date.</summary>
+    public bool Admits(ShopTicket ticket) =>
+        (List.DateId is null || List.DateId == ticket.DateId)
+        && (List.ProductIds?.Contains(ticket.ProductId, StringComparer.Ordinal) ?? true);
+
+    /// <summary>Returns whether a ticket is to be loaded. A towel or a donation is not, unless the list names it.</summary>
+    /// <remarks>One that is already loaded stays valid, because its product may only be marked wrongly.</remarks>
+    public bool IsAttendee(ShopTicket ticket) =>
+        Admits(ticket)
+        && (
+            List.ProductIds is not null
+            || FindProduct(ticket.ProductId, variationId: null) is not { IsAdmission: false }
+        );
 
     /// <summary>Returns the product of each admitted ticket.</summary>
     public IEnumerable<ShopProduct> GetSoldProducts(IEnumerable<ShopOrder> orders) =>
-        orders.SelectMany(order => order.Tickets).Where(Admits).Select(FindProduct).OfType<ShopProduct>();
+        orders.SelectMany(order => order.Tickets).Where(IsAttendee).Select(FindProduct).OfType<ShopProduct>();
 
     /// <summary>Returns a hash of what affects tickets although the shop reports no change to their orders.</summary>
     public string GetFingerprint()

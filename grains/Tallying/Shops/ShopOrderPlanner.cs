@@ -65,7 +65,7 @@ internal sealed class ShopOrderPlanner(
     private static bool IsRelevant(ShopTicketMatch match, ShopCatalogue catalogue) =>
         match.Ticket.IsPartial
             ? match is { Current: not null, Ticket.State: not ShopTicketState.Valid }
-            : match.IsLinked || catalogue.Admits(match.Ticket);
+            : match.IsLinked || catalogue.IsAttendee(match.Ticket);
 
     private static Booking? HideBuyer(Booking? booking, ShopTicketMatch match) =>
         booking is not null && match.Current is null ? new(booking.Id, booking.Reference) : null;

@@ -245,7 +245,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Upgrade_MerchandiseThatVersion2Loaded_IsBlocked()
+    public async Task Upgrade_FromVersion2_ReadsTheOrdersAgainAndKeepsItsMerchandiseValid()
     {
         var towel = Gala.AddProduct("Towel");
         var sold = Gala.Sell("Ada", ticket => ticket.Product = towel);
@@ -259,7 +259,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
         Assert.NotNull(upgraded.Load);
         await feed.LoadAsync(link, upgraded, Cancellation);
 
-        Assert.True((await FindAsync(sold.Secret))!.Blocked);
+        Assert.False((await FindAsync(sold.Secret))!.Blocked);
     }
 
     [Fact]
