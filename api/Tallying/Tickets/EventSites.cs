@@ -25,7 +25,10 @@ internal sealed class EventSites(
     /// <param name="scope">The scope that lets the caller choose.</param>
     public async Task<string> ChooseAsync(Caller caller, string slug, string scope = TallyScopes.Write)
     {
-        if (organisations.Current.PublicUrl is not null || await HasLastingAccessAsync(caller, slug, scope))
+        if (
+            organisations.Current.PublicUrl is not null
+            || await tokens.HasPermanentScopeAsync(caller, scope, slug, CancellationToken.None)
+        )
         {
             return caller.BaseUrl;
         }
@@ -33,18 +36,5 @@ internal sealed class EventSites(
         return await signUps.FindEventAsync(slug, CancellationToken.None) is { Site.Length: > 0 } page
             ? page.Site
             : (await mails.FindTemplateAsync(slug, CancellationToken.None))?.Site ?? "";
-    }
-
-    private async Task<bool> HasLastingAccessAsync(Caller caller, string slug, string scope)
-    {
-        foreach (var granted in ((string[])[scope, CampaignScopes.Format(scope, slug)]).Where(caller.HasScope))
-        {
-            if (await tokens.GetOriginAsync(caller, granted, CancellationToken.None) is { NotAfter: null })
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 }

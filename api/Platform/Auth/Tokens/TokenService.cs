@@ -163,16 +163,28 @@ public sealed class TokenService(
     /// </summary>
     /// <exception cref="ProblemException">The caller's access expires.</exception>
     public async Task EnsurePermanentAsync(Caller caller, CancellationToken cancellationToken) =>
-        ThrowIfTemporary(await GetOriginAsync(caller, cancellationToken));
+        ThrowIfTemporary(await IsTemporaryAsync(caller, cancellationToken));
 
-    /// <summary>Throws if the caller's access to a scope for one campaign expires.</summary>
+    /// <summary>Returns whether the caller has a scope for one campaign, and that access does not expire.</summary>
+    public async Task<bool> HasPermanentScopeAsync(
+        Caller caller,
+        string scope,
+        string campaign,
+        CancellationToken cancellationToken
+    )
+    {
+        bool IsAllowed(Caller holder) => holder.HasScope(scope, campaign);
+        return IsAllowed(caller) && await GetOriginAsync(caller, IsAllowed, cancellationToken) is { NotAfter: null };
+    }
+
+    /// <summary>Throws unless <see cref="HasPermanentScopeAsync"/> is true.</summary>
     /// <exception cref="ProblemException">The caller's access expires.</exception>
     public async Task EnsurePermanentAsync(
         Caller caller,
         string scope,
         string campaign,
         CancellationToken cancellationToken
-    ) => ThrowIfTemporary(await GetOriginAsync(caller, holder => holder.HasScope(scope, campaign), cancellationToken));
+    ) => ThrowIfTemporary(!await HasPermanentScopeAsync(caller, scope, campaign, cancellationToken));
 
     /// <summary>Creates a token that expires at <see cref="TokenOrigin.NotAfter"/>, or never if that is null.</summary>
     public async ValueTask<(ApiToken Token, string Secret)> CreateAsync(
@@ -426,9 +438,9 @@ public sealed class TokenService(
         );
     }
 
-    private static void ThrowIfTemporary(TokenOrigin origin)
+    private static void ThrowIfTemporary(bool isTemporary)
     {
-        if (origin.NotAfter is not null)
+        if (isTemporary)
         {
             throw new ProblemException(
                 Problem.Forbidden,
