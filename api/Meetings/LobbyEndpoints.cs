@@ -126,15 +126,10 @@ internal static class LobbyEndpoints
             return s_usedLink.ToResult();
         }
 
-        return Results.Ok(
-            LobbyResponse.Create(
-                meeting,
-                presence,
-                address.GetBaseUrl(http.Request),
-                time.GetUtcNow(),
-                http.GetTimeZone(),
-                link
-            )
-        );
+        var now = time.GetUtcNow();
+        var baseUrl = address.GetBaseUrl(http.Request);
+        var lobby = LobbyResponse.Create(meeting, presence, baseUrl, now, http.GetTimeZone(), link);
+        var hasEnded = meeting.Closed is not null || now > lobby.Closes;
+        return Results.Ok(hasEnded ? lobby.WithoutDetails() : lobby);
     }
 }

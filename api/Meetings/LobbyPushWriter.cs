@@ -15,6 +15,12 @@ internal sealed class LobbyPushWriter(IMeetingGrain meeting, TimeProvider time, 
             return null;
         }
 
+        if (!info.IsOpenById())
+        {
+            // The hub knows only the GUID. The page loads the rest with its link's key, which is checked every time.
+            return HubMessages.CreateInvocation("State", new { presence.Running });
+        }
+
         var body = LobbyResponse.Create(info, presence, baseUrl: "", time.GetUtcNow(), zone);
         return HubMessages.CreateInvocation(
             "State",

@@ -125,6 +125,34 @@ public sealed record LobbyResponse(
         };
     }
 
+    /// <summary>
+    /// Returns the lobby for a personal link that no longer works. The meeting may have changed since the link ended,
+    /// so it tells only that the meeting is over or cancelled.
+    /// </summary>
+    internal LobbyResponse WithoutDetails() =>
+        new(
+            Id,
+            Name: "",
+            Start: null,
+            Duration: null,
+            Place: null,
+            Prepare: [],
+            Opens: null,
+            Closes: null,
+            Over: true,
+            Running: false,
+            Participants: 0,
+            AsksName: false,
+            JoinUrl,
+            Person,
+            OpensStrictly: false,
+            Now,
+            Cancelled,
+            WaitsForAgent: false,
+            AgentPresent: false,
+            Revision: 0
+        );
+
     /// <summary>Returns when the join button appears, or null if it is always shown.</summary>
     private static DateTimeOffset? GetOpeningTime(
         MeetingDefinition meeting,

@@ -5,6 +5,7 @@ namespace Actors.Api.Meetings;
 /// <summary>
 /// The SignalR hub for lobby pages. On connection and after every change, it sends
 /// <c>State({running,participants,opens,closes,over,cancelled,agentPresent,revision})</c> (protocols/hubs.md).
+/// If the GUID alone does not open the meeting, the message has only <c>running</c>.
 /// </summary>
 internal sealed class MeetingsHub(
     PushGroups groups,

@@ -14,7 +14,10 @@ namespace Actors.Meetings;
 /// <param name="IsCancelled">Whether the meeting was closed by cancelling it.</param>
 /// <param name="Revision">How many times the meeting has been rescheduled.</param>
 /// <param name="UsedServers">The BigBlueButton servers that have hosted the meeting.</param>
-/// <param name="HasInvitees">Whether a personal link, which contains the GUID, has ever been given out.</param>
+/// <param name="HasInvitees">
+/// Whether a personal link, which contains the GUID, has ever been given out. The link with which staff join from the
+/// console counts only once it is revoked or its holder has left.
+/// </param>
 /// <param name="IsAdjourned">Whether it was moved after a guest attended, and has not resumed yet.</param>
 /// <param name="FormerNames">Its earlier subjects, which an erasure must remove from the audit log.</param>
 [GenerateSerializer, Immutable, Alias("actors.meetings.info")]

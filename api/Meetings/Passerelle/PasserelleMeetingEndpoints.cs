@@ -24,7 +24,8 @@ internal static class PasserelleMeetingEndpoints
             .WithExample(response: MeetingExamples.Meeting)
             .WithSummary(
                 "Returns a meeting. The agent link and passwords are included only if the caller has the "
-                    + "`meetings.read` scope."
+                    + "`meetings.read` scope. Once the meeting has personal links, an anonymous caller gets empty "
+                    + "details."
             );
         meetings
             .MapGet("{guid}/is-running", IsRunningAsync)
@@ -122,9 +123,9 @@ internal static class PasserelleMeetingEndpoints
             throw new ProblemException(MeetingProblems.InvitationOnly);
         }
 
-        // The protocol allows anonymous reads, but the GUID in a personal link must not lead to the shared link.
+        // The protocol allows anonymous reads, but the GUID in a personal link must not outlast that link.
         var response = PasserelleMeetingResponse.From(meeting, caller.BaseUrl, caller.HasScope(MeetingScopes.Read));
-        return BbbEnvelope.Success(isTrusted || meeting.IsOpenById() ? response : response with { JoinUserUrl = null });
+        return BbbEnvelope.Success(isTrusted || meeting.IsOpenById() ? response : response.WithoutDetails());
     }
 
     private static async Task<IResult> GetAttendanceAsync(

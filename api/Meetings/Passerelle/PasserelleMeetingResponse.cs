@@ -80,6 +80,28 @@ internal sealed record PasserelleMeetingResponse(
         );
     }
 
+    /// <summary>Returns a body of the same shape that tells only whether the meeting is running or cancelled.</summary>
+    public PasserelleMeetingResponse WithoutDetails() =>
+        new(
+            Guid,
+            IdempotentId: "",
+            Name: "",
+            Created,
+            Updated: Created,
+            Running,
+            LastTimeRunning: null,
+            Url,
+            IsRunningUrl,
+            JoinUserUrl: null,
+            JoinAgentUrl: null,
+            Metadata: JsonElement.Parse("{}"),
+            BbbMeetingInfo: [],
+            WaitForAgent: false,
+            Cancelled,
+            NotBefore: null,
+            NotAfter: null
+        );
+
     /// <summary>
     /// Converts the value to a number or Boolean if the field is known to be one. Otherwise returns the string.
     /// </summary>

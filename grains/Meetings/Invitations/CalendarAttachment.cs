@@ -31,12 +31,13 @@ internal static class CalendarAttachment
             Start = ToUtc(time.Start),
             End = ToUtc(time.End),
             Summary = invitation.Content.Name,
-            Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place ?? texts.DefaultLocation,
             Status = invitation.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
             Transparency = TransparencyType.Opaque,
         };
         if (!invitation.IsCancelled)
         {
+            appointment.Location = MeetingPlan.Parse(invitation.Content.Metadata, texts.Zone).Place
+                ?? texts.DefaultLocation;
             appointment.Url = new Uri(invitation.Url);
             appointment.Description = texts.GetCalendarDescription(invitation);
             appointment.Alarms.Add(

@@ -85,7 +85,7 @@ internal sealed class PushReminders(
     /// <summary>Returns when to send the push reminder to a link's holder, or null if there is none to send.</summary>
     private DateTimeOffset? GetPushReminderTime(StoredMeeting meeting, StoredLink link, DateTimeOffset now)
     {
-        var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null };
+        var isPending = link is { IsReminded: false, Revoked: null, Content.User: not null } && !link.HasExpired(now);
         if (!isPending || options.Value.RemindBefore <= TimeSpan.Zero)
         {
             return null;

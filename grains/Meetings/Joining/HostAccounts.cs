@@ -10,6 +10,22 @@ internal sealed class HostAccounts(StaffAccountStore accounts)
     /// <summary>Returns whether the holder's account was deactivated or deleted after the link was created.</summary>
     public async Task<bool> HasLeftAsync(StoredLink link) => await FindDepartureAsync(link) is not null;
 
+    /// <summary>Returns whether one of the links is revoked, or belongs to a holder who has left.</summary>
+    /// <param name="meetingClosed">Closing the meeting revokes links too, which does not count.</param>
+    public async Task<bool> HasAnyEndedAsync(ImmutableArray<StoredLink> links, DateTimeOffset? meetingClosed)
+    {
+        foreach (var link in links)
+        {
+            var isRevoked = link.Revoked is not null && link.Revoked != meetingClosed;
+            if (isRevoked || await HasLeftAsync(link))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>Returns a revoked copy of the link if its holder has left, or else the link itself.</summary>
     public async Task<StoredLink> RevokeIfLeftAsync(StoredLink link) =>
         link.Revoked is null && await FindDepartureAsync(link) is { } left ? link.RevokeSilently(left) : link;

@@ -58,14 +58,15 @@ internal static class JoinRules
             return new(MeetingStatus.TooLate, At: closed);
         }
 
-        var mustWaitForOpening = role is MeetingRole.User && !isRunning;
-        var opens = new[] { mustWaitForOpening ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
-        if (now < opens)
+        // Check the expiry first, so that an expired link does not learn a new opening time.
+        var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
+        if (now > closes)
         {
-            return new(MeetingStatus.TooEarly, At: opens);
+            return new(MeetingStatus.TooLate, At: closes);
         }
 
-        var closes = new[] { meeting.Content.NotAfter, link?.NotAfter }.Min();
-        return now > closes ? new(MeetingStatus.TooLate, At: closes) : null;
+        var mustWaitForOpening = role is MeetingRole.User && !isRunning;
+        var opens = new[] { mustWaitForOpening ? meeting.Content.NotBefore : null, link?.NotBefore }.Max();
+        return now < opens ? new(MeetingStatus.TooEarly, At: opens) : null;
     }
 }

@@ -12,6 +12,7 @@ internal sealed partial class MeetingLifecycle(
     PushReminders pushReminders,
     MeetingIndexer indexer,
     SavedMeeting saved,
+    HostAccounts hosts,
     IOptions<PublicOptions> organisation,
     TimeProvider time,
     ILogger<MeetingGrain> logger
@@ -285,7 +286,7 @@ internal sealed partial class MeetingLifecycle(
             meeting.Revision,
             meeting.UsedServers,
             saved.IsInvitationOnly,
-            saved.HasInvitees,
+            saved.HasInvitees || await hosts.HasAnyEndedAsync(saved.Links, meeting.Closed),
             meeting.IsAdjourned,
             meeting.FormerNames
         );

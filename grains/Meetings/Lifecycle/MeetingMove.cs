@@ -78,7 +78,7 @@ internal sealed class MeetingMove
         };
     }
 
-    /// <summary>Returns the moved link, with a pending email if its invitation changes.</summary>
+    /// <summary>Returns the moved link, with a pending email if its invitation changes and it is unexpired.</summary>
     public StoredLink Apply(StoredLink link, DateTimeOffset now)
     {
         if (link.Revoked is not null)
@@ -88,7 +88,7 @@ internal sealed class MeetingMove
 
         var content = Apply(link.Content);
         var moved = ChangesStart ? link.Move(content) : link.Extend(content.NotAfter);
-        return ChangesInvitation ? moved.AnnounceChange(now) : moved;
+        return ChangesInvitation && !moved.HasExpired(now) ? moved.AnnounceChange(now) : moved;
     }
 
     private static ImmutableArray<MeetingParameter> ToggleRecording(MeetingDefinition meeting) =>

@@ -53,6 +53,8 @@ internal sealed record StoredLink(
 
     public bool IsSpent() => Content.IsSingle && GetKeyUseTime() is not null;
 
+    public bool HasExpired(DateTimeOffset now) => now > Content.NotAfter;
+
     public StoredLink Use(string? visitor, DateTimeOffset now) =>
         this with
         {

@@ -73,6 +73,21 @@ public sealed class HostAccountTests
         }
     }
 
+    [Fact]
+    public async Task Meeting_WhoseHostJoinedFromTheConsoleAndLeft_IsNoLongerOpenById()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        var id = await CreateAccountAsync(world);
+        var own = MeetingWorld.CreateLinkContent() with { Id = "host Marie", Role = MeetingRole.Agent };
+        await world.Meeting.AddLinkAsync(new AddLink(own, Invites: false, "https://example.org", id));
+        Assert.True((await world.Meeting.GetAsync())!.IsOpenById());
+
+        var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();
+        await accounts.TryDeactivateAsync(id, allowLastAdmin: true, Cancellation);
+
+        Assert.False((await world.Meeting.GetAsync())!.IsOpenById());
+    }
+
     private static async Task<string> CreateAccountAsync(MeetingWorld world)
     {
         var accounts = world.Cluster.Services.GetRequiredService<StaffAccountStore>();

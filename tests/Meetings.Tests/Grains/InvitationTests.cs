@@ -42,6 +42,20 @@ public sealed class InvitationTests
     }
 
     [Fact]
+    public async Task Reschedule_AfterALinkHasExpired_DoesNotEmailItsHolder()
+    {
+        await using var world = await MeetingWorld.StartAsync();
+        await world.AddLinkAsync(s_linkWithEmail with { NotAfter = world.Now.AddMinutes(1) }, invites: true);
+        Assert.Single(await world.DequeueInvitationMailsAsync());
+        world.Advance(TimeSpan.FromMinutes(2));
+
+        var start = new DateTimeOffset(2026, 1, 7, 9, 0, 0, TimeSpan.Zero);
+        Assert.Equal(RescheduleStatus.Done, await world.Meeting.RescheduleAsync(new(start, Place: "Shelter")));
+
+        Assert.Empty(await world.DequeueInvitationMailsAsync());
+    }
+
+    [Fact]
     public async Task Resend_AUsedSingleUseLink_ReplacesItOnce()
     {
         await using var world = await MeetingWorld.StartAsync();

@@ -82,6 +82,7 @@ public sealed class InvitationTests : IDisposable
         Assert.StartsWith("Annulé\u00a0: ", (string)cancelled["subject"]!, StringComparison.Ordinal);
         Assert.DoesNotContain("https://", (string)cancelled["text"]!, StringComparison.Ordinal);
         var appointment = cancelled["appointments"]![0]!;
+        Assert.NotEqual((string?)invited["location"], (string?)appointment["location"]);
         Assert.Equal(
             ((string)invited["uid"]!, "CANCEL", "CANCELLED", 1),
             (

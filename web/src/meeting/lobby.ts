@@ -1,5 +1,6 @@
 /** The API's data for a meeting's lobby page, where visitors wait until they can join. */
 export interface Lobby {
+  /** Empty, like the other details, if the visitor's personal link no longer works. */
   readonly name: string;
   readonly start: string | null;
   /** The planned duration in minutes, or null. */

@@ -48,8 +48,9 @@ function show(): void {
   const state = getLobbyState(lobby, now, hasSeenHost);
   hasSeenHost ||= state === 'running';
   const { start, place, person } = lobby;
-  setPageTitle(`${describeState(state).heading} · ${lobby.name}`);
-  byId('about').hidden = false;
+  const hasDetails = lobby.name !== '';
+  setPageTitle(`${describeState(state).heading} · ${hasDetails ? lobby.name : L('Your meeting')}`);
+  byId('about').hidden = !hasDetails;
   setText(byId('name'), lobby.name);
   byId('when-row').hidden = start === null;
   setText(byId('when'), start === null ? '' : formatMeetingTime(start, lobby.duration));
@@ -107,7 +108,12 @@ byId('enter').addEventListener('submit', (event) => {
 
 async function listenToChanges(): Promise<void> {
   const { ReconnectingHub } = await import('../shared/hub');
-  const onChange = (change: LobbyChange) => {
+  const onChange = (change: LobbyChange | Pick<LobbyChange, 'running'>) => {
+    if (!('revision' in change)) {
+      // The details of this meeting need the link's key, which the hub does not have.
+      void refresh();
+      return;
+    }
     lobby = applyLobbyChange(lobby!, change);
     show();
     if (change.revision !== lobby.revision) void refresh();
