@@ -12,7 +12,7 @@ public interface IBbbServerGrain : IGrainWithStringKey
     Task<BbbServerStatus> GetStatusAsync();
 
     /// <summary>
-    /// Returns a meeting's participant counts from the last successful poll, or null if no poll has succeeded.
+    /// Returns a meeting's participant counts from the last successful poll, or null if no poll has covered it yet.
     /// </summary>
     [Alias("look"), Idempotent, AlwaysInterleave]
     Task<MeetingPresence?> GetPresenceAsync(Guid meeting);
@@ -26,9 +26,13 @@ public interface IBbbServerGrain : IGrainWithStringKey
     Task<ImmutableArray<MeetingAttendee>> GetAttendeesAsync(Guid meeting);
 
     /// <summary>Polls the server now and returns whether a meeting's conference has ended.</summary>
-    /// <returns>False if the conference still exists or the BigBlueButton server is unreachable.</returns>
+    /// <returns>False if the conference still exists or the BigBlueButton server does not say.</returns>
     [Alias("has-ended"), Idempotent, AlwaysInterleave]
     Task<bool> PollWhetherConferenceEndedAsync(Guid meeting);
+
+    /// <summary>Makes the next poll look for a meeting's conference, even if the server does not list it.</summary>
+    [Alias("expect"), Idempotent, AlwaysInterleave]
+    Task ExpectConferenceAsync(Guid meeting);
 
     /// <summary>
     /// Records that a conference was just created on this server. The conference then counts towards the server's load,

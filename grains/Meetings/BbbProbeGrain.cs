@@ -25,6 +25,7 @@ internal sealed class BbbProbeGrain(BbbServerProvider bbbServers, BbbServerCheck
                 ProcessInfo.CurrentName,
                 Ok,
                 Translatable("{server} is reachable and accepts the secret.", server.Name),
+                server.NoteText,
                 detail: $"BigBlueButton {server.Version}, {server.Milliseconds:0} ms"
             )
             : Findings.Create(

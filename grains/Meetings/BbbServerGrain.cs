@@ -46,6 +46,8 @@ internal sealed partial class BbbServerGrain(
 
     private string Name => this.GetId();
 
+    private ConferenceFinder Finder => field ??= new(Name, bbb.For(Name), servers, _options, time);
+
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
@@ -67,9 +69,13 @@ internal sealed partial class BbbServerGrain(
             return Task.FromResult<MeetingPresence?>(presence);
         }
 
-        return Task.FromResult<MeetingPresence?>(
-            _status.AskedAt is { } polledAt ? MeetingPresence.Empty(polledAt) : null
-        );
+        if (Finder.IsAbsent(meeting) && _status.AskedAt is { } polledAt)
+        {
+            return Task.FromResult<MeetingPresence?>(MeetingPresence.Empty(polledAt));
+        }
+
+        Finder.Expect(meeting);
+        return Task.FromResult<MeetingPresence?>(null);
     }
 
     public Task<ImmutableArray<RunningConference>> GetRunningConferencesAsync() =>
@@ -96,10 +102,17 @@ internal sealed partial class BbbServerGrain(
         // A poll in progress may have started before the conference was created, so wait for it and poll again.
         for (var polls = _currentPoll.IsCompleted ? 1 : 2; polls > 0 && _status.Answers; polls--)
         {
+            Finder.Expect(meeting);
             await StartOrJoinPollAsync();
         }
 
-        return _status.Answers && !_presenceByMeeting.ContainsKey(meeting);
+        return _status.Answers && !_presenceByMeeting.ContainsKey(meeting) && Finder.IsAbsent(meeting);
+    }
+
+    public Task ExpectConferenceAsync(Guid meeting)
+    {
+        Finder.Expect(meeting);
+        return Task.CompletedTask;
     }
 
     public Task RecordNewConferenceAsync()
@@ -163,10 +176,7 @@ internal sealed partial class BbbServerGrain(
         ImmutableArray<BbbConferenceInfo> meetings;
         try
         {
-            // A server that has been removed is treated as having no conferences.
-            meetings = await servers.ExistsAsync(Name)
-                ? await bbb.For(Name).GetMeetingsAsync(Name, CancellationToken.None)
-                : [];
+            meetings = await Finder.PollAsync(_presenceByMeeting.Keys);
             instruments.Polls.Increment("Done");
         }
         catch (IOException exception)
@@ -196,7 +206,10 @@ internal sealed partial class BbbServerGrain(
             LogReachable(Name);
         }
 
-        _conferences = meetings;
+        // A conference about which the server did not answer keeps its last known state, with the time of that state.
+        var unanswered = _presenceByMeeting.Where(known => Finder.Unanswered.Contains(known.Key)).ToList();
+        var unansweredIds = unanswered.Select(known => $"{known.Key:D}").ToHashSet(StringComparer.Ordinal);
+        _conferences = meetings.AddRange(_conferences.Where(conference => unansweredIds.Contains(conference.Id)));
         _presenceByMeeting = meetings
             .Where(meeting => Guid.TryParseExact(meeting.Id, "D", out _))
             .GroupBy(meeting => Guid.ParseExact(meeting.Id, "D"))
@@ -211,13 +224,18 @@ internal sealed partial class BbbServerGrain(
                     HashAttendees(group.SelectMany(meeting => meeting.Attendees))
                 )
             );
+        foreach (var (meeting, presence) in unanswered)
+        {
+            _presenceByMeeting[meeting] = presence;
+        }
+
         _status = new(
             Answers: true,
             0,
             SilentSince: null,
             Problem: null,
-            meetings.Length,
-            meetings.Sum(meeting => meeting.Participants),
+            _conferences.Length,
+            _conferences.Sum(meeting => meeting.Participants),
             0,
             polledAt
         );
@@ -237,7 +255,7 @@ internal sealed partial class BbbServerGrain(
         var changed = _presenceByMeeting.Where(current =>
             !_lastSentPresence.TryGetValue(current.Key, out var previous)
             || previous with { At = current.Value.At } != current.Value
-            || (current.Value.Running && polledAt - previous.At >= AttendanceLog.ReportInterval)
+            || (current.Value.Running && current.Value.At - previous.At >= AttendanceLog.ReportInterval)
         );
         var ended = _lastSentPresence
             .Keys.Where(meeting => !_presenceByMeeting.ContainsKey(meeting))

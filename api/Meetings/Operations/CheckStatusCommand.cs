@@ -48,10 +48,10 @@ internal sealed class CheckStatusCommand()
             var secret = result.Secret == "previous" ? ", still uses the previous secret" : "";
             var drained = result.Drained ? ", drained" : "";
             Console.WriteLine($"{result.Name}  good  {result.Url}");
-            Console.WriteLine(
-                $"  responds in {result.Milliseconds:0} ms{version}{secret}{drained}; "
-                    + $"{result.Meetings} conferences, {result.Participants} people"
-            );
+            var load = result.NoteText is { } note
+                ? $".\n  {note}"
+                : $"; {result.Meetings} conferences, {result.Participants} people";
+            Console.WriteLine($"  responds in {result.Milliseconds:0} ms{version}{secret}{drained}{load}");
         }
 
         return results.All(result => result.Problem is null) ? Exit.Success : Exit.Failure;

@@ -33,7 +33,7 @@ public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
     )
     {
         var response = await CallAsync(server, "getMeetings", [], cancellationToken);
-        if (!response.IsSuccess)
+        if (response is { IsSuccess: false, MessageKey: not BbbRefusals.UnsupportedRequestKey })
         {
             throw new IOException(
                 $"The BigBlueButton server rejected getMeetings: {response.MessageKey}. {response.Message}"
@@ -41,6 +41,22 @@ public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
         }
 
         return response.Meetings;
+    }
+
+    public async Task<BbbConferenceInfo?> FindConferenceAsync(
+        string server,
+        string meeting,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await CallAsync(server, "getMeetingInfo", [new("meetingID", meeting)], cancellationToken);
+        if (BbbRefusals.IsUnknownConference(response.MessageKey))
+        {
+            return null;
+        }
+
+        return response.Conference
+            ?? throw new IOException($"The BigBlueButton server rejected getMeetingInfo: {response.MessageKey}.");
     }
 
     public async Task EndAsync(
@@ -56,7 +72,7 @@ public sealed class BbbClient(BbbHttp http, BbbServerProvider servers) : IBbbApi
             [new("meetingID", meeting), new("password", moderatorPassword)],
             cancellationToken
         );
-        if (response is { IsSuccess: false, MessageKey: not ("notFound" or "invalidMeetingIdentifier") })
+        if (!response.IsSuccess && !BbbRefusals.IsUnknownConference(response.MessageKey))
         {
             throw new IOException($"The BigBlueButton server refused to end the conference: {response.MessageKey}.");
         }

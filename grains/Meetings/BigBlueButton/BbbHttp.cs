@@ -39,7 +39,7 @@ public sealed class BbbHttp(OutboundConnections outbound, IOptions<MeetingOption
                 >= 300 and < 400 when Uri.TryCreate(address, response.Headers.Location, out var target) =>
                     ConvertRedirectToError(response.StatusCode, address, target),
                 413 or 414 or 431 => BbbResponse.CreateFailure(
-                    "requestTooLong",
+                    BbbResponse.RequestTooLongKey,
                     "The request is too long for the BigBlueButton server. Shorten long parameters such as welcome."
                 ),
                 >= 500 and var status => throw new IOException($"The BigBlueButton server returned HTTP {status}."),

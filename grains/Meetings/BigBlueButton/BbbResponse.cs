@@ -17,6 +17,7 @@ internal sealed record BbbResponse(
 {
     public const string ChecksumErrorKey = "checksumError";
     public const string RedirectedKey = "redirected";
+    public const string RequestTooLongKey = "requestTooLong";
 
     private const int MaxValues = 200;
     private const int MaxDepth = 32;
@@ -37,6 +38,9 @@ internal sealed record BbbResponse(
     };
 
     public ImmutableArray<BbbRecording> Recordings { get; init; } = [];
+
+    /// <summary>The conference that a <c>getMeetingInfo</c> response describes, or null.</summary>
+    public BbbConferenceInfo? Conference { get; init; }
 
     public static BbbResponse CreateFailure(string key, string message) => new(IsSuccess: false, key, message, [], []);
 
@@ -76,6 +80,7 @@ internal sealed record BbbResponse(
             [.. root.Elements("meetings").Elements("meeting").Select(ParseMeeting)]
         )
         {
+            Conference = root.Element("running") is null ? null : ParseMeeting(root),
             Recordings =
             [
                 .. root.Elements("recordings").Elements("recording").Take(MaxRecordings).Select(ParseRecording),

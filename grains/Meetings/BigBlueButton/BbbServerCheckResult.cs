@@ -15,6 +15,9 @@ namespace Actors.Meetings;
 /// </param>
 /// <param name="Drained">Whether the server has weight 0 and therefore gets no new conferences.</param>
 /// <param name="Meetings">The number of conferences, including those created by other applications.</param>
+/// <param name="ListsMeetings">
+/// Whether the server lists its conferences, or null if unknown. If not, meetings still work, but the counts are 0.
+/// </param>
 public sealed record BbbServerCheckResult(
     string Name,
     string Url,
@@ -26,7 +29,8 @@ public sealed record BbbServerCheckResult(
     double? ClockSkewSeconds = null,
     string Secret = "none",
     int Meetings = 0,
-    int Participants = 0
+    int Participants = 0,
+    bool? ListsMeetings = null
 )
 {
     /// <summary>Whether the test passed.</summary>
@@ -39,6 +43,16 @@ public sealed record BbbServerCheckResult(
     /// <summary>Gets the suggested fix as translatable text for the console, or null if the test passed.</summary>
     [JsonIgnore]
     public LocalizableText? RemedyText { get; private init; }
+
+    /// <summary>Gets a limitation of a server that passed the test, or null.</summary>
+    [JsonIgnore]
+    public LocalizableText? NoteText =>
+        ListsMeetings is false
+            ? Translatable(
+                "This server does not list its conferences. Meetings work, "
+                    + "but the load from other applications is unknown."
+            )
+            : null;
 
     internal BbbServerCheckResult WithFailure(LocalizableText problem, LocalizableText remedy) =>
         this with

@@ -2,7 +2,10 @@ using Actors.Http;
 
 namespace Actors.Meetings;
 
-/// <summary>Tests the connectivity, secret and clock of BigBlueButton servers, and suggests a fix on failure.</summary>
+/// <summary>
+/// Tests the connectivity, secret and clock of BigBlueButton servers, and whether they can hold a conference. Suggests
+/// a fix on failure.
+/// </summary>
 public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> options, TimeProvider time)
 {
     /// <summary>The test fails if a server's clock differs from this host's by more than this.</summary>
@@ -43,6 +46,11 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
                 ClockSkewSeconds = skew is { } known ? Math.Round(known.TotalSeconds) : null,
             };
             check = await CheckSecretAsync(check, server, cancellationToken);
+            if (check.Good)
+            {
+                check = await CheckConferenceAsync(check, server, cancellationToken);
+            }
+
             if (check.Good && skew?.Duration() > s_maxClockSkew)
             {
                 return check.WithFailure(
@@ -89,10 +97,10 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
         CancellationToken cancellationToken
     )
     {
-        var response = await GetMeetingsAsync(server, server.Algorithm, server.Secret!, cancellationToken);
+        var response = await TrySecretAsync(server, server.Algorithm, server.Secret!, cancellationToken);
         if (response.IsSuccess)
         {
-            return WithCounts(check, response) with { Secret = "current" };
+            return check with { Secret = "current" };
         }
 
         if (response.MessageKey == BbbResponse.RedirectedKey)
@@ -105,24 +113,21 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
 
         if (response.MessageKey != BbbResponse.ChecksumErrorKey)
         {
-            return check.WithFailure(
-                Translatable("The BigBlueButton server rejected the request: {error}.", response.MessageKey),
-                Translatable("Check the BigBlueButton server’s log.")
-            );
+            return WithRejection(check, response);
         }
 
         if (server.PreviousSecret is { } previous)
         {
-            var previousResponse = await GetMeetingsAsync(server, server.Algorithm, previous, cancellationToken);
+            var previousResponse = await TrySecretAsync(server, server.Algorithm, previous, cancellationToken);
             if (previousResponse.IsSuccess)
             {
-                return WithCounts(check, previousResponse) with { Secret = "previous" };
+                return check with { Secret = "previous" };
             }
         }
 
         foreach (var algorithm in Enum.GetValues<BbbAlgorithm>().Where(algorithm => algorithm != server.Algorithm))
         {
-            if ((await GetMeetingsAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
+            if ((await TrySecretAsync(server, algorithm, server.Secret!, cancellationToken)).IsSuccess)
             {
                 var configured = GetAlgorithmName(server.Algorithm);
                 var supported = GetAlgorithmName(algorithm);
@@ -153,26 +158,81 @@ public sealed class BbbServerChecker(BbbHttp http, IOptions<MeetingOptions> opti
     private string? FindSettingName(BbbServerCheckResult check, string key) =>
         options.Value.Servers.ContainsKey(check.Name) ? $"Bbb:Servers:{check.Name}:{key}" : null;
 
-    private async Task<BbbResponse> GetMeetingsAsync(
+    /// <summary>
+    /// Creates a conference, finds it as a poll would, and ends it. A load balancer answers all other calls by itself,
+    /// even if it has no working back end.
+    /// </summary>
+    private async Task<BbbServerCheckResult> CheckConferenceAsync(
+        BbbServerCheckResult check,
+        BbbServerOptions server,
+        CancellationToken cancellationToken
+    )
+    {
+        var secret = check.Secret is "previous" ? server.PreviousSecret! : server.Secret!;
+        var id = new MeetingParameter("meetingID", $"actors-test-{Guid.NewGuid():N}");
+        var password = RandomNumberGenerator.GetHexString(32);
+        var created = await SendAsync("create", id, new("name", "Connection test"), new("moderatorPW", password));
+        if (!created.IsSuccess)
+        {
+            return WithRejection(check, created);
+        }
+
+        var list = await SendAsync("getMeetings");
+        var info = await SendAsync("getMeetingInfo", id);
+
+        // Ignore the answer, because BigBlueButton also removes an unused conference after a few minutes.
+        await SendAsync("end", id, new("password", password));
+        if (list is { IsSuccess: false, MessageKey: not BbbRefusals.UnsupportedRequestKey })
+        {
+            return WithRejection(check, list);
+        }
+
+        if (info.Conference is null)
+        {
+            return WithRejection(check, info);
+        }
+
+        var others = list.Meetings.RemoveAll(conference => conference.Id == id.Value);
+        return check with
+        {
+            ListsMeetings = others.Length < list.Meetings.Length,
+            Meetings = others.Length,
+            Participants = others.Sum(conference => conference.Participants),
+        };
+
+        Task<BbbResponse> SendAsync(string call, params ImmutableArray<MeetingParameter> parameters) =>
+            CallAsync(server, server.Algorithm, secret, call, parameters, cancellationToken);
+    }
+
+    /// <remarks>Scalelite does not verify the checksum of <c>getMeetings</c> if its list is switched off.</remarks>
+    private Task<BbbResponse> TrySecretAsync(
         BbbServerOptions server,
         BbbAlgorithm algorithm,
         string secret,
         CancellationToken cancellationToken
+    ) => CallAsync(server, algorithm, secret, "isMeetingRunning", [new("meetingID", "actors-test")], cancellationToken);
+
+    private async Task<BbbResponse> CallAsync(
+        BbbServerOptions server,
+        BbbAlgorithm algorithm,
+        string secret,
+        string call,
+        ImmutableArray<MeetingParameter> parameters,
+        CancellationToken cancellationToken
     )
     {
-        const string call = "getMeetings";
-        var checksum = BbbQuery.ComputeChecksum(algorithm, call, "", secret);
-        var url = new Uri(BbbQuery.BuildUrl(server.Url!, call, "", checksum));
+        var query = BbbQuery.Encode(parameters);
+        var checksum = BbbQuery.ComputeChecksum(algorithm, call, query, secret);
+        var url = new Uri(BbbQuery.BuildUrl(server.Url!, call, query, checksum));
         var (response, _) = await http.GetAsync(url, cancellationToken);
         return response;
     }
 
-    private static BbbServerCheckResult WithCounts(BbbServerCheckResult check, BbbResponse response) =>
-        check with
-        {
-            Meetings = response.Meetings.Length,
-            Participants = response.Meetings.Sum(meeting => meeting.Participants),
-        };
+    private static BbbServerCheckResult WithRejection(BbbServerCheckResult check, BbbResponse response) =>
+        check.WithFailure(
+            Translatable("The BigBlueButton server rejected the request: {error}.", response.MessageKey),
+            Translatable("Check the BigBlueButton server’s log.")
+        );
 
     private static string? GetValue(BbbResponse response, string name) =>
         response.Values.FirstOrDefault(value => value.Name == name)?.Value;

@@ -11,9 +11,13 @@ public interface IBbbApi
         CancellationToken cancellationToken
     );
 
-    /// <summary>Returns all conferences on the BigBlueButton server.</summary>
+    /// <summary>Returns all conferences on the server, or none if its list is switched off.</summary>
     /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
     Task<ImmutableArray<BbbConferenceInfo>> GetMeetingsAsync(string server, CancellationToken cancellationToken);
+
+    /// <summary>Returns a meeting's conference, or null if the server says that there is none.</summary>
+    /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>
+    Task<BbbConferenceInfo?> FindConferenceAsync(string server, string meeting, CancellationToken cancellationToken);
 
     /// <summary>Ends a conference. Succeeds if the conference does not exist.</summary>
     /// <exception cref="IOException">The server is unreachable, responds invalidly or rejects the call.</exception>

@@ -35,18 +35,23 @@ internal sealed class BbbServerSelector(IGrainFactory grains, IOptions<MeetingOp
             return current;
         }
 
-        var others = names.Where(name => name != current && pool.All[name].Weight > 0);
+        return await ChooseOtherServerAsync(pool, slug, [current]) ?? (pool.All.ContainsKey(current) ? current : null);
+    }
+
+    /// <summary>Chooses the best server that is not excluded, or null if none accepts new conferences.</summary>
+    public async Task<string?> ChooseOtherServerAsync(BbbServerSet pool, string slug, HashSet<string> excluded)
+    {
+        var others = pool.GetServerNames(slug).Where(name => !excluded.Contains(name) && pool.All[name].Weight > 0);
         var candidates = await Task.WhenAll(
             others.Select(async name => (Name: name, Status: await TryGetStatusAsync(name)))
         );
 
         // Prefer reachable servers, then the lowest load relative to the weight.
-        var best = candidates
+        return candidates
             .OrderBy(server => server.Status?.Answers is false)
             .ThenBy(server => EstimateLoad(server.Status) / pool.All[server.Name].Weight)
             .Select(server => server.Name)
             .FirstOrDefault();
-        return best ?? (pool.All.ContainsKey(current) ? current : null);
 
         static int EstimateLoad(BbbServerStatus? status) =>
             status is null ? 0 : status.Participants + (ParticipantsPerNewConference * status.Placed);

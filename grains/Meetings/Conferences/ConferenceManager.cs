@@ -53,14 +53,15 @@ internal sealed partial class ConferenceManager(
 
         if (SampleIds.IsSample(meeting.Content.Slug))
         {
-            return await TryCreateConferenceAsync(meeting, server: meeting.Content.Slug)
-                ?? new(MeetingStatus.Unavailable);
+            return await TryCreateConferenceAsync(meeting, server: meeting.Content.Slug);
         }
 
         var started = time.GetTimestamp();
         var pool = await servers.ReadOrUseCacheAsync();
         var isRunning = tracker.Confirmed is not null && tracker.IsRunning;
-        var server = await selector.NeedsNewServerAsync(pool, saved.Id, meeting, isRunning) ? "" : meeting.Server;
+        var canUseAnyServer = await selector.NeedsNewServerAsync(pool, saved.Id, meeting, isRunning);
+        var server = canUseAnyServer ? "" : meeting.Server;
+        var refusingServers = new HashSet<string>(StringComparer.Ordinal);
         tracker.Confirmed = null;
         while (await selector.ChooseServerAsync(pool, meeting.Content.Slug, server) is { } next)
         {
@@ -70,16 +71,29 @@ internal sealed partial class ConferenceManager(
             }
 
             server = next;
-            if (await TryCreateConferenceAsync(meeting, server) is { } outcome)
+            var outcome = await TryCreateConferenceAsync(meeting, server);
+            if (outcome.Status is not MeetingStatus.Unavailable)
             {
                 _gaveUpTimestamp = null;
                 return outcome;
             }
 
+            // A load balancer without a working back end still answers polls, so it never counts as unreachable.
+            var isFirstRefusal = outcome.Problem is not null && refusingServers.Add(server);
+            if (
+                isFirstRefusal
+                && canUseAnyServer
+                && await selector.ChooseOtherServerAsync(pool, meeting.Content.Slug, refusingServers) is { } other
+            )
+            {
+                server = other;
+                continue;
+            }
+
             if (time.GetElapsedTime(started) + s_retryDelay >= options.Value.RetryTimeout)
             {
                 _gaveUpTimestamp = time.GetTimestamp();
-                return new(MeetingStatus.Unavailable);
+                return outcome;
             }
 
             await Task.Delay(s_retryDelay, time);
@@ -124,8 +138,9 @@ internal sealed partial class ConferenceManager(
         return MeetingStatus.Done;
     }
 
-    /// <summary>Calls BigBlueButton's idempotent <c>create</c>. Returns null if the server is unreachable.</summary>
-    private async Task<ConferenceOutcome?> TryCreateConferenceAsync(StoredMeeting meeting, string server)
+    /// <summary>Calls BigBlueButton's idempotent <c>create</c>.</summary>
+    /// <returns>Unavailable if a retry may succeed. It has a problem only if the server answered.</returns>
+    private async Task<ConferenceOutcome> TryCreateConferenceAsync(StoredMeeting meeting, string server)
     {
         var attendee = await saved.Keys.DerivePasswordAsync(MeetingRole.User);
         var moderator = await saved.Keys.DerivePasswordAsync(MeetingRole.Agent);
@@ -141,7 +156,13 @@ internal sealed partial class ConferenceManager(
                 );
             if (response.Problem is { } problem)
             {
-                return new(MeetingStatus.Refused, Problem: problem);
+                if (BbbRefusals.IsPermanent(problem.Key))
+                {
+                    return new(MeetingStatus.Refused, Problem: problem);
+                }
+
+                LogUnreachable(server, saved.Id, problem.Key);
+                return new(MeetingStatus.Unavailable, Problem: problem);
             }
 
             var conference = new Conference(server, response.Values, time.GetUtcNow());
@@ -151,6 +172,7 @@ internal sealed partial class ConferenceManager(
                 await grains.GetBbbServerGrain(server).RecordNewConferenceAsync();
             }
 
+            await grains.GetBbbServerGrain(server).ExpectConferenceAsync(saved.Id);
             tracker.Confirmed = conference;
             return new(MeetingStatus.Done, conference);
         }
@@ -158,7 +180,7 @@ internal sealed partial class ConferenceManager(
         {
             LogUnreachable(server, saved.Id, exception.Message);
             await grains.GetBbbServerGrain(server).PollUnlessRecentAsync();
-            return null;
+            return new(MeetingStatus.Unavailable);
         }
     }
 

@@ -124,6 +124,19 @@ internal sealed class ConferenceTracker(
         }
     }
 
+    /// <summary>Returns whether the conference is known not to be running. Polls if nothing is known yet.</summary>
+    public async Task<bool> IsKnownToBeEmptyAsync(StoredMeeting meeting)
+    {
+        await RefreshPresenceAsync();
+        if (Presence is null)
+        {
+            await grains.GetBbbServerGrain(meeting.Server).ForcePollAsync();
+            await RefreshPresenceAsync();
+        }
+
+        return Presence is { Running: false };
+    }
+
     public void Reset()
     {
         Confirmed = null;

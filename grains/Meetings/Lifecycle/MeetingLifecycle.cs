@@ -207,11 +207,8 @@ internal sealed partial class MeetingLifecycle(
     }
 
     /// <summary>BigBlueButton keeps a conference's parameters until it ends, even if it is empty.</summary>
-    private async Task<bool> TryEndEmptyConferenceAsync(StoredMeeting meeting)
-    {
-        await tracker.RefreshPresenceAsync();
-        return !tracker.IsRunning && await conferences.EndAsync(meeting) is MeetingStatus.Done;
-    }
+    private async Task<bool> TryEndEmptyConferenceAsync(StoredMeeting meeting) =>
+        await tracker.IsKnownToBeEmptyAsync(meeting) && await conferences.EndAsync(meeting) is MeetingStatus.Done;
 
     private async Task StoreMoveAsync(StoredMeeting meeting, MeetingMove move)
     {

@@ -29,6 +29,12 @@ internal sealed class SampleBbb(IGrainFactory grains) : IBbbApi
         return [new(room.Meeting, Running: true, room.People.Length, moderators) { Attendees = room.People }];
     }
 
+    public async Task<BbbConferenceInfo?> FindConferenceAsync(
+        string server,
+        string meeting,
+        CancellationToken cancellationToken
+    ) => (await GetMeetingsAsync(server, cancellationToken)).FirstOrDefault(conference => conference.Id == meeting);
+
     public Task EndAsync(
         string server,
         string meeting,

@@ -60,6 +60,20 @@ internal sealed class ScriptedBbb : IBbbApi
         );
     }
 
+    public Task<BbbConferenceInfo?> FindConferenceAsync(
+        string server,
+        string meeting,
+        CancellationToken cancellationToken
+    )
+    {
+        ThrowIfUnavailable();
+        return Task.FromResult(
+            _participantCounts.TryGetValue(meeting, out var people)
+                ? new BbbConferenceInfo(meeting, people > 0, people, 0)
+                : null
+        );
+    }
+
     public Task EndAsync(string server, string meeting, string moderatorPassword, CancellationToken cancellationToken)
     {
         ThrowIfUnavailable();

@@ -29,6 +29,15 @@ public sealed class BbbDouble : IAsyncDisposable
     /// <summary>The fault to simulate.</summary>
     public BbbFault Fault { get; set; }
 
+    /// <summary>
+    /// Whether <c>getMeetings</c> returns an empty list without verifying the checksum, as Scalelite does with
+    /// <c>GET_MEETINGS_API_DISABLED</c>.
+    /// </summary>
+    public bool HidesConferences { get; set; }
+
+    /// <summary>Returns the message key with which to refuse a call for a meeting ID, or null to handle it.</summary>
+    public Func<string, string, string?> Refuse { get; set; } = (_, _) => null;
+
     /// <summary>The current conferences by ID.</summary>
     public IReadOnlyDictionary<string, BbbConference> Conferences => _conferences;
 
@@ -133,29 +142,35 @@ public sealed class BbbDouble : IAsyncDisposable
 
         var raw = http.Request.QueryString.Value?.TrimStart('?') ?? "";
         var person = "";
-        var response = HasValidChecksum(call, raw)
-            ? call switch
-            {
-                "create" or "join" when BbbDoubleConstraints.FindViolation(http.Request.Query) is { } parameter =>
-                    CreateErrorXml("validationError", $"Invalid {parameter}"),
-                "create" => HandleCreate(http.Request),
-                "join" => HandleJoin(http.Request.Query, out person),
-                "end" => HandleEnd(http.Request.Query),
-                "getMeetings" => HandleGetMeetings(),
-                "getRecordings" => HandleGetRecordings(http.Request.Query),
-                "deleteRecordings" => HandleDeleteRecordings(http.Request.Query),
-                "isMeetingRunning" => CreateSuccessXml(
-                    new XElement(
-                        "running",
-                        _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known)
-                        && known.IsRunning
-                            ? "true"
-                            : "false"
-                    )
-                ),
-                _ => CreateErrorXml("unsupportedRequest", "This request is not supported."),
-            }
-            : CreateErrorXml("checksumError", "You did not pass the checksum security check");
+        var response =
+            HasValidChecksum(call, raw) || (HidesConferences && call is "getMeetings")
+                ? call switch
+                {
+                    _ when Refuse(call, http.Request.Query["meetingID"].ToString()) is { } key => CreateErrorXml(
+                        key,
+                        $"Refused with {key}."
+                    ),
+                    "create" or "join" when BbbDoubleConstraints.FindViolation(http.Request.Query) is { } parameter =>
+                        CreateErrorXml("validationError", $"Invalid {parameter}"),
+                    "create" => HandleCreate(http.Request),
+                    "join" => HandleJoin(http.Request.Query, out person),
+                    "end" => HandleEnd(http.Request.Query),
+                    "getMeetings" => HandleGetMeetings(),
+                    "getMeetingInfo" => HandleGetMeetingInfo(http.Request.Query),
+                    "getRecordings" => HandleGetRecordings(http.Request.Query),
+                    "deleteRecordings" => HandleDeleteRecordings(http.Request.Query),
+                    "isMeetingRunning" => CreateSuccessXml(
+                        new XElement(
+                            "running",
+                            _conferences.TryGetValue(http.Request.Query["meetingID"].ToString(), out var known)
+                            && known.IsRunning
+                                ? "true"
+                                : "false"
+                        )
+                    ),
+                    _ => CreateErrorXml("unsupportedRequest", "This request is not supported."),
+                }
+                : CreateErrorXml("checksumError", "You did not pass the checksum security check");
         if (response is not null)
         {
             http.Response.ContentType = "text/xml;charset=utf-8";
@@ -407,13 +422,18 @@ public sealed class BbbDouble : IAsyncDisposable
             : CreateErrorXml("notFound", "We could not find recordings");
 
     private XElement HandleGetMeetings() =>
-        _conferences.IsEmpty
+        _conferences.IsEmpty || HidesConferences
             ? CreateSuccessXml(
                 new XElement("meetings"),
                 new XElement("messageKey", "noMeetings"),
                 new XElement("message", "no meetings were found on this server")
             )
             : CreateSuccessXml(new XElement("meetings", _conferences.Values.Select(ToMeetingXml)));
+
+    private XElement HandleGetMeetingInfo(IQueryCollection query) =>
+        _conferences.TryGetValue(query["meetingID"].ToString(), out var conference)
+            ? CreateSuccessXml(ToMeetingXml(conference).Elements())
+            : CreateErrorXml("notFound", "We could not find a meeting with that meeting ID");
 
     private static XElement ToMeetingXml(BbbConference conference) =>
         new(
