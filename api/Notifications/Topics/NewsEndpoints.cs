@@ -70,7 +70,8 @@ internal static class NewsEndpoints
     )
     {
         await limiter.CountVisitorAsync(http, s_saveLimit);
-        return await service.SaveAsync(body, http.RequestAborted);
+        var network = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
+        return await service.SaveAsync(body, network, http.RequestAborted);
     }
 
     private static async Task<NoContent> RemoveAsync(

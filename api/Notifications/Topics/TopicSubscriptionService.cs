@@ -11,7 +11,15 @@ internal sealed class TopicSubscriptionService(
     /// <summary>Bounds what anonymous callers can store. Only concurrent requests can exceed it.</summary>
     internal int MaxDevices { get; init; } = 250_000;
 
-    public async Task<SubscribedTopics> SaveAsync(TopicSubscriptionRequest request, CancellationToken cancellationToken)
+    /// <summary>A rate limit alone would let one network take every place, because subscriptions last.</summary>
+    private int MaxDevicesPerNetwork => Math.Max(1, MaxDevices / 100);
+
+    /// <param name="network">The caller's key from <see cref="ClientNetworks.GetSiteKey"/>.</param>
+    public async Task<SubscribedTopics> SaveAsync(
+        TopicSubscriptionRequest request,
+        string network,
+        CancellationToken cancellationToken
+    )
     {
         if (!rules.IsAllowedWithoutAccount(request.Subscription.Endpoint))
         {
@@ -33,15 +41,13 @@ internal sealed class TopicSubscriptionService(
 
         var subscription = request.Subscription.ToSubscription();
         var id = PublicDeviceStore.GetId(subscription.Endpoint, subscription.Auth.AsSpan());
-        if (
-            !await devices.ExistsAsync(id, cancellationToken)
-            && await devices.CountAsync(cancellationToken) >= MaxDevices
-        )
+        var networkGroup = PublicDeviceStore.GetNetworkGroup(network);
+        if (!await devices.ExistsAsync(id, cancellationToken) && !await HasRoomAsync(networkGroup, cancellationToken))
         {
             throw new ProblemException(PushProblems.TooManySubscribers);
         }
 
-        return await devices.TrySaveAsync(subscription, chosen, time.GetUtcNow(), cancellationToken)
+        return await devices.TrySaveAsync(subscription, chosen, networkGroup, time.GetUtcNow(), cancellationToken)
             ? await DescribeAsync(id, cancellationToken)
             : throw new ProblemException(PushProblems.EndpointTaken);
     }
@@ -51,6 +57,10 @@ internal sealed class TopicSubscriptionService(
 
     public async Task RemoveAsync(TopicSubscriptionKey key, CancellationToken cancellationToken) =>
         await devices.DeleteAsync([await GetDeviceIdAsync(key, cancellationToken)], cancellationToken);
+
+    private async Task<bool> HasRoomAsync(int networkGroup, CancellationToken cancellationToken) =>
+        await devices.CountInNetworkGroupAsync(networkGroup, cancellationToken) < MaxDevicesPerNetwork
+        && await devices.CountAsync(cancellationToken) < MaxDevices;
 
     private async Task<SubscribedTopics> DescribeAsync(string id, CancellationToken cancellationToken) =>
         new(

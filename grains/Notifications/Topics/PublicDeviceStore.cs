@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+
 namespace Actors.Notifications;
 
 /// <summary>Stores public devices, which are browsers that subscribed to topics without an account.</summary>
@@ -16,11 +18,20 @@ public sealed class PublicDeviceStore(Tables tables)
     public static string GetId(string endpoint, ReadOnlySpan<byte> auth) =>
         Convert.ToHexStringLower(HMACSHA256.HashData(auth, Encoding.UTF8.GetBytes(endpoint)).AsSpan(0, 16));
 
+    /// <summary>
+    /// Hashes a network into one of 65,536 groups. A group is enough to limit a network's devices, but is shared by so
+    /// many networks that it does not identify a subscriber.
+    /// </summary>
+    public static int GetNetworkGroup(string network) =>
+        BinaryPrimitives.ReadUInt16BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(network)));
+
     /// <summary>Adds a device or replaces its topics. Unknown topics are ignored.</summary>
+    /// <param name="networkGroup">From <see cref="GetNetworkGroup"/>. A known device stays in its first group.</param>
     /// <returns>False if the endpoint is stored with another secret.</returns>
     public async Task<bool> TrySaveAsync(
         PushSubscription subscription,
         IEnumerable<string> topicIds,
+        int networkGroup,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
@@ -28,8 +39,8 @@ public sealed class PublicDeviceStore(Tables tables)
         var id = GetId(subscription.Endpoint, subscription.Auth.AsSpan());
         var rowCount = await tables.WriteAsync(
             $"""
-            INSERT INTO push_public_device (id, origin, part, endpoint, p256dh, auth, active_at)
-            VALUES (@id, @origin, @part, @Endpoint, @p256dh, @auth, @now) ON CONFLICT DO NOTHING;
+            INSERT INTO push_public_device (id, origin, part, endpoint, p256dh, auth, active_at, network_group)
+            VALUES (@id, @origin, @part, @Endpoint, @p256dh, @auth, @now, @networkGroup) ON CONFLICT DO NOTHING;
             UPDATE push_public_device SET p256dh = @p256dh, active_at = @now WHERE id = @id;
             DELETE FROM push_topic_device WHERE device = @id;
             INSERT INTO push_topic_device (topic_id, device)
@@ -45,6 +56,7 @@ public sealed class PublicDeviceStore(Tables tables)
                 p256dh = subscription.P256dh.ToArray(),
                 auth = subscription.Auth.ToArray(),
                 topics = JsonSerializer.Serialize(topicIds),
+                networkGroup,
                 now,
             },
             cancellationToken
@@ -61,6 +73,13 @@ public sealed class PublicDeviceStore(Tables tables)
 
     public ValueTask<int> CountAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<int>("SELECT count(*) FROM push_public_device", parameters: null, cancellationToken);
+
+    public ValueTask<int> CountInNetworkGroupAsync(int networkGroup, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            "SELECT count(*) FROM push_public_device WHERE network_group = @networkGroup",
+            new { networkGroup },
+            cancellationToken
+        );
 
     public ValueTask<ImmutableArray<string>> ListTopicIdsAsync(string id, CancellationToken cancellationToken) =>
         tables.ListAsync<string>(

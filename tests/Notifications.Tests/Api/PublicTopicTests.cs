@@ -113,8 +113,50 @@ public sealed class PublicTopicTests(PushApi api) : IDisposable
         Task SaveAsync(string name) =>
             service.SaveAsync(
                 new(new($"https://fcm.googleapis.com/{name}", new("AAAA", "AAAA")), ["roads"]),
+                network: name,
                 Cancellation
             );
+    }
+
+    [Fact]
+    public async Task Subscribe_FromANetworkThatHasItsShare_IsRefusedWhileOthersAreAccepted()
+    {
+        await using var own = await ApiServer.StartAsync(services =>
+            services.AddSingleton(provider => new TopicSubscriptionService(
+                provider.GetRequiredService<TopicStore>(),
+                provider.GetRequiredService<PublicDeviceStore>(),
+                provider.GetRequiredService<PushEndpointRules>(),
+                TimeProvider.System
+            )
+            {
+                MaxDevices = 200,
+            })
+        );
+        await own.Services.GetRequiredService<TopicStore>().TryAddAsync(new("roads", "Roads"), Cancellation);
+        using var device = api.PushService.Subscribe();
+
+        Assert.Equal(HttpStatusCode.OK, await SaveAsync("first", "2001:db8:1:100::1"));
+        Assert.Equal(HttpStatusCode.OK, await SaveAsync("second", "2001:db8:1:200::1"));
+        Assert.Equal(HttpStatusCode.Conflict, await SaveAsync("third", "2001:db8:1:300::1"));
+        Assert.Equal(HttpStatusCode.OK, await SaveAsync("third", "2001:db8:2::1"));
+
+        // Saving a device again from elsewhere must not free its place.
+        Assert.Equal(HttpStatusCode.OK, await SaveAsync("first", "192.0.2.1"));
+        Assert.Equal(HttpStatusCode.OK, await SaveAsync("second", "2001:db8:1:200::1"));
+        Assert.Equal(HttpStatusCode.Conflict, await SaveAsync("fourth", "2001:db8:1:400::1"));
+
+        async Task<HttpStatusCode> SaveAsync(string name, string address)
+        {
+            var subscription = JsonSerializer.SerializeToNode(device.ToJson())!;
+            subscription["endpoint"] = $"https://fcm.googleapis.com/{name}";
+            using var client = own.CreateClientFromIpAddress(address);
+            using var response = await client.PutAsJsonAsync(
+                SubscriptionPath,
+                new { subscription, topicIds = (string[])["roads"] },
+                Cancellation
+            );
+            return response.StatusCode;
+        }
     }
 
     private async Task<string> CreateTopicAsync(string name)

@@ -14,7 +14,13 @@ public sealed class BroadcastTests
         for (var number = 0; number < PublicDevices; number++)
         {
             var endpoint = $"{NotificationWorld.PushServiceUrl}/public/{number}";
-            await devices.TrySaveAsync(new(endpoint, [4], [1], Expires: null), [], world.Now, Cancellation);
+            await devices.TrySaveAsync(
+                new(endpoint, [4], [1], Expires: null),
+                [],
+                networkGroup: 0,
+                world.Now,
+                Cancellation
+            );
         }
 
         await world.SubscribeNewDeviceAsync("ada");

@@ -31,7 +31,9 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         var id = await SubscribeAsync("1", "schools");
         var forged = new PushSubscription("https://push.example.org/1", [4], [2], Expires: null);
 
-        Assert.False(await Devices.TrySaveAsync(forged, ["roads"], Sample.Noon, Cancellation));
+        Assert.False(await Devices.TrySaveAsync(forged, ["roads"], networkGroup: 7, Sample.Noon, Cancellation));
+        Assert.Equal(0, await Devices.CountInNetworkGroupAsync(7, Cancellation));
+        Assert.Equal(await Devices.CountAsync(Cancellation), await Devices.CountInNetworkGroupAsync(0, Cancellation));
         Assert.Equal([0, 1], (await Topics.ListWithCountsAsync(Cancellation)).Select(topic => topic.Devices));
         await Topics.DeleteAsync("schools", Cancellation);
         Assert.Null(await Topics.FindAsync("schools", Cancellation));
@@ -262,7 +264,13 @@ public abstract class PublicTopicConformance<THarness> : StorageConformance<THar
         var endpoint = $"https://push.example.org/{name}";
         await Topics.TryAddAsync(new(topic, topic), Cancellation);
         Assert.True(
-            await Devices.TrySaveAsync(new(endpoint, [4], [1], Expires: null), [topic], Sample.Noon, Cancellation)
+            await Devices.TrySaveAsync(
+                new(endpoint, [4], [1], Expires: null),
+                [topic],
+                networkGroup: 0,
+                Sample.Noon,
+                Cancellation
+            )
         );
         return PublicDeviceStore.GetId(endpoint, [1]);
     }
