@@ -18,18 +18,14 @@ public static class ClientNetworks
     /// <summary>Returns the keys of a client's /48, /56 and /64 networks, or only its IPv4 address.</summary>
     public static ImmutableArray<string> List(IPAddress? address) =>
         IsIPv6(address)
-            ? [GetSiteKey(address), GetQuotaKey(address), GetKey(address, LinkPrefixLength)]
+            ? [GetSiteKey(address), GetSubscriberKey(address), GetKey(address, LinkPrefixLength)]
             : [GetSiteKey(address)];
 
-    /// <summary>Returns the key of the widest network that one client can control.</summary>
+    /// <summary>Returns the key of the widest network that one client can control. Use it for every quota.</summary>
     public static string GetSiteKey(IPAddress? address) => GetKey(address, SitePrefixLength);
 
-    /// <summary>Returns the key for a stored quota. A /56 is one subscriber's, as an IPv4 address is.</summary>
-    public static string GetQuotaKey(IPAddress? address) => GetKey(address, SubscriberPrefixLength);
-
-    /// <summary>Returns the site key of the network that a quota key names.</summary>
-    public static string ToSiteKey(string quotaKey) =>
-        IPNetwork.TryParse(quotaKey, out var network) ? GetSiteKey(network.BaseAddress) : quotaKey;
+    /// <summary>Returns the key of one subscriber's network, which is a /56 or an IPv4 address.</summary>
+    public static string GetSubscriberKey(IPAddress? address) => GetKey(address, SubscriberPrefixLength);
 
     /// <summary>Returns each network's limit, given the limit of the narrowest.</summary>
     /// <param name="keys">The keys of nested networks, widest first.</param>

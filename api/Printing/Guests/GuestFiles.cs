@@ -31,7 +31,7 @@ internal sealed class GuestFiles(GuestStore store, FileIntake intake, IGrainFact
     {
         var settings = await store.ReadSettingsAsync(http.RequestAborted);
         var device = GetDevice(http)!;
-        var address = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
+        var address = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
         var requested = new GuestUsage(device, address, Amount: 1);
         var stored = await store.CountStoredFilesAsync(http.RequestAborted);
         var records = await store.CountRecordsAsync(http.RequestAborted);

@@ -19,7 +19,7 @@ internal sealed class FileCountQuota(StorageUsageStore usageStore, IOptions<Prin
     public static string? GetQuotaIpAddress(HttpContext http) =>
         Caller.HasScope(http.User, PrintScopes.FileSend)
             ? null
-            : ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
+            : ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
 
     /// <summary>Counts a new file against the quotas. Returns false if a quota would be exceeded.</summary>
     public async Task<bool> TryReserveAsync(string? address, Guid file, PrintOwner? owner)

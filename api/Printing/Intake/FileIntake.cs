@@ -143,9 +143,7 @@ internal sealed class FileIntake(
             return new QueueCaller("member", $"{owner.Id}");
         }
 
-        return address is null
-            ? PdfCheckerPool.TrustedClients
-            : new QueueCaller("guest", ClientNetworks.ToSiteKey(address), address);
+        return address is null ? PdfCheckerPool.TrustedClients : new QueueCaller("guest", address);
     }
 
     /// <summary>Converts the spool file to PDF if necessary, and counts its pages.</summary>

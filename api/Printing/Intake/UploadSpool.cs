@@ -44,7 +44,7 @@ internal sealed class UploadSpool(
     /// </exception>
     public void ReserveDiskSpace(string? address, long bytes)
     {
-        if (!_budget.TryAdd(GetShareKey(address), bytes))
+        if (!_budget.TryAdd(address, bytes))
         {
             throw new DependencyUnavailableException(
                 "Unfinished uploads have used up Print:SpoolBytes, or one address's share of it."
@@ -52,7 +52,5 @@ internal sealed class UploadSpool(
         }
     }
 
-    public void ReleaseDiskSpace(string? address, long bytes) => _budget.TryAdd(GetShareKey(address), -bytes);
-
-    private static string? GetShareKey(string? address) => address is null ? null : ClientNetworks.ToSiteKey(address);
+    public void ReleaseDiskSpace(string? address, long bytes) => _budget.TryAdd(address, -bytes);
 }

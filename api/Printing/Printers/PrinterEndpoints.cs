@@ -133,7 +133,7 @@ internal static class PrinterEndpoints
     )
     {
         var (printer, _) = await GetPrinterBySecretAsync(secret, http, printers);
-        var caller = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
+        var caller = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
         await mail.SendCodeAsync(printer, body.Address, caller, http.RequestAborted);
         return Results.NoContent();
     }

@@ -30,7 +30,7 @@ internal static class PeerEndpoints
         }
 
         var body = await RequestBodies.BindAsync<RegisterPhoneRequest>(http, MaxRegistrationBytes);
-        var network = ClientNetworks.GetQuotaKey(http.Connection.RemoteIpAddress);
+        var network = ClientNetworks.GetSubscriberKey(http.Connection.RemoteIpAddress);
         return Envelope.Success(await peers.RegisterPhoneAsync(reader, body, network));
     }
 

@@ -8,9 +8,9 @@ public sealed class ClientNetworksTests
     [InlineData("2001:db8:1:2ff::1", "2001:db8:1:200::/56", "2001:db8:1::/48")]
     [InlineData("::ffff:192.0.2.1", "192.0.2.1", "192.0.2.1")]
     [InlineData("192.0.2.1", "192.0.2.1", "192.0.2.1")]
-    public void GetQuotaKey_OfAnAddress_NamesItsSubscriberWithinItsSite(string address, string quotaKey, string siteKey)
+    public void Keys_OfAnAddress_NameItsSubscriberAndItsSite(string address, string subscriberKey, string siteKey)
     {
-        Assert.Equal(quotaKey, ClientNetworks.GetQuotaKey(IPAddress.Parse(address)));
-        Assert.Equal(siteKey, ClientNetworks.ToSiteKey(quotaKey));
+        Assert.Equal(subscriberKey, ClientNetworks.GetSubscriberKey(IPAddress.Parse(address)));
+        Assert.Equal(siteKey, ClientNetworks.GetSiteKey(IPAddress.Parse(address)));
     }
 }

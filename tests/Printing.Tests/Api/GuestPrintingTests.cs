@@ -234,6 +234,36 @@ public sealed class GuestPrintingTests(PrintApi api) : IClassFixture<PrintApi>
         return (await host.Server.Services.GetRequiredService<IGrainFactory>().GetPrintFileGrain(pin).GetAsync())!;
     }
 
+    [Theory]
+    [InlineData(true, 20)]
+    [InlineData(false, 2)]
+    public async Task Register_FromManyNetworksOfOneSite_CountsThemAsOneAddress(bool isGuest, int limit)
+    {
+        await using var own = await PrintApi.StartAsync(isGuest ? [] : [$"--Print:AddressFiles={limit}"]);
+        await SetUpGuestsAsync(own, isEnabled: true);
+        for (var i = 0; i < limit; i++)
+        {
+            Assert.True(await TryRegisterAsync($"2001:db8:1:{i:x}00::1"));
+        }
+
+        Assert.False(await TryRegisterAsync("2001:db8:1:ff00::1"));
+        Assert.True(await TryRegisterAsync("2001:db8:2::1"));
+
+        async Task<bool> TryRegisterAsync(string address)
+        {
+            using var client = own.Server.CreateClientFromIpAddress(address);
+            client.DefaultRequestHeaders.Add("X-Guest-Key", Guid.NewGuid().ToString("N"));
+            var body = new
+            {
+                filename = "a.pdf",
+                surname = isGuest ? null : PrintApi.Surname,
+                number = isGuest ? null : PrintApi.UnionNumber,
+            };
+            using var response = await client.PostAsJsonAsync("/print/file", body, Cancellation);
+            return response.IsSuccessStatusCode;
+        }
+    }
+
     private static async Task SetUpGuestsAsync(PrintApi host, bool isEnabled)
     {
         var settings = new GuestSettings(isEnabled, SheetsPerDevice: 5, SheetsPerAddress: 8, SheetsInTotal: 100);
