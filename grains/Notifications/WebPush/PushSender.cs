@@ -158,7 +158,7 @@ public sealed class PushSender : IPushSender, IDisposable
     {
         if (status is 401 or 403)
         {
-            _signer.Evict(origin);
+            _signer.EvictIfOld(origin);
         }
 
         return status switch

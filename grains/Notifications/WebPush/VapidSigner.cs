@@ -39,8 +39,8 @@ internal sealed class VapidSigner(VapidKeyProvider keys, VapidContact contact, T
         }
     }
 
-    /// <inheritdoc cref="VapidTokenCache.Evict"/>
-    public void Evict(string origin) => _tokens.Evict(origin);
+    /// <inheritdoc cref="VapidTokenCache.EvictIfOld"/>
+    public void EvictIfOld(string origin) => _tokens.EvictIfOld(origin);
 
     public void Dispose() => _authentication?.Dispose();
 }

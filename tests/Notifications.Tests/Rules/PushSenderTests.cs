@@ -502,28 +502,31 @@ public sealed class PushSenderTests(ReferencePushDecryptor reader) : IClassFixtu
         Assert.Equal((PushAnswerKind.Retry, "SecureConnectionError"), (result.Kind, result.Detail));
     }
 
-    [Fact]
-    public async Task Send_AfterTheVapidTokenIsRejected_CreatesANewToken()
+    [Theory]
+    [InlineData(401)]
+    [InlineData(403)]
+    public async Task Send_AfterADeviceRejectsTheVapidToken_RenewsItAtMostOnceAnHour(int status)
     {
         await using var harness = await PushSenderHarness.StartAsync();
-        await harness.SendAsync(harness.CreateMessageForNewDevice());
-        await harness.SendAsync(harness.CreateMessageForNewDevice());
-        harness.RespondWith(403);
-        Assert.Equal(
-            (PushAnswerKind.Refused, 403),
-            GetKindAndStatus(await harness.SendAsync(harness.CreateMessageForNewDevice()))
-        );
-        harness.RespondWith(201);
-        await harness.SendAsync(harness.CreateMessageForNewDevice());
+        var first = await RejectAndGetNextTokenAsync();
 
-        var tokens = new List<string>();
-        for (var i = 0; i < 3; i++)
+        harness.Time.Advance(TimeSpan.FromMinutes(59));
+        Assert.Equal(first, await RejectAndGetNextTokenAsync());
+
+        harness.Time.Advance(TimeSpan.FromMinutes(1));
+        var second = await RejectAndGetNextTokenAsync();
+        Assert.NotEqual(first, second);
+        Assert.Equal(second, await RejectAndGetNextTokenAsync());
+
+        async Task<string> RejectAndGetNextTokenAsync()
         {
-            tokens.Add((await harness.Service.WaitForNextMessageAsync(Cancellation)).Headers["authorization"]);
+            harness.RespondWith(status);
+            var refusal = await harness.SendAsync(harness.CreateMessageForNewDevice());
+            Assert.Equal((PushAnswerKind.Refused, status), GetKindAndStatus(refusal));
+            harness.RespondWith(201);
+            await harness.SendAsync(harness.CreateMessageForNewDevice());
+            return (await harness.Service.WaitForNextMessageAsync(Cancellation)).Headers["authorization"];
         }
-
-        Assert.Equal(tokens[0], tokens[1]);
-        Assert.NotEqual(tokens[1], tokens[2]);
     }
 
     private static (PushAnswerKind Kind, int Status) GetKindAndStatus(PushResponse result) =>

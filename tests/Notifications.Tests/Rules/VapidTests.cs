@@ -53,23 +53,21 @@ public sealed class VapidTests
         Assert.Null(cache.Get("https://other.example"));
         _time.Advance(TimeSpan.FromMinutes(1));
         Assert.Null(cache.Get(Origin));
-
-        cache.Put(Origin, _time.GetUtcNow().AddHours(12), "second");
-        cache.Evict(Origin);
-        Assert.Null(cache.Get(Origin));
     }
 
     [Fact]
-    public void Cache_OverCapacity_KeepsTheNewestOrigin()
+    public void Cache_OverCapacity_DropsOnlyTokensThatAreAnHourOld()
     {
         var cache = new VapidTokenCache(_time);
+        cache.Put(Origin, _time.GetUtcNow().AddHours(12), "old");
+        _time.Advance(TimeSpan.FromHours(1));
         for (var i = 0; i < 1_010; i++)
         {
             cache.Put($"https://push{i}.example", _time.GetUtcNow().AddHours(12), $"{i}");
         }
 
-        Assert.Null(cache.Get("https://push0.example"));
-        Assert.Equal("1009", cache.Get("https://push1009.example"));
+        Assert.Null(cache.Get(Origin));
+        Assert.Equal("0", cache.Get("https://push0.example"));
     }
 
     [Theory]
