@@ -26,19 +26,22 @@ internal sealed partial class DeliveryAttempts(
         {
             var delivery = due.Delivery;
             var now = time.GetUtcNow();
-            if (now >= delivery.ExpiresAt)
+            var pausedUntil = circuitBreaker.GetDevicePausedUntil(delivery.Target.Endpoint);
+            var sendAt = pausedUntil > now ? pausedUntil : now;
+            var isExpired = sendAt >= delivery.ExpiresAt;
+            if (isExpired || sendAt > now)
             {
-                var expired = new DeliveryResult(
+                var unsent = new DeliveryResult(
                     delivery.Notification,
                     delivery.Device,
                     delivery.Kind,
-                    DeliveryState.Expired,
+                    isExpired ? DeliveryState.Expired : DeliveryState.Retrying,
                     WasAttempted: false,
                     Status: 0,
                     now,
-                    now
+                    isExpired ? now : sendAt
                 );
-                _unsavedResults.Add((due, expired, default));
+                _unsavedResults.Add((due, unsent, default));
                 return;
             }
 
@@ -121,7 +124,7 @@ internal sealed partial class DeliveryAttempts(
         );
         var pausedBefore = circuitBreaker.PausedUntil;
         var wasDown = circuitBreaker.IsDown;
-        if (circuitBreaker.RecordResponse(response, now))
+        if (circuitBreaker.RecordResponse(due.Delivery.Target.Endpoint, response, now))
         {
             LogServiceDown(key.Origin, response.Reason ?? response.Detail);
         }

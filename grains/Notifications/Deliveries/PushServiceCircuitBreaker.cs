@@ -4,12 +4,22 @@ namespace Actors.Notifications;
 /// A circuit breaker for one push service. While the service is down, the queue sends one delivery at a time, with
 /// exponential backoff. Otherwise every waiting delivery would accumulate failed attempts.
 /// </summary>
+/// <remarks>
+/// A response can concern only its device (RFC 8030, section 8.4), and anyone can subscribe one. It therefore takes
+/// several devices, without a success between them, to pause the service or to mark it as down.
+/// </remarks>
 internal sealed class PushServiceCircuitBreaker
 {
     private const int FailureThreshold = 5;
+    private const int ThrottledDevicesBeforePause = 2;
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(15);
 
+    /// <summary>The longest pause for the whole service. A throttled device waits as long as was requested.</summary>
+    private static readonly TimeSpan s_maxThrottledPause = TimeSpan.FromHours(1);
+
+    private readonly HashSet<string> _failingDevices = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, DateTimeOffset> _throttledDevices = new(StringComparer.Ordinal);
     private int _consecutiveFailures;
     private DateTimeOffset _throttledUntil;
     private DateTimeOffset _downUntil;
@@ -18,6 +28,9 @@ internal sealed class PushServiceCircuitBreaker
 
     public bool IsDown => _consecutiveFailures >= FailureThreshold;
 
+    /// <summary>Returns until when the push service wants no requests for a device, or a time in the past.</summary>
+    public DateTimeOffset GetDevicePausedUntil(string device) => _throttledDevices.GetValueOrDefault(device);
+
     /// <summary>Pauses sending as requested by the push service. Never shortens an existing pause.</summary>
     public void Pause(DateTimeOffset until) => _throttledUntil = until > _throttledUntil ? until : _throttledUntil;
 
@@ -25,11 +38,12 @@ internal sealed class PushServiceCircuitBreaker
     public void MarkAvailable()
     {
         _consecutiveFailures = 0;
+        _failingDevices.Clear();
         _downUntil = default;
     }
 
     /// <summary>Records a response. Returns true if this response caused the service to be marked as down.</summary>
-    public bool RecordResponse(PushResponse response, DateTimeOffset now)
+    public bool RecordResponse(string device, PushResponse response, DateTimeOffset now)
     {
         if (response.Kind is not PushAnswerKind.Retry)
         {
@@ -39,13 +53,18 @@ internal sealed class PushServiceCircuitBreaker
 
         if (response.RetryAfter is not null || response.IsThrottled)
         {
-            Pause(now + (response.RetryAfter ?? s_firstPause));
+            Throttle(device, response.RetryAfter ?? s_firstPause, now);
             return false;
         }
 
         if (now < PausedUntil)
         {
             // Sending is already paused, so this request must have started earlier. Do not count it as a new failure.
+            return false;
+        }
+
+        if (!IsDown && !_failingDevices.Add(device))
+        {
             return false;
         }
 
@@ -57,5 +76,20 @@ internal sealed class PushServiceCircuitBreaker
         }
 
         return _consecutiveFailures == FailureThreshold;
+    }
+
+    private void Throttle(string device, TimeSpan pause, DateTimeOffset now)
+    {
+        foreach (var (resumed, _) in _throttledDevices.Where(other => other.Value <= now).ToList())
+        {
+            _throttledDevices.Remove(resumed);
+        }
+
+        _throttledDevices[device] = now + pause;
+        _failingDevices.Add(device);
+        if (_failingDevices.Count >= ThrottledDevicesBeforePause)
+        {
+            Pause(now + (pause < s_maxThrottledPause ? pause : s_maxThrottledPause));
+        }
     }
 }

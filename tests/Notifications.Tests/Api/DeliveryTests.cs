@@ -249,7 +249,7 @@ public sealed class DeliveryTests(PushApi api)
     }
 
     [Fact]
-    public async Task Delivery_AfterARetryAfterHeader_PausesOnlyThatPushService()
+    public async Task Delivery_AfterARetryAfterHeader_PausesOnlyThatDevice()
     {
         await using var service = await PushServiceDouble.StartAsync();
         service.OnRequest = (_, response) =>
@@ -258,15 +258,13 @@ public sealed class DeliveryTests(PushApi api)
             response.Headers.RetryAfter = "3600";
             return Task.CompletedTask;
         };
-        var (one, other) = (PushApi.NewUserId(), PushApi.NewUserId());
+        var one = PushApi.NewUserId();
         using var page = await api.CreateUserClientAsync(one);
         await api.SubscribeDeviceAsync(page, service);
-        using var otherPage = await api.CreateUserClientAsync(other);
-        await api.SubscribeDeviceAsync(otherPage, service);
         var id = await api.SendNotificationAsync(one);
         await api.WaitForDeliveryAsync(id, "retrying");
 
-        // The Retry-After header also delays other messages to the same push service.
+        // The Retry-After header also delays other messages to the same device.
         var before = service.RequestCount;
         var second = await api.SendNotificationAsync(one);
         await api.WaitUntilAsync(second, body => (bool)body["done"]!);

@@ -79,15 +79,43 @@ public sealed class DeliveryRulesTests
         var (health, now, pauses) = (new PushServiceCircuitBreaker(), s_now, new List<double>());
         for (var i = 0; i < 11; i++)
         {
-            Assert.Equal(i == 4, health.RecordResponse(CreateBusyResponse(retryAfter: null), now));
+            Assert.Equal(i == 4, health.RecordResponse($"device-{i}", CreateBusyResponse(retryAfter: null), now));
             pauses.Add(Math.Max(0, (health.PausedUntil - now).TotalSeconds));
             now = health.PausedUntil > now ? health.PausedUntil : now;
         }
 
         Assert.Equal([0, 0, 0, 0, 1, 2, 4, 8, 15, 15, 15], pauses);
         Assert.True(health.IsDown);
-        health.RecordResponse(new PushResponse(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null), now);
+        health.RecordResponse(
+            "device-0",
+            new PushResponse(PushAnswerKind.Gone, 410, RetryAfter: null, Detail: null),
+            now
+        );
         Assert.False(health.IsDown);
+    }
+
+    [Fact]
+    public void CircuitBreaker_OneDeviceKeepsFailing_LeavesTheServiceAvailable()
+    {
+        var health = new PushServiceCircuitBreaker();
+
+        for (var i = 0; i < 10; i++)
+        {
+            health.RecordResponse("device", CreateBusyResponse(retryAfter: null), s_now);
+        }
+
+        Assert.Equal((false, default), (health.IsDown, health.PausedUntil));
+    }
+
+    [Fact]
+    public void CircuitBreaker_TwoDevicesThrottledForADay_PausesTheOthersForAnHour()
+    {
+        var health = new PushServiceCircuitBreaker();
+
+        health.RecordResponse("one", CreateBusyResponse(TimeSpan.FromDays(1)), s_now);
+        health.RecordResponse("two", CreateBusyResponse(TimeSpan.FromDays(1)), s_now);
+
+        Assert.Equal((s_now.AddHours(1), s_now.AddDays(1)), (health.PausedUntil, health.GetDevicePausedUntil("one")));
     }
 
     [Fact]

@@ -77,7 +77,28 @@ public sealed class DeliveryTimeTests
     }
 
     [Fact]
-    public async Task RetryAfter_PausesAllDeliveriesToThatPushService_ButNotToOthers()
+    public async Task RetryAfter_ForOneDevice_DelaysOnlyThatDevice()
+    {
+        await using var world = await NotificationWorld.StartAsync();
+        world.Sender.Respond = message =>
+            message.Endpoint.AbsolutePath is "/1"
+                ? new PushResponse(PushAnswerKind.Retry, 429, TimeSpan.FromHours(20))
+                : ScriptedPushSender.Success;
+        await world.SubscribeNewDeviceAsync("ada");
+        var first = await world.SendAsync("ada", "First");
+        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallClockStep);
+        var started = world.Now;
+
+        await world.SubscribeNewDeviceAsync("ada");
+        await world.SendAsync("ada", "Second");
+        await world.AdvanceUntilAcceptedAsync(s_oneSecond, "Second");
+
+        Assert.InRange(world.Sender.Attempts.Last().At, started, started.AddHours(19));
+        Assert.Single(world.Sender.Attempts, sent => sent.Message.Endpoint.AbsolutePath is "/1");
+    }
+
+    [Fact]
+    public async Task RetryAfter_ForTwoDevices_PausesAllDeliveriesToThatPushService_ButNotToOthers()
     {
         await using var world = await NotificationWorld.StartAsync(siloCount: 2);
         var isBusy = true;
@@ -86,10 +107,16 @@ public sealed class DeliveryTimeTests
                 ? new PushResponse(PushAnswerKind.Retry, 429, TimeSpan.FromMinutes(20), Detail: null)
                 : ScriptedPushSender.Success;
         await world.SubscribeNewDeviceAsync("ada");
+        await world.SubscribeNewDeviceAsync("ada");
         var first = await world.SendAsync("ada", "First");
-        // Wait until the queue has handled the 429 response and paused the push service. Checking Sender.Attempts is
+        // Wait until the queue has handled the 429 responses and paused the push service. Checking Sender.Attempts is
         // not enough, because an attempt appears there before its response is handled.
-        await world.AdvanceUntilAsync(() => IsRetryingAsync(world, first), s_smallClockStep);
+        await world.AdvanceUntilAsync(
+            async () =>
+                await world.GetDeliveriesAsync(first)
+                    is [{ State: DeliveryState.Retrying }, { State: DeliveryState.Retrying }],
+            s_smallClockStep
+        );
         isBusy = false;
         var firstAttemptAt = world.Sender.Attempts.First().At;
 
@@ -107,12 +134,12 @@ public sealed class DeliveryTimeTests
         // Skip most of the pause. A message that is sent too early still has the last minutes to appear.
         world.Cluster.Clock.Advance(s_oneMinute * 17);
         await world.AdvanceUntilAsync(
-            () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count + 2),
+            () => Task.FromResult(world.Sender.AcceptedTitles.Count == users.Count + 3),
             s_oneSecond * 5
         );
 
         Assert.All(
-            world.Sender.Attempts.Skip(1).Where(sent => sent.Message.Endpoint.Host == "push.example.org"),
+            world.Sender.Attempts.Skip(2).Where(sent => sent.Message.Endpoint.Host == "push.example.org"),
             sent => Assert.True(sent.At - firstAttemptAt >= TimeSpan.FromMinutes(20), $"{sent.At - firstAttemptAt}")
         );
     }
