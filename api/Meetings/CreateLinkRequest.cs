@@ -29,6 +29,7 @@ public sealed record CreateLinkRequest(
     [property:
         JsonConverter(typeof(TrimmingStringConverter)),
         Required,
+        ShortenToFit,
         StringLength(250),
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]

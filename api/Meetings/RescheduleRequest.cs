@@ -18,6 +18,7 @@ public sealed record RescheduleRequest(
     [property:
         Display(Name = "place"),
         KeepEmptyText,
+        ShortenToFit,
         StringLength(250),
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]
@@ -26,6 +27,7 @@ public sealed record RescheduleRequest(
     [property: JsonConverter(typeof(EndTimeConverter))] DateTimeOffset? NotAfter = null,
     [property:
         Display(Name = "name"),
+        ShortenToFit,
         StringLength(MeetingValues.MaxTextLength),
         RegularExpression(ValidationPatterns.SingleLine, ErrorMessage = ValidationPatterns.ControlCharactersMessage)
     ]

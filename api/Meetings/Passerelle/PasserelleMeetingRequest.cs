@@ -9,46 +9,20 @@ namespace Actors.Api.Meetings;
 /// </summary>
 internal sealed record PasserelleMeetingRequest(
     [property: Display(Name = "name"), Required(ErrorMessage = "{0} is missing.")]
-    [property: StringLength(
-        MeetingValues.MaxTextLength,
-        MinimumLength = 1,
-        ErrorMessage = PasserelleMeetingRequest.LengthMessage
-    )]
-    [property: RegularExpression(
-        ValidationPatterns.SingleLine,
-        ErrorMessage = ValidationPatterns.ControlCharactersMessage
-    )]
+    [property: ShortenToFit, StringLength(MeetingValues.MaxTextLength)]
         string? Name = null,
     JsonElement IdempotentId = default,
     Dictionary<string, JsonElement>? CreateParameters = null,
     Dictionary<string, JsonElement>? JoinUserParameters = null,
     Dictionary<string, JsonElement>? JoinAgentParameters = null,
-    [property:
-        Display(Name = "user_full_name"),
-        StringLength(MeetingValues.MaxTextLength, ErrorMessage = PasserelleMeetingRequest.LengthMessage)
-    ]
-    [property: RegularExpression(
-        ValidationPatterns.SingleLine,
-        ErrorMessage = ValidationPatterns.ControlCharactersMessage
-    )]
-        string? UserFullName = null,
-    [property:
-        Display(Name = "agent_full_name"),
-        StringLength(MeetingValues.MaxTextLength, ErrorMessage = PasserelleMeetingRequest.LengthMessage)
-    ]
-    [property: RegularExpression(
-        ValidationPatterns.SingleLine,
-        ErrorMessage = ValidationPatterns.ControlCharactersMessage
-    )]
-        string? AgentFullName = null,
+    [property: ShortenToFit, StringLength(MeetingValues.MaxTextLength)] string? UserFullName = null,
+    [property: ShortenToFit, StringLength(MeetingValues.MaxTextLength)] string? AgentFullName = null,
     JsonObject? Metadata = null,
     [property: JsonConverter(typeof(TimeConverter))] DateTimeOffset? NotBefore = null,
     [property: JsonConverter(typeof(EndTimeConverter))] DateTimeOffset? NotAfter = null,
     JsonElement WaitForAgent = default
 ) : IValidatableObject
 {
-    private const string LengthMessage = "{0} must be a string of {2} to {1} characters.";
-
     private static readonly JsonSerializerOptions s_options = new(RequestBodies.SnakeCaseOptions) { MaxDepth = 64 };
 
     /// <summary>Validates a request body and converts it to the normalized content of a meeting.</summary>

@@ -20,10 +20,11 @@ internal static class PublikNotificationEndpoints
             .Produces<PublikNotificationResponse>()
             .AllowSignedUrls()
             .WithName("addPublikNotification")
-            .WithSummary("Sends a notification to up to 1,000 users, in the format of Publik.")
+            .WithSummary("Sends a notification to up to 10,000 users, in the format of Publik.")
             .WithDescription(
                 "A later notification with the same `id` replaces the earlier one, is unread and is pushed again. "
-                    + "An identical repeat changes nothing."
+                    + "An identical repeat changes nothing. Long texts are shortened, "
+                    + "and an unusable `url` is left out."
             );
 
     private static async Task<IResult> AddAsync(HttpContext http, Caller caller, PublikNotificationService service)

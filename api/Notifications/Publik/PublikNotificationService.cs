@@ -23,7 +23,7 @@ internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore
             var key = await GetReplacementKeyAsync(caller, id, cancellationToken);
             var content = notification.ToContent(key);
             await FanOut.RunAndCountAsync(
-                notification.NameIds.ToHashSet(StringComparer.Ordinal),
+                notification.GetRecipients(),
                 MaxConcurrentRecipients,
                 user => grains.GetUserGrain(user).ReplaceNotificationAsync(key, content),
                 cancellationToken

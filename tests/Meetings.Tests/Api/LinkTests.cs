@@ -342,7 +342,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     [InlineData("""{"id":"a"}""")]
     [InlineData("""{"id":"","name":"b"}""")]
     [InlineData("""{"id":[1],"name":"b"}""")]
-    [InlineData("""{"id":"a","name":"b\nc"}""")]
+    [InlineData("""{"id":"a\nc","name":"b"}""")]
     [InlineData("""{"id":"a","name":["b"]}""")]
     [InlineData("""{"id":"a","name":"b","role":"root"}""")]
     [InlineData("""{"id":"a","name":"b","use":2}""")]
@@ -368,10 +368,10 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
     }
 
     [Fact]
-    public async Task AddLink_WithAnOverlongNameOrBody_IsRefused()
+    public async Task AddLink_WithAnOverlongIdOrBody_IsRefused()
     {
         var meeting = await api.CreateMeetingAsync();
-        using var longName = await PostLinkAsync(meeting, new { id = "a", name = new string('x', 251) });
+        using var longId = await PostLinkAsync(meeting, new { id = new string('x', 251), name = "b" });
         using var longBody = await PostLinkAsync(
             meeting,
             new
@@ -382,7 +382,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             }
         );
 
-        await MeetingApi.AssertErrorAsync(longName, HttpStatusCode.OK, "Invalid");
+        await MeetingApi.AssertErrorAsync(longId, HttpStatusCode.OK, "Invalid");
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, longBody.StatusCode);
     }
 

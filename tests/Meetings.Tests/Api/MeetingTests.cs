@@ -333,16 +333,12 @@ public sealed partial class MeetingTests(MeetingApi api) : IDisposable
         var @long = await api.CreateMeetingAsync(
             new { name = new string('é', 250), idempotent_id = MeetingApi.NewIdempotentId() }
         );
-        using var tooLong = await api.PostMeetingAsync(
-            new { name = new string('é', 300), idempotent_id = MeetingApi.NewIdempotentId() }
-        );
 
         Assert.Equal("<b>RDV</b> & \"co\"", api.StandaloneBbb.Conferences[(string)markup["guid"]!].Name);
         Assert.Equal(
             (250, 64),
             (((string)@long["name"]!).Length, api.StandaloneBbb.Conferences[(string)@long["guid"]!].Name.Length)
         );
-        await MeetingApi.AssertErrorAsync(tooLong, HttpStatusCode.OK, "Invalid");
     }
 
     [Fact]

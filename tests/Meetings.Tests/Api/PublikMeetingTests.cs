@@ -61,6 +61,37 @@ public sealed class PublikMeetingTests(MeetingApi api) : IDisposable
         Assert.Equal("7", (string?)link!["id"]);
     }
 
+    [Fact]
+    public async Task Meeting_WithTextsThatDoNotFit_IsCreatedLinkedAndMovedWithShorterOnes()
+    {
+        var text = "\n Dear\r\n" + new string('a', 300);
+        var shortened = $"Dear {new string('a', 244)}…";
+        var body = new
+        {
+            name = text,
+            idempotent_id = MeetingApi.NewIdempotentId(),
+            user_full_name = text,
+            agent_full_name = text,
+        };
+
+        var meeting = await api.CreateMeetingAsync(body);
+        var repeated = await api.CreateMeetingAsync(body);
+        var link = await api.PostAsync($"{meeting["url"]}links", new { id = "m", name = text });
+        var moved = await api.PostAsync(
+            $"{meeting["url"]}reschedule",
+            new
+            {
+                start = "2199-12-31 10:00",
+                place = text,
+                name = text,
+            }
+        );
+
+        Assert.All([repeated["name"], link!["name"], moved!["metadata"]!["place"]], value =>
+            Assert.Equal(shortened, (string?)value)
+        );
+    }
+
     [Theory]
     [InlineData("""{"name":"RDV","idempotent_id":"1","metadata":"x","metadata/a":"1"}""")]
     [InlineData("""{"name":"RDV","idempotent_id":"1","create_parameters.logoutURL":"https://portal/"}""")]

@@ -94,12 +94,48 @@ public sealed class PublikNotificationTests(PushApi api)
     }
 
     [Theory]
+    [InlineData("a", 200, 200, "")]
+    [InlineData("a", 201, 199, "…")]
+    [InlineData("😀", 150, 99, "…")]
+    [InlineData("e\u0301", 150, 99, "…")]
+    [InlineData("🇫🇷", 60, 49, "…")]
+    public async Task Add_LongTitle_IsShortenedBetweenCharacters(string character, int sent, int kept, string end)
+    {
+        var site = await PublikSite.CreateAsync(api.PortalClient, "push.send");
+        var user = PushApi.NewUserId();
+        using var page = await api.CreateUserClientAsync(user);
+
+        await NotifyAsync(site, string.Concat(Enumerable.Repeat(character, sent)), user);
+
+        Assert.Equal([string.Concat(Enumerable.Repeat(character, kept)) + end], await ListSummariesAsync(page));
+    }
+
+    [Theory]
+    [InlineData("""{"summary":"Ready\u0007","body":"a\u000bb","origin":"Town\nhall","name_ids":"USER"}""")]
+    [InlineData("""{"summary":"Ready","body":"LONG","origin":"LONG","id":"LONG","name_ids":"USER"}""")]
+    [InlineData("""{"summary":"Ready","url":"https://example.org/LONG","name_ids":"USER"}""")]
+    [InlineData("""{"summary":"Ready","url":"javascript:alert(1)","name_ids":"USER"}""")]
+    [InlineData("""{"summary":"Ready","name_ids":["LONG","USER"]}""")]
+    [InlineData("""{"summary":"\n","body":"Ready","name_ids":"USER"}""")]
+    public async Task Add_WithAnUnusablePart_DeliversTheRest(string body)
+    {
+        var user = PushApi.NewUserId();
+        using var page = await api.CreateUserClientAsync(user);
+        var json = body.Replace("USER", user, StringComparison.Ordinal)
+            .Replace("LONG", new string('a', 20_000), StringComparison.Ordinal);
+
+        using var response = await PublikSite.PostAsync(api.PortalClient, Path, json);
+
+        var listed = Assert.Single((await api.GetJsonAsync(page, "/push/notifications"))["items"]!.AsArray())!;
+        Assert.Equal(("Ready", null), ((string?)listed["summary"], (string?)listed["url"]));
+    }
+
+    [Theory]
     [InlineData(null, "summary is missing")]
     [InlineData("""{"summary":"","name_ids":["ada"]}""", "summary is missing")]
     [InlineData("""{"summary":"Ready"}""", "name_ids must list")]
     [InlineData("""{"summary":"Ready","name_ids":[]}""", "name_ids must list")]
     [InlineData("""{"summary":"Ready","name_ids":" , "}""", "name_ids must list")]
-    [InlineData("""{"summary":"Ready","name_ids":["ada"],"url":"javascript:alert(1)"}""", "url must be")]
     public async Task Add_InvalidBody_IsRefusedWithTheReason(string? body, string reason)
     {
         using var response = await PublikSite.PostAsync(api.PortalClient, Path, body);

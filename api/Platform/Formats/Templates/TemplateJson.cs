@@ -91,6 +91,11 @@ public sealed class TemplateJson(JsonSerializerOptions options, Problem invalid)
     private static T? FindAttribute<T>(JsonPropertyInfo property)
         where T : Attribute => (property.AttributeProvider as MemberInfo)?.GetCustomAttribute<T>();
 
+    private static string ShortenIfAllowed(JsonPropertyInfo property, string text) =>
+        FindAttribute<ShortenToFitAttribute>(property) is { } fit
+            ? DisplayText.Fit(text, FindAttribute<StringLengthAttribute>(property)!.MaximumLength, fit.IsMultiline)
+            : text;
+
     /// <summary>Returns a type's properties by each of their simplified names.</summary>
     private Dictionary<string, JsonPropertyInfo> GetFields(Type type)
     {
@@ -145,7 +150,7 @@ public sealed class TemplateJson(JsonSerializerOptions options, Problem invalid)
         if (type == typeof(string))
         {
             return ToText(value) is { } text
-                ? JsonValue.Create(text)
+                ? JsonValue.Create(ShortenIfAllowed(property, text))
                 : throw new ProblemException(invalid, Translatable("'{field}' must be text.", property.Name));
         }
 
