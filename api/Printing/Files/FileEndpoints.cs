@@ -35,7 +35,11 @@ internal static class FileEndpoints
         pins.MapPost("", UploadEndpoint.UploadPrintApiPdfAsync)
             .WithName("uploadFile")
             .WithSummary("Uploads the file's content. The content cannot be replaced afterwards.")
+            .WithDescription(
+                "Send the PDF as the `file` field of a multipart form, or as the body with any other type."
+            )
             .ReadsBody(typeof(PrintApiUpload), "multipart/form-data")
+            .ReadsFile("application/pdf", "application/octet-stream")
             .WithStreamedBody()
             .WithMetadata(new DisableRequestSizeLimitAttribute())
             .ProducesProblem(StatusCodes.Status416RangeNotSatisfiable)

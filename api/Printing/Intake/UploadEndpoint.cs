@@ -5,7 +5,7 @@ namespace Actors.Api.Printing;
 /// </summary>
 internal static class UploadEndpoint
 {
-    /// <summary>Handles print-api's upload route, which receives a PDF in a multipart body.</summary>
+    /// <summary>Handles print-api's upload route, which receives a PDF in a multipart form or as the body.</summary>
     public static Task<IResult> UploadPrintApiPdfAsync(
         HttpContext http,
         IGrainFactory grains,

@@ -3,7 +3,10 @@ using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Printing;
 
-/// <summary>Copies the <c>file</c> field of a multipart body (RFC 7578) to a stream as it arrives.</summary>
+/// <summary>
+/// Copies an upload to a stream as it arrives: the <c>file</c> field of a multipart form (RFC 7578), or else the whole
+/// body.
+/// </summary>
 internal static class UploadReader
 {
     private const int MaxBoundaryLength = 70;
@@ -11,7 +14,7 @@ internal static class UploadReader
     private const int BufferBytes = 64 << 10;
 
     /// <summary>Receives the file and returns either its length or an error response.</summary>
-    /// <param name="open">Opens the destination stream. Called once, and only if the body contains a file.</param>
+    /// <param name="open">Opens the destination stream. Called at most once.</param>
     public static async Task<(long Length, IResult? Problem)> ReceiveAsync(
         HttpContext http,
         Func<Stream> open,
@@ -20,7 +23,12 @@ internal static class UploadReader
     {
         try
         {
-            return await ReadSectionsAsync(http, open, options);
+            var isForm =
+                MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
+                && type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase);
+            return isForm
+                ? await ReadSectionsAsync(http, type!, open, options)
+                : await ReadRawBodyAsync(http, open, options);
         }
         catch (BadHttpRequestException exception)
         {
@@ -33,17 +41,29 @@ internal static class UploadReader
         }
     }
 
+    /// <remarks>
+    /// The declared type is ignored, because clients such as curl send a default one. The content is checked later.
+    /// </remarks>
+    private static async Task<(long Length, IResult? Problem)> ReadRawBodyAsync(
+        HttpContext http,
+        Func<Stream> open,
+        PrintingOptions options
+    ) =>
+        await CopyAsync(http.Request.Body, open, options.MaxSize, http.RequestAborted) switch
+        {
+            null => (0, PrintProblems.CreateFileTooLargeResult(options).ToResult()),
+            0 => (0, PrintProblems.NoFileReceived.ToResult()),
+            long length => (length, null),
+        };
+
     private static async Task<(long Length, IResult? Problem)> ReadSectionsAsync(
         HttpContext http,
+        MediaTypeHeaderValue type,
         Func<Stream> open,
         PrintingOptions options
     )
     {
-        if (
-            !MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
-            || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundaryLength } boundary
-        )
+        if (HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= MaxBoundaryLength } boundary)
         {
             return (0, PrintProblems.NoFileReceived.ToResult());
         }

@@ -182,6 +182,47 @@ public sealed class UploadTests(PrintApi api)
         Assert.Equal(HttpStatusCode.OK, accepted.StatusCode);
     }
 
+    [Theory]
+    [InlineData("application/pdf", false)]
+    [InlineData("application/octet-stream", true)]
+    [InlineData("application/x-www-form-urlencoded", false)]
+    [InlineData("application/json", false)]
+    [InlineData("not a type", false)]
+    [InlineData(null, true)]
+    public async Task Upload_RawBody_IsTreatedLikeAMultipartFile(string? type, bool isChunked)
+    {
+        var pin = await api.RegisterFileAsync();
+        var pdf = PdfBuilder.WithPageCount(2);
+
+        using var large = await PostAsync(PdfBuilder.LargerThan(1_000_001));
+        using var photo = await PostAsync(SampleFiles.Read("photo.jpg"));
+        using var accepted = await PostAsync(pdf);
+        using var again = await PostAsync(pdf);
+
+        await PrintApi.AssertErrorAsync(
+            large,
+            HttpStatusCode.RequestEntityTooLarge,
+            "Content too large, 1000000 bytes allowed"
+        );
+        await PrintApi.AssertErrorAsync(photo, HttpStatusCode.UnsupportedMediaType, "File is corrupted");
+        Assert.Equal(pin, (string?)(await accepted.ReadJsonAsync())["pin"]);
+        await PrintApi.AssertErrorAsync(again, HttpStatusCode.UnsupportedMediaType);
+        Assert.Equal(pdf, (await api.DownloadFileAsync(pin)).Content);
+
+        async Task<HttpResponseMessage> PostAsync(byte[] content)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, $"/print/file/{pin}");
+            request.Headers.TransferEncodingChunked = isChunked;
+            request.Content = new ByteArrayContent(content);
+            if (type is not null)
+            {
+                request.Content.Headers.TryAddWithoutValidation("Content-Type", type);
+            }
+
+            return await api.AnonymousClient.SendAsync(request, Cancellation);
+        }
+    }
+
     [Fact]
     public async Task Upload_PhotoOnThePdfOnlyRoute_IsRejected()
     {
@@ -213,7 +254,7 @@ public sealed class UploadTests(PrintApi api)
     )]
     [InlineData("multipart/form-data; boundary=x", "--x\r\nContent-Dispo")]
     [InlineData("multipart/form-data", "--x--\r\n")]
-    [InlineData("application/pdf", "%PDF-1.4")]
+    [InlineData("application/pdf", "")]
     public async Task Upload_WithoutACompleteFile_ReportsNoFileReceived(string type, string body)
     {
         var pin = await api.RegisterFileAsync();
