@@ -7,6 +7,7 @@ internal sealed class MeetingLinkService(
     IGrainFactory grains,
     OrganisationProvider organisations,
     StaffAccountStore accounts,
+    TokenService tokens,
     AuditTrail audit,
     MeetingService meetings
 )
@@ -53,7 +54,12 @@ internal sealed class MeetingLinkService(
         Caller caller,
         MeetingReference reference,
         string id
-    ) => ChangeAsync(caller, reference, id, meeting => meeting.SendInvitationAsync(id, caller.BaseUrl));
+    ) => ChangeAsync(caller, reference, id, async meeting =>
+        {
+            // The address can come from a forged Host header, and later emails about the link would keep it.
+            var origin = await tokens.GetOriginAsync(caller, MeetingScopes.Write, CancellationToken.None);
+            return await meeting.SendInvitationAsync(id, origin.NotAfter is null ? caller.BaseUrl : null);
+        });
 
     /// <summary>Disables the shared link for users, who then need a personal link.</summary>
     public Task RequireInvitationAsync(Caller caller, MeetingReference reference) =>

@@ -48,9 +48,9 @@ public interface IMeetingGrain : IWatchedGrain
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     /// <remarks>A single-use link that has been used is always sent, with a new key.</remarks>
     /// <param name="id">The link's ID.</param>
-    /// <param name="address">The public base URL of Actors, without a trailing slash.</param>
+    /// <param name="address">The public base URL of Actors, without a trailing slash, or null to keep the link's.</param>
     [Alias("invite"), Idempotent]
-    Task<LinkOutcome> SendInvitationAsync(string id, string address);
+    Task<LinkOutcome> SendInvitationAsync(string id, string? address);
 
     /// <summary>Validates a personal link, creates the conference if necessary and returns its join URL.</summary>
     /// <remarks>

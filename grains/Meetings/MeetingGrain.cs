@@ -57,7 +57,7 @@ internal sealed class MeetingGrain(
     public Task<LinkOutcome> RevokeLinkAsync(string id, bool notifies = true) =>
         personalLinks.RevokeAsync(id, notifies);
 
-    public Task<LinkOutcome> SendInvitationAsync(string id, string address) =>
+    public Task<LinkOutcome> SendInvitationAsync(string id, string? address) =>
         personalLinks.SendInvitationAsync(id, address);
 
     public Task<bool> SetInvitationOnlyAsync(bool isInvitationOnly) =>

@@ -5,7 +5,12 @@ namespace Actors.Meetings;
 /// An email is first saved as pending in its link, and then added to the mail queue. After a crash between the two
 /// steps, a retry or the next Orleans reminder queues it. The mail queue ignores duplicates.
 /// </remarks>
-internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invitations, SkippedItemTracker skipped)
+internal sealed class InvitationOutbox(
+    SavedMeeting saved,
+    InvitationSender invitations,
+    OrganisationProvider organisations,
+    SkippedItemTracker skipped
+)
 {
     /// <summary>Queues the link's pending invitation or cancellation, if any, and returns the link.</summary>
     public async Task<LinkOutcome> SendPendingAsync(StoredMeeting meeting, StoredLink link)
@@ -48,8 +53,8 @@ internal sealed class InvitationOutbox(SavedMeeting saved, InvitationSender invi
 
     private async Task EnqueueInvitationAsync(StoredMeeting meeting, StoredLink link)
     {
-        var url =
-            $"{meeting.Content.GetUrl(link.Address!, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
+        var site = link.GetSite(meeting, organisations.Current);
+        var url = $"{meeting.Content.GetUrl(site, saved.Id)}join/link/{await saved.Keys.DeriveLinkKeyAsync(link)}/";
         var hostNames = saved
             .Links.Where(other => other is { Content.Role: MeetingRole.Agent, Invited: not null, Revoked: null })
             .Where(host => host.Number != link.Number && !IsNamedAfterAddress(host.Content))

@@ -10,6 +10,7 @@ internal sealed class PushReminders(
     IGrainFactory grains,
     IOptions<MeetingOptions> options,
     IOptions<PublicOptions> organisation,
+    OrganisationProvider organisations,
     TimeProvider time
 )
 {
@@ -107,7 +108,7 @@ internal sealed class PushReminders(
         var texts = InvitationTexts.ForLocale(link.Content.Locale, organisation.Value.Zone);
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
         var url =
-            $"{link.Address ?? meeting.Address}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
+            $"{link.GetSite(meeting, organisations.Current)}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
         return new NotificationContent(
             "meetings",
             summary,

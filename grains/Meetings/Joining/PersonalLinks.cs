@@ -39,7 +39,7 @@ internal sealed class PersonalLinks(
 
             if (command.Invites && existing.Invited is null)
             {
-                return await InviteAsync(meeting, existing, command.Address);
+                return await InviteAsync(meeting, existing, address: null);
             }
 
             return await outbox.SendPendingAsync(meeting, existing);
@@ -126,7 +126,7 @@ internal sealed class PersonalLinks(
         return await outbox.SendPendingAsync(meeting, revoked);
     }
 
-    public async Task<LinkOutcome> SendInvitationAsync(string id, string address)
+    public async Task<LinkOutcome> SendInvitationAsync(string id, string? address)
     {
         if (saved.Meeting is not { } meeting)
         {
@@ -178,13 +178,13 @@ internal sealed class PersonalLinks(
         return links;
     }
 
-    private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string address)
+    private async Task<LinkOutcome> InviteAsync(StoredMeeting meeting, StoredLink link, string? address)
     {
         var next = link.RenewIfSpent() with
         {
             Invited = time.GetUtcNow(),
             Sequence = link.Invited is null ? 0 : link.Sequence + 1,
-            Address = address,
+            Address = address ?? link.Address,
             Rescheduled = null,
         };
         await saved.StoreLinkAsync(next);

@@ -88,6 +88,10 @@ internal sealed record StoredLink(
             Sequence = Invited is null ? Sequence : Sequence + 1,
         };
 
+    /// <summary>Prefers the public address, because the stored ones may come from a request's Host header.</summary>
+    public string GetSite(StoredMeeting meeting, OrganisationProfile organisation) =>
+        organisation.PublicUrl ?? Address ?? meeting.Address;
+
     /// <summary>Returns a revoked copy of the link that has no email to send.</summary>
     public StoredLink RevokeSilently(DateTimeOffset at) => this with { Revoked = at, Mailed = Sequence + 1 };
 
