@@ -118,7 +118,12 @@ internal sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalan
         var type = _typeDays.Complete(
             new TicketType(RuleIds.FromName(label), TextRules.IsValidName(label) ? label.Trim() : null)
         );
-        return hasBalances && PassPreset.SuggestAllowance(type) is { Max: not null } card ? card : type;
+        return hasBalances && PassPreset.SuggestAllowance(type) is { Max: not null } card
+            ? card with
+            {
+                IsPass = true,
+            }
+            : type;
     }
 
     private LocalizableText DescribeCreation(string label) =>

@@ -108,6 +108,18 @@ public sealed class PassTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Import_OfCardsWithBalances_CreatesAPassType()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        using var file = new StringContent("Name;Ticket type;Entries left\nAda Veld;5 visits;2");
+        var uri = $"/api/campaigns/{campaign.Slug}/import?suggestions=true".ToUri();
+
+        using var imported = await campaign.StaffClient.PostAsync(uri, file, Cancellation);
+
+        Assert.True((bool)Assert.Single((await campaign.GetAsync("/ticket-types"))["items"]!.AsArray())!["isPass"]!);
+    }
+
+    [Fact]
     public async Task SaveType_WithoutSayingWhetherItIsAPass_KeepsThat()
     {
         using var campaign = await api.NewCampaignAsync();
