@@ -29,7 +29,7 @@ internal sealed class FormerAddresses(
 
             if (row.IsMessage)
             {
-                await messages.EraseAsync(row.Campaign, row.Certificate, cancellationToken);
+                await messages.EraseAsync(row.Campaign, row.Certificate, cancellationToken, row.Address);
             }
             else
             {

@@ -192,11 +192,19 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
     /// Deletes an erased certificate's emails, and the messages that have no other recipient. The other tickets of a
     /// queued email get a new one.
     /// </summary>
-    internal async Task EraseAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    /// <param name="address">The only address whose emails are deleted, exactly as it is stored, or null for all.</param>
+    internal async Task EraseAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken,
+        string? address = null
+    )
     {
         const string Messages = "SELECT id FROM tally_message WHERE campaign = @campaign";
-        const string FromOwnRows =
-            $"FROM tally_message_mail WHERE certificate = @certificate AND message IN ({Messages})";
+        const string FromOwnRows = $"""
+            FROM tally_message_mail WHERE certificate = @certificate AND message IN ({Messages})
+              AND address = coalesce(CAST(@address AS text), address)
+            """;
         const string Ids = $"(SELECT mail {FromOwnRows})";
         if (!await tables.FindAsync<bool>($"SELECT EXISTS ({Messages})", new { campaign }, cancellationToken))
         {
@@ -212,7 +220,12 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             DELETE FROM tally_message AS l WHERE campaign = @campaign AND state <> {(int)MessageState.Preparing}
               AND NOT EXISTS (SELECT 1 FROM tally_message_mail m WHERE m.message = l.id)
             """,
-            new { campaign, certificate },
+            new
+            {
+                campaign,
+                certificate,
+                address,
+            },
             cancellationToken
         );
     }

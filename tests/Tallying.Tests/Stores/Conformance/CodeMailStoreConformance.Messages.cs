@@ -115,17 +115,19 @@ public abstract partial class CodeMailStoreConformance<THarness>
         );
         var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
         Assert.Equal(["old@example.org", "old@example.org"], former.Select(mail => mail.Address));
+        await AddMessageAsync(id: Guid.NewGuid());
         await history.EraseAsync(former.Select(mail => mail.Address).ToHashSet(), Cancellation);
         Assert.Empty(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
+        Assert.Equal("new@example.org", Assert.Single(await records.ListMessagesAsync([guest], Cancellation)).Address);
     }
 
-    private async Task<bool> AddMessageAsync(string? search = null)
+    private async Task<bool> AddMessageAsync(string? search = null, Guid? id = null)
     {
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var all = new AttendeeFilter(_june, Storage.Clock.GetUtcNow());
         var addressees = await Messages.ListAddresseesAsync("expo", all, search, certificate: null, Cancellation);
         var template = new CodeMailTemplate("expo", "Rain", "Bring a coat.", "");
-        return await Messages.AddAsync(_message, template, new(Search: search), addressees, Cancellation);
+        return await Messages.AddAsync(id ?? _message, template, new(Search: search), addressees, Cancellation);
     }
 
     /// <summary>Runs one round of sending, and returns the recipients, which are also the emails' IDs.</summary>
