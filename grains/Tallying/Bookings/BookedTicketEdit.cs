@@ -56,7 +56,10 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
         }
 
         var change = Wanted.Change ?? new TicketChange();
-        change = change with { Booking = change.Booking ?? Booking };
+
+        // A transfer decides by itself whether a ticket stays in a booking that the command leaves as it is.
+        var booking = IsTransfer && Booking == Current!.Booking ? null : Booking;
+        change = change with { Booking = change.Booking ?? booking };
         var validity = Wanted.Validity ?? new(kept?.ValidityStart, kept?.ValidityEnd);
         return new(campaign, data, metadata, validity.Start, validity.End, Current?.Content, change);
     }

@@ -92,14 +92,11 @@ public static class BookingRules
     /// <summary>Returns whether a change leaves any doubt that the person is the same. A typo leaves none.</summary>
     internal static bool MayBeAnotherPerson(TicketOwner current, TicketOwner next)
     {
-        var oldName = GetShownName(current);
-        var newName = GetShownName(next);
+        var oldName = current.ShownName;
+        var newName = next.ShownName;
         return Differ(current.Recipient, next.Recipient)
             || (oldName.Length == 0) != (newName.Length == 0)
             || HolderChangeRules.Classify(oldName, current.Recipient, newName, next.Recipient) != HolderChange.None;
-
-        static string GetShownName(TicketOwner owner) =>
-            owner.Name.Length > 0 ? owner.Name : owner.Booking?.BuyerName ?? "";
     }
 
     private static bool IsOtherBooking(Booking current, Booking given) =>

@@ -6,6 +6,9 @@ public sealed record TicketOwner(string Name, string Email, Booking? Booking)
     /// <inheritdoc cref="Attendee.GetRecipient"/>
     public string Recipient => Attendee.GetRecipient(Email, Booking);
 
+    /// <summary>The attendee's name, or else the buyer's.</summary>
+    internal string ShownName => Name.Length > 0 ? Name : Booking?.BuyerName ?? "";
+
     /// <summary>Whether the attendee is the buyer. A child can have the buyer's address, but not the name.</summary>
     public bool IsBuyer
     {

@@ -16,6 +16,9 @@ internal sealed record ShopTicketMatch(ShopTicket Ticket, ShopTicketRow Row, Tic
     /// <summary>Whether the attendee whom the shop knows was erased. A later holder can still use the ticket.</summary>
     public bool IsErased { get; init; }
 
+    /// <summary>Whether the row's certificate has since gone to another person.</summary>
+    public bool WasTransferred { get; init; }
+
     /// <summary>Whether an import blocked it because of its status in the shop's export.</summary>
     public bool IsBlockedByImport => !IsLinked && ImportBaselineStore.HasBlock(Current?.Baseline);
 

@@ -8,6 +8,7 @@ internal sealed class ShopTicketMatcher(
     TicketUsageStore usages,
     BarcodeStore barcodes,
     BookingWriter bookings,
+    HolderStore holders,
     ErasureStore erasures
 )
 {
@@ -60,6 +61,9 @@ internal sealed class ShopTicketMatcher(
                         { First: not { IsReplaced: true } } when isTaken => ShopProblemKind.BarcodeTaken,
                         _ => null,
                     },
+                    WasTransferred =
+                        search.First is { IsReplaced: true } replaced
+                        && await holders.IsTransferredAsync(replaced.Ticket.Id, cancellationToken),
                     IsErased =
                         search.First?.Ticket is { Erased: true, Deleted: false }
                         || erased.Overlaps(GetErasureIds(search)),

@@ -10,6 +10,9 @@ internal sealed class ShopTicketMerge
     private readonly ShopBaseline _after;
     private readonly bool _isTransfer;
 
+    /// <summary>Whether staff transferred the ticket, so that the shop's address and barcode are a former holder's.</summary>
+    private readonly bool _namesFormerHolder;
+
     /// <summary>The first certificate of the person whom the shop now names. An erasure is looked up by it.</summary>
     private readonly Guid _firstCertificate;
 
@@ -20,10 +23,16 @@ internal sealed class ShopTicketMerge
         _before = ShopBaseline.From(secret, match.Row);
         _during = ShopBaseline.From(secret, match.Row);
         _after = ShopBaseline.From(secret, match.Row);
-        _isTransfer = _current is not null && !match.Ticket.IsPartial && DetectTransfer(_current, wanted);
-        _firstCertificate = _before.Has(ShopField.Successor, $"{match.CertificateId}")
-            ? match.CertificateId
-            : match.Row.Certificate;
+        var isSuccessor = _before.Has(ShopField.Successor, $"{match.CertificateId}");
+        var isPassedOn =
+            match.WasTransferred
+            && !isSuccessor
+            && !NameKey.AreSame(Attendee.FindName(_current?.Data ?? []) ?? "", wanted.Name ?? "");
+        var mayTransfer = !isPassedOn || (wanted.Name is { } name && IsNews(ShopField.Name, name));
+        _isTransfer =
+            _current is not null && !match.Ticket.IsPartial && mayTransfer && DetectTransfer(_current, wanted);
+        _namesFormerHolder = isPassedOn && !_isTransfer;
+        _firstCertificate = isSuccessor ? match.CertificateId : match.Row.Certificate;
         _after.Remove(ShopField.Successor);
         if (_isTransfer)
         {
@@ -121,8 +130,10 @@ internal sealed class ShopTicketMerge
             Remember(ShopField.Reissued);
         }
 
+        var next = Follow(owner, wanted, MayOverwrite);
+        var keepsName = owner.ShownName.Length > 0 && NameKey.AreSame(owner.ShownName, next.ShownName);
         return (_during.Has(ShopField.Renamed, id) && _during.Has(ShopField.Reissued, id))
-            || BookingRules.Classify(owner, Follow(owner, wanted, MayOverwrite)) >= HolderChange.LikelyTransfer;
+            || (!keepsName && BookingRules.Classify(owner, next) >= HolderChange.LikelyTransfer);
 
         void Remember(ShopField field)
         {
@@ -147,18 +158,21 @@ internal sealed class ShopTicketMerge
             Format(_current?.Booking),
             wanted.Booking is null ? null : Format(wanted.Booking)
         );
+
+        // A resold ticket stays in its order, whose buyer can download it from the shop anyway.
+        var keptBooking = _isTransfer ? _current?.Booking : null;
         var unchanged = new BookedTicket(_match.CertificateId, Change: new TicketChange(), IsTransfer: false);
         var ticket = unchanged with
         {
             Name = MergePersonal(ShopField.Name, holder?.NameOrEmpty, wanted.Name),
-            Email = MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
+            Email = _namesFormerHolder ? null : MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
             Validity = validity is null ? null : wanted.Validity,
             Change = new TicketChange(
                 Type: Merge(ShopField.Type, _current?.Type, wanted.Type),
                 Note: MergePersonal(ShopField.Note, _current?.Note, wanted.Note),
                 Blocked: MergeBlock(wanted.State),
-                Barcodes: _match.Ticket.IsPartial ? null : MergeBarcodes(),
-                Booking: booking is null ? null : wanted.Booking
+                Barcodes: _match.Ticket.IsPartial || _namesFormerHolder ? null : MergeBarcodes(),
+                Booking: booking is null ? keptBooking : wanted.Booking
             ),
         };
         return ticket == unchanged

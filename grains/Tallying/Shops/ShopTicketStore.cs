@@ -62,7 +62,7 @@ internal sealed class ShopTicketStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns, for each booking, the rows of the tickets whose current certificate is in it.</summary>
+    /// <summary>Returns, for each booking, the rows of the tickets that are in it, or were until a transfer.</summary>
     public async Task<ILookup<Guid, ShopTicketRow>> ListByBookingAsync(
         ShopLink link,
         IEnumerable<Guid> bookings,
@@ -71,9 +71,9 @@ internal sealed class ShopTicketStore(Tables tables)
     {
         var tickets = await tables.ListAsync<BookedRow>(
             $"""
-            SELECT c.booking, {ShopScanStore.GetTicketIdSql("c.certificate")} AS ticket_id
+            SELECT DISTINCT c.booking, {ShopScanStore.GetTicketIdSql("c.certificate")} AS ticket_id
             FROM {tables.JsonRowsSql("@ids", "wanted uuid")} CROSS JOIN tally_certificate c
-            WHERE c.campaign = @Campaign AND c.booking = wanted AND NOT c.revoked
+            WHERE c.campaign = @Campaign AND c.booking = wanted
             """,
             new
             {

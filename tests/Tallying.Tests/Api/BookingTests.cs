@@ -95,6 +95,23 @@ public sealed class BookingTests(SharedApiFactory api) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Save_TransferOfTheBuyersOwnTicketWithoutAnAddress_TakesItOutOfTheBooking()
+    {
+        await SaveTicketAsync(new { id = _nameless, name = "Jo Falk" });
+
+        var saved = await SaveTicketAsync(
+            new
+            {
+                id = _nameless,
+                name = "Bo Kern",
+                transfer = true,
+            }
+        );
+
+        Assert.Equal([_sam], ListIds(saved["tickets"]));
+    }
+
+    [Fact]
     public async Task Save_DetachedTicket_StaysValidOutsideTheBooking()
     {
         await SaveTicketAsync(new { id = _sam, detach = true });

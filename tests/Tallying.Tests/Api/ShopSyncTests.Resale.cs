@@ -54,6 +54,55 @@ public sealed partial class ShopSyncTests
     }
 
     [Fact]
+    public async Task Correction_OfTheOrdersAddress_KeepsANamelessTicket()
+    {
+        var sold = Gala.Sell(name: null, ticket => ticket.Order.InvoiceName = "Ada Veld");
+        await ConnectAsync();
+        var certificate = await FindAsync(sold.Secret);
+
+        await ChangeAsync(sold, ticket => Resell(ticket, "Ada Veld", "buyer"));
+
+        Assert.Equal(certificate, await FindAsync(sold.Secret));
+    }
+
+    [Fact]
+    public async Task Resale_OfTheBuyersOwnTicket_FollowsTheOrderToItsNewBuyer()
+    {
+        var sold = Gala.Sell("Ada Veld", ticket => ticket.Order.InvoiceName = "Ada Veld");
+        await ConnectAsync();
+
+        await ChangeAsync(sold, ticket => Resell(ticket, "Bo Kern", "secret name"));
+        await ChangeAsync(sold, ticket => Resell(ticket, "Bo Kern", "buyer"));
+
+        var current = await _campaign.GetAsync($"/certificates/{await FindAsync(sold.Secret)}");
+        Assert.Equal("Bo.Kern@example.net", (string?)current["booking"]?["buyerEmail"]);
+    }
+
+    [Theory]
+    [InlineData("", "address")]
+    [InlineData("", "secret")]
+    [InlineData("bo@example.org", "address secret")]
+    public async Task TransferByStaff_WhileTheShopNamesTheFormerHolder_FollowsOnlyACancellation(
+        string email,
+        string changes
+    )
+    {
+        var sold = Gala.Sell("Ada Veld", ticket => ticket.Order.InvoiceName = "Ada Veld");
+        await ConnectAsync();
+        var holder = new { data = new { name = "Bo Kern" }, metadata = new { email } };
+        using var transferred = await PostAsync($"certificates/{await FindAsync(sold.Secret)}/transfer", holder);
+        var current = (string)(await transferred.ReadJsonAsync())["id"]!;
+
+        await ChangeAsync(sold, ticket => Resell(ticket, "Ada Veld", changes));
+
+        Assert.NotEqual("admitted", await ScanAsync(sold.Secret));
+        var stored = await _campaign.GetAsync($"/certificates/{current}");
+        Assert.DoesNotContain("Ada.Veld@", stored.ToJsonString(), StringComparison.Ordinal);
+        await ChangeAsync(sold, position => position.Order.Corrupt = order => order["positions"] = new JsonArray());
+        Assert.Equal("blocked", await _door.AskAsync(current));
+    }
+
+    [Fact]
     public async Task Resale_OfAUsedTicketAndBackToItsFirstSecret_KeepsItUsed()
     {
         var sold = Gala.Sell("Ada Veld");
