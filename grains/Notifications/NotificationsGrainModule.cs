@@ -25,7 +25,9 @@ public sealed class NotificationsGrainModule : IGrainModule
                 "Push:RetryDelay",
                 "Push:SweepInterval",
                 "Push:Window"
-            );
+            )
+            .AddIgnoredSetting("PWA_VAPID_CLAIMS", "Set Push:Subject to the address in its sub claim.")
+            .AddIgnoredSetting("PUSH_NOTIFICATIONS_SETTINGS", "Set Push:PublicKey, Push:PrivateKey and Push:Subject.");
 
     public void AddSiloServices(IServiceCollection services) =>
         services

@@ -35,10 +35,11 @@ public sealed class PushOptions : ISettings
     public string? Subject { get; set; }
 
     /// <summary>The VAPID public key: 65 bytes as base64url. If not set, a key pair is generated and stored.</summary>
-    [NotSecret]
+    [AlternativeNames("PWA_VAPID_PUBLIK_KEY"), NotSecret]
     public string? PublicKey { get; set; }
 
     /// <summary>The matching VAPID private key: 32 bytes as base64url.</summary>
+    [AlternativeNames("PWA_VAPID_PRIVATE_KEY")]
     public string? PrivateKey { get; set; }
 
     /// <summary>

@@ -18,7 +18,9 @@ public sealed class PermitsGrainModule : IGrainModule
             .Add<PermitOptions>()
             .AddValidation<MailOptions>(MailTemplates.Validate)
             .AddAlternativeName("Public:TimeZone", "Permits:TimeZone")
-            .AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval");
+            .AddRemovedSettings("Permits:FanOut", "Permits:SweepInterval")
+            // Only a warning, because Kubernetes sets this variable for any service named "api".
+            .AddIgnoredSetting("API_PORT", "To choose the port, set Urls, such as http://0.0.0.0:8080.");
 
     public void AddSiloServices(IServiceCollection services) =>
         services

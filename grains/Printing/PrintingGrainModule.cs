@@ -14,7 +14,21 @@ public sealed class PrintingGrainModule : IGrainModule
     ProductModule IGrainModule.Product => Product;
 
     public void AddSettings(SettingsCatalog settings) =>
-        settings.Add<PrintingOptions>().AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime");
+        settings
+            .Add<PrintingOptions>()
+            .AddRemovedSettings("Print:MaxWaiting", "Print:PairingTime", "Print:ProbeTime")
+            // These are not alternative names, because they point at print-api's own servers. Actors would add its
+            // tables to that database, show none of its members or files, and wait for a separate silo.
+            .AddRefusedSetting(
+                "DB_DSN",
+                "Actors cannot use print-api's database. Remove DB_DSN to keep the data in SQLite, in Data:Path. "
+                    + "For a cluster on PostgreSQL, also set ConnectionStrings:Actors to a new, empty database."
+            )
+            .AddRefusedSetting(
+                "REDIS_DSN",
+                "Printing needs no Redis, so remove REDIS_DSN. "
+                    + "A cluster can keep its membership in Redis with ConnectionStrings:Redis."
+            );
 
     public void AddSiloServices(IServiceCollection services) =>
         services

@@ -10,7 +10,8 @@ public static class SettingNames
 {
     /// <summary>
     /// Returns each unknown setting in files, arguments and environment variables, with a description of its source. An
-    /// environment variable is checked only if it starts with a known section name, such as <c>Mail__</c>.
+    /// environment variable is checked only if it starts with a known section name, such as <c>Mail__</c>, or if the
+    /// catalog lists it as unsupported.
     /// </summary>
     internal static IReadOnlyDictionary<string, string> FindUnknown(
         IConfigurationRoot configuration,
@@ -31,7 +32,8 @@ public static class SettingNames
                         ? path.Contains(':', StringComparison.Ordinal) && catalog.IsSection(section)
                         : provider is JsonConfigurationProvider or CommandLineConfigurationProvider
                             || catalog.IsSection(section);
-                if (shouldCheck && !catalog.IsFrameworkSetting(section) && !knownPaths.Contains(path))
+                var isUnknown = shouldCheck && !catalog.IsFrameworkSetting(section) && !knownPaths.Contains(path);
+                if (isUnknown || catalog.IsUnsupported(path))
                 {
                     unknown.TryAdd(path, DescribeSource(provider, path));
                 }

@@ -12,7 +12,7 @@ public sealed class SettingsCatalog
     private readonly OrderedDictionary<string, Section> _sections = new(StringComparer.OrdinalIgnoreCase);
     private readonly OrderedDictionary<string, SettingDefinition> _settings = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _frameworkSections = new(StringComparer.OrdinalIgnoreCase);
-    private readonly HashSet<string> _removedNames = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, Unsupported> _unsupported = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The full names of all known settings, such as <c>Data:Path</c>.</summary>
     public IEnumerable<string> Names => _settings.Keys;
@@ -72,7 +72,28 @@ public sealed class SettingsCatalog
     /// </summary>
     public SettingsCatalog AddRemovedSettings(params IEnumerable<string> names)
     {
-        _removedNames.UnionWith(names);
+        foreach (var name in names)
+        {
+            AddIgnoredSetting(name, "This setting no longer exists. Remove it.");
+        }
+
+        return this;
+    }
+
+    /// <summary>Declares a setting of a program that Actors replaces. It causes a warning with the advice.</summary>
+    public SettingsCatalog AddIgnoredSetting(string name, string advice)
+    {
+        _unsupported.Add(name, new Unsupported(advice, IsRefused: false));
+        return this;
+    }
+
+    /// <summary>
+    /// Declares a setting of a program that Actors replaces, if ignoring it would do harm. It causes an error with the
+    /// advice.
+    /// </summary>
+    public SettingsCatalog AddRefusedSetting(string name, string advice)
+    {
+        _unsupported.Add(name, new Unsupported(advice, IsRefused: true));
         return this;
     }
 
@@ -107,7 +128,9 @@ public sealed class SettingsCatalog
 
     internal bool IsSection(string name) => _sections.ContainsKey(name);
 
-    /// <summary>Returns an error message for each unknown setting, and registers a warning for removed ones.</summary>
+    internal bool IsUnsupported(string name) => _unsupported.ContainsKey(name);
+
+    /// <summary>Returns an error message for each unknown setting, and registers a warning for ignored ones.</summary>
     private List<string> CheckNames(
         IConfigurationRoot configuration,
         IReadOnlySet<string> knownPaths,
@@ -115,25 +138,31 @@ public sealed class SettingsCatalog
     )
     {
         var problems = new List<string>();
-        var removed = new List<string>();
+        var ignored = new List<(string Source, string Advice)>();
         foreach (var (name, source) in SettingNames.FindUnknown(configuration, this, knownPaths))
         {
-            if (_removedNames.Contains(name))
-            {
-                removed.Add(source);
-            }
-            else
+            if (!_unsupported.TryGetValue(name, out var setting))
             {
                 problems.Add($"{source} is not a setting of this program.{SettingNames.FormatSuggestion(name, Names)}");
             }
+            else if (setting.IsRefused)
+            {
+                problems.Add($"{source} is not a setting of this program. {setting.Advice}");
+            }
+            else
+            {
+                ignored.Add((source, setting.Advice));
+            }
         }
 
-        services.AddHostedService(provider => new RemovedSettingsWarning(
-            removed,
-            provider.GetRequiredService<ILogger<RemovedSettingsWarning>>()
+        services.AddHostedService(provider => new IgnoredSettingsWarning(
+            ignored,
+            provider.GetRequiredService<ILogger<IgnoredSettingsWarning>>()
         ));
         return problems;
     }
+
+    private sealed record Unsupported(string Advice, bool IsRefused);
 
     /// <param name="Register">Registers an options instance with its defaults, and returns it for binding.</param>
     private sealed record Section(
