@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Actors.Api.Https;
-using Actors.Silo.Telemetry;
+using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.ResponseCompression;
@@ -181,7 +181,6 @@ public static partial class HttpPipeline
     public static void UseRequestLog(this WebApplication app)
     {
         var logger = app.Services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.Requests");
-        var masker = app.Services.GetRequiredService<SecretMasker>();
         app.Use(
             async (context, next) =>
             {
@@ -191,12 +190,29 @@ public static partial class HttpPipeline
                 var level = status >= StatusCodes.Status500InternalServerError ? LogLevel.Warning : LogLevel.Debug;
                 if (logger.IsEnabled(level))
                 {
-                    var path = masker.MaskSecrets(context.Request.Path.Value ?? "");
+                    var path = DescribePath(context);
                     var milliseconds = Stopwatch.GetElapsedTime(started).TotalMilliseconds;
                     LogRequest(logger, level, context.Request.Method, path, status, milliseconds);
                 }
             }
         );
+    }
+
+    /// <summary>
+    /// Returns the route template, because the values in a path can be credentials or identify a person. Without a
+    /// route, only the first segment is kept.
+    /// </summary>
+    private static string DescribePath(HttpContext context)
+    {
+        // The exception handler middleware clears the request's own endpoint.
+        var endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
+        if (endpoint is RouteEndpoint { RoutePattern.RawText: { } template })
+        {
+            return template;
+        }
+
+        var path = context.Request.Path.Value ?? "";
+        return path.Split('/') is [_, var first, _, ..] ? $"/{first}/…" : path;
     }
 
     [LoggerMessage(EventId = 1, Message = "{Method} {Path} {Status} in {Milliseconds:0.0} ms")]

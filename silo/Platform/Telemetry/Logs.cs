@@ -56,8 +56,8 @@ public static class Logs
             ));
         }
 
-        // Turn off ASP.NET Core's request log, because it prints full URLs, which contain secret UUIDs. At any level
-        // other than None, it would also allocate an Activity for every request.
+        // Turn off ASP.NET Core's request log, which Actors.Requests replaces. At any level other than None, it would
+        // allocate an Activity for every request.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
     }
 }

@@ -3,7 +3,10 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace Actors.Silo.Telemetry;
 
-/// <summary>Wraps a console formatter and masks secrets in its messages, values, scopes and exceptions.</summary>
+/// <summary>
+/// Wraps a console formatter and masks secrets in its messages, values, scopes and exceptions. Libraries do not know
+/// what is secret, so their scopes and most of their entries are first reduced to a <see cref="ScrubbedLogState"/>.
+/// </summary>
 internal sealed class MaskedFormatter(ConsoleFormatter inner, SecretMasker masker) : ConsoleFormatter(inner.Name)
 {
     public override void Write<TState>(
@@ -13,7 +16,54 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner, SecretMasker maske
     )
     {
         using var buffer = new StringWriter();
-        inner.Write(logEntry, scopeProvider, buffer);
+        var scopes = scopeProvider is null ? null : new ScrubbedScopes(scopeProvider);
+        if (NeedsScrubbing(logEntry.Category, logEntry.LogLevel))
+        {
+            inner.Write(Scrub(logEntry), scopes, buffer);
+        }
+        else
+        {
+            inner.Write(logEntry, scopes, buffer);
+        }
+
         textWriter.Write(masker.MaskSecrets(buffer.ToString()));
+    }
+
+    /// <summary>
+    /// ASP.NET Core quotes requests at every level. The warnings and errors of other libraries keep their values,
+    /// because operators need them to diagnose a cluster. <see cref="SecretMasker"/> masks the grain IDs in them.
+    /// </summary>
+    private static bool NeedsScrubbing(string category, LogLevel level)
+    {
+        if (category.StartsWith("Actors.", StringComparison.Ordinal) || category is "Microsoft.Hosting.Lifetime")
+        {
+            return false;
+        }
+
+        return level < LogLevel.Warning || category.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal);
+    }
+
+    private static LogEntry<ScrubbedLogState> Scrub<TState>(in LogEntry<TState> entry)
+    {
+        var state = new ScrubbedLogState(entry.State);
+        var message = state.ToString();
+        var exception = entry.Exception;
+
+        // Below Warning, an exception is the reason for rejecting some input, and its message may quote that input.
+        if (exception is not null && entry.LogLevel < LogLevel.Warning)
+        {
+            message += $" | {exception.GetType().Name}";
+            exception = null;
+        }
+
+        return new(entry.LogLevel, entry.Category, entry.EventId, state, exception, (_, _) => message);
+    }
+
+    private sealed class ScrubbedScopes(IExternalScopeProvider scopes) : IExternalScopeProvider
+    {
+        public void ForEachScope<TState>(Action<object?, TState> callback, TState state) =>
+            scopes.ForEachScope((scope, passed) => callback(new ScrubbedLogState(scope), passed), state);
+
+        public IDisposable Push(object? state) => scopes.Push(state);
     }
 }

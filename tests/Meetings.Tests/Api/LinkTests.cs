@@ -178,9 +178,7 @@ public sealed class LinkTests(MeetingApi api) : IDisposable
             pressed.Headers.GetValues("Refresh").Single(),
             StringComparison.Ordinal
         );
-        await Eventually.TrueAsync(() =>
-            api.Server.Log.Contains($"{url.Segments[4][..8]}…/join/link/", StringComparison.Ordinal)
-        );
+        await Eventually.TrueAsync(() => api.Server.Log.Contains("/join/link/{", StringComparison.Ordinal));
         Assert.DoesNotContain(url.Segments[^1].TrimEnd('/'), api.Server.Log, StringComparison.Ordinal);
     }
 

@@ -34,6 +34,41 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     }
 
     [Theory]
+    [InlineData("line", "Microsoft.AspNetCore.Http.Result.RedirectResult", LogLevel.Information)]
+    [InlineData("json", "Microsoft.AspNetCore.Components.Server.Circuits.CircuitHost", LogLevel.Error)]
+    [InlineData("json", "Orleans.Messaging", LogLevel.Debug)]
+    [InlineData("simple", "System.Net.Http.HttpClient", LogLevel.Information)]
+    [InlineData("systemd", "A.Future.Library", LogLevel.Trace)]
+    public void Write_EntryOfALibrary_OmitsItsTexts(string format, string category, LogLevel level)
+    {
+        KeyValuePair<string, object?>[] values =
+        [
+            new("Destination", "/ticket?key=hunter2"),
+            new("Status", 302),
+            new("{OriginalFormat}", "Sent {Status} for {Destination}."),
+        ];
+
+        var line = Write(format, new(level, category, default, values, exception: null, (_, _) => "hunter2"));
+
+        Assert.Contains("Sent 302 for", line, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", line, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Write_DebugEntryOfALibraryWithAnException_KeepsOnlyItsType()
+    {
+        var exception = new FormatException("Invalid request line: GET /ticket?key=hunter2");
+
+        var line = Write(
+            "line",
+            new(LogLevel.Debug, "Microsoft.AspNetCore.Server.Kestrel", default, [], exception, (_, _) => "")
+        );
+
+        Assert.Contains(nameof(FormatException), line, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", line, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(LogLevel.Warning, false)]
     [InlineData(LogLevel.Error, true)]
     public void Write_IncludesExceptionMessages_ButTheStackTraceOnlyAtErrorLevel(LogLevel level, bool hasStack)
@@ -54,5 +89,13 @@ public sealed class LogMaskingTests(SharedApiFactory api)
         Assert.Contains("IOException: no disk", line.ToString(), StringComparison.Ordinal);
         Assert.Equal(hasStack, line.ToString().Contains("LogMaskingTests", StringComparison.Ordinal));
         Assert.Single(line.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    private string Write(string format, LogEntry<KeyValuePair<string, object?>[]> entry)
+    {
+        var formatter = api.Services.GetServices<ConsoleFormatter>().Single(candidate => candidate.Name == format);
+        using var line = new StringWriter();
+        formatter.Write(in entry, scopeProvider: null, line);
+        return line.ToString();
     }
 }

@@ -1,8 +1,6 @@
 namespace Actors.SystemTests.Telemetry;
 
-/// <summary>
-/// Tests that logs contain no secret that could be used to print files, join meetings or check permits.
-/// </summary>
+/// <summary>Tests that logs contain no credential and no personal value, whatever their level.</summary>
 public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactory>
 {
     /// <summary>
@@ -71,106 +69,111 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
         StringComparer.Ordinal
     );
 
-    /// <summary>Routes in which a parameter named in <see cref="s_secretParameters"/> is not secret.</summary>
-    private static readonly HashSet<string> s_exemptRoutes = new(
-        [
-            // Here, id identifies a dossier or a schedule, and code identifies an alert rule.
-            "/api/alerts/{dossierId}/{code:int}",
-            "/api/dossiers/{id}",
-            "/api/dossiers/{id}/certificate",
-            "/api/permits/{id}",
-            "/api/permits/{id}/handout.pdf",
-            "/api/permits/{id}/reinstate",
-            "/api/permits/{id}/withdraw",
-            "/api/schedules/{id}/run",
-            "/api/schedules/{id}/runs/{runId}",
-            // These IDs are public.
-            "/api/campaigns/{slug}/messages/{id}",
-            "/api/campaigns/{slug}/messages/{id}/failures",
-            "/api/campaigns/{slug}/messages/{id}/resume",
-            "/api/campaigns/{slug}/messages/{id}/stop",
-            "/api/sessions/{id}",
-            "/api/tokens/{id}",
-            "/api/users/{id}/tokens",
-            "/api/groups/{id}/members/",
-            "/api/groups/{id}/members/remove",
-            "/api/notifications/{id}",
-            "/bbb/{slug}/meeting/{guid}/links/{id}",
-            "/bbb/{slug}/meeting/{guid}/links/{id}/invitation",
-            "/push/notifications/{id}/ack",
-            "/push/notifications/{id}/deliveries",
-            "/push/notifications/{id}/forget",
-            "/push/notifications/{id}/shown",
-            "/api/push/users/{id}",
-            "/api/push/users/{id}/messages",
-            "/push/subscriptions/{id}",
-            "/push/subscriptions/{id}/test",
-            "/api/webhooks/{id}/",
-            "/api/webhooks/{id}/disable",
-            "/api/webhooks/{id}/enable",
-            "/api/webhooks/{id}/secret",
-            "/api/webhooks/{id}/test",
-            "/api/webhooks/{id}/deliveries",
-            "/api/webhooks/{id}/deliveries/{eventId}/resend",
-            "/api/webhooks/{id}/deliveries/{eventId}/skip",
-            "/console/webhooks/{id}",
-        ],
-        StringComparer.Ordinal
-    );
+    /// <summary>
+    /// Everything that can be logged, with its structured values and scopes. A level for the console overrides the
+    /// levels of all categories, even those that are set in code.
+    /// </summary>
+    private static readonly string[] s_logEverything =
+    [
+        "--Logging:Console:LogLevel:Default=Trace",
+        "--Logging:Console:FormatterName=json",
+        "--Logging:Console:FormatterOptions:IncludeScopes=true",
+    ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Log_AtDebugLevel_ContainsNoSecrets()
+    public async Task Log_AfterUsingEveryModule_ContainsNoPersonalValueOrTicketKey()
     {
+        await using var scenario = await MarkerScenario.StartAsync();
         await using var server = await ApiProcess.StartAsync(
             Cancellation,
-            "--Logging:LogLevel:Default",
-            "Debug",
-            "--Logging:LogLevel:Microsoft",
-            "Debug"
+            [.. scenario.ApiSettings, .. s_logEverything]
         );
+        await scenario.PlantAsync(
+            server.BaseAddress,
+            () => StoredData.ReadDataFolderAsync(server.DataPath),
+            isPostgres: false
+        );
+        using var admin = server.CreateClient();
+        using var created = await admin.PutAsJsonAsync("/api/campaigns/fair", new { name = "Fair" }, Cancellation);
+        var saved = await scenario.PostAsync("/qrcode/fair/save-certificate", new { data = new { name = "A" } });
+        var ticket = await admin.GetFromJsonAsync<JsonNode>(
+            $"/qrcode/fair/get-certificate/{saved["data"]!["uuid"]}",
+            Cancellation
+        );
+        var link = new Uri((string)ticket!["data"]!["ticket_url"]!);
+        using var visitor = server.CreateClient(admin: false);
+
+        // The event offers no certificate of attendance, so this link redirects to the ticket's page.
+        using var page = await visitor.GetAsync(
+            $"{link.AbsolutePath}/attendance.pdf{link.Query}".ToUri(),
+            Cancellation
+        );
+
+        Assert.Equal(link.PathAndQuery, page.RequestMessage!.RequestUri!.PathAndQuery);
+        MarkedPerson[] people = [scenario.Ada, scenario.Grace, scenario.Volunteer, scenario.Subscriber];
+        await AssertNotLoggedAsync(
+            server,
+            [link.Query.Split('=')[1], ApiProcess.AdminToken, .. people.Select(person => person.Prefix)]
+        );
+    }
+
+    [Fact]
+    public async Task Log_AfterCallingEveryRoute_ContainsNoSecrets()
+    {
+        const string Secret = "zqvsecretvalue";
+        await using var server = await ApiProcess.StartAsync(Cancellation, s_logEverything);
         using var client = server.CreateClient();
-        foreach (var route in Routes.GetAll(api).Where(route => !s_exemptRoutes.Contains(route.Pattern)))
+        foreach (var header in (string[])["Cookie", "Referer", "Origin", "If-None-Match", "Range", "Accept-Language"])
         {
-            // A meeting's ID is a UUID, which is masked because of its form.
-            var isMeeting = route.Pattern.StartsWith("/api/meetings/", StringComparison.Ordinal);
-            using var request = new HttpRequestMessage(
-                new HttpMethod(route.Method),
-                route.FillParameters(name => GetSampleValue(isMeeting && name is "id" ? "guid" : name))
-            );
-            request.Content = route.Method is "GET" ? null : new StringContent("{}", Encoding.UTF8, "application/json");
-            using var response = await client.SendAsync(request, Cancellation);
+            client.DefaultRequestHeaders.TryAddWithoutValidation(header, $"{Secret}={Secret}");
         }
 
-        using var last = await client.GetAsync("/nothing/the-last-line".ToUri(), Cancellation);
+        foreach (var route in Routes.GetAll(api))
+        {
+            var path = route.FillParameters(name => GetSampleValue(route, name));
+            foreach (var target in (string[])[path, $"{path}?key={Secret}", $"{path.TrimEnd('/')}/x/{Secret}"])
+            {
+                using var request = new HttpRequestMessage(new HttpMethod(route.Method), target);
+                request.Content = route.Method is "GET" ? null : JsonContent.Create(new { name = Secret });
+                using var response = await client.SendAsync(request, Cancellation);
+            }
+        }
+
+        await AssertNotLoggedAsync(server, [Secret, .. s_secretParameters.Values]);
+    }
+
+    private static async Task AssertNotLoggedAsync(ApiProcess server, string[] secrets)
+    {
+        using var client = server.CreateClient();
+        using var last = await client.GetAsync("/the-last-line".ToUri(), Cancellation);
         await Eventually.TrueAsync(() => server.Output.Contains("the-last-line", StringComparison.Ordinal));
 
-        var lines = server.Output.Split('\n');
-        Assert.Empty(
-            s_secretParameters.SelectMany(secret =>
-                lines
-                    .Where(line => line.Contains(secret.Value, StringComparison.OrdinalIgnoreCase))
-                    .Take(2)
-                    .Select(line => $"{secret.Key}: {line}")
-            )
-        );
+        var leaks = server
+            .Output.Split('\n')
+            .Where(line => secrets.Any(secret => line.Contains(secret, StringComparison.OrdinalIgnoreCase)));
 
-        static string GetSampleValue(string parameter)
+        // Report one entry of each category.
+        MarkerAssert.NoProblems(leaks.DistinctBy(line => (string?)JsonNode.Parse(line)!["Category"]));
+    }
+
+    private static string GetSampleValue(Route route, string parameter)
+    {
+        // A meeting's ID is a UUID, which is masked because of its form.
+        var isMeetingId = parameter is "id" && route.Pattern.StartsWith("/api/meetings/", StringComparison.Ordinal);
+        if (s_secretParameters.TryGetValue(isMeetingId ? "guid" : parameter, out var value))
         {
-            if (s_secretParameters.TryGetValue(parameter, out var value))
-            {
-                return value;
-            }
-
-            if (s_publicParameters.Contains(parameter))
-            {
-                return "x1";
-            }
-
-            throw new InvalidOperationException(
-                $"Add the route parameter '{parameter}' to this test's list of secret or public parameters."
-            );
+            return value;
         }
+
+        if (s_publicParameters.Contains(parameter))
+        {
+            return "x1";
+        }
+
+        throw new InvalidOperationException(
+            $"Add the route parameter '{parameter}' to this test's list of secret or public parameters."
+        );
     }
 }
