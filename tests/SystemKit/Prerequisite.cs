@@ -28,6 +28,7 @@ public enum Prerequisite
     Nginx,
     PgBouncer,
     Tinyproxy,
+    LemonLdap,
     HaProxy,
     Prometheus,
     Nspawn,

@@ -111,18 +111,7 @@ internal static class SignInEndpoints
             return Problem.NotFound.ToResult();
         }
 
-        try
-        {
-            await http.ChallengeAsync(
-                OpenIdConnect.Scheme,
-                new AuthenticationProperties { RedirectUri = GetSafeReturnUrl(next) }
-            );
-            return Results.Empty;
-        }
-        catch (Exception exception) when (!http.RequestAborted.IsCancellationRequested)
-        {
-            await OpenIdConnect.RecordFailureAsync(http, exception);
-            return Results.Redirect(OpenIdConnect.FailureUrl);
-        }
+        await OpenIdConnect.ChallengeAsync(http, LoginChallenges.CreateFirst(GetSafeReturnUrl(next)));
+        return Results.Empty;
     }
 }

@@ -30,6 +30,7 @@ public sealed class SignInTests
         await Expect(desk.MainContent).ToContainTextAsync("Your account has no role here");
         await desk.Page.GotoAsync("/console/oidc/callback?code=forged&state=forged");
         await Expect(desk.MainContent).ToContainTextAsync("Signing in with your work account failed");
+        await provider.AdvanceClockAsync(seconds: 30);
         await SignInAsync("Ada", "events security");
 
         await Expect(desk.Page.Locator("#menu a")).ToHaveTextAsync(["Home", "Events", "Audit log"]);

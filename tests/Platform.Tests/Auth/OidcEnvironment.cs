@@ -30,10 +30,17 @@ internal sealed class OidcEnvironment(OidcFeatures features) : IAsyncDisposable
         return Provider.AdvanceClockAsync(seconds);
     }
 
-    public Task ResetClocksAsync()
+    public Task AdvanceBothClocksAsync(int seconds)
+    {
+        Api.AdvanceClock(TimeSpan.FromSeconds(seconds));
+        return AdvanceProviderClockAsync(seconds);
+    }
+
+    public async Task ResetAsync()
     {
         Api.ResetClock();
-        return AdvanceProviderClockAsync(-_providerOffsetSeconds);
+        await AdvanceProviderClockAsync(-_providerOffsetSeconds);
+        await Provider.SetBehaviourAsync(ProviderBehaviour.Standard);
     }
 
     public async ValueTask DisposeAsync()

@@ -6,7 +6,7 @@ public sealed class OidcEnvironments : IAsyncDisposable
     private readonly Dictionary<OidcFeatures, OidcEnvironment> _environments = [];
 
     /// <summary>
-    /// Returns the site for a provider configuration, with the provider's and the API's clocks reset to real time.
+    /// Returns the site for a provider configuration, with real time on both clocks and standard behaviour.
     /// </summary>
     internal async Task<OidcEnvironment> GetOrStartAsync(OidcFeatures features)
     {
@@ -17,7 +17,7 @@ public sealed class OidcEnvironments : IAsyncDisposable
             await site.StartAsync();
         }
 
-        await site.ResetClocksAsync();
+        await site.ResetAsync();
         return site;
     }
 

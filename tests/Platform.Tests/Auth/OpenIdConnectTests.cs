@@ -21,9 +21,9 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task SignIn_ReusingTheProviderSessionAfterSignOut_IsRefused(bool alwaysSendsAuthTime)
+    [InlineData(false, "provider")]
+    [InlineData(true, "reused-login")]
+    public async Task SignIn_ReusingTheProviderSessionAfterSignOut_IsRefused(bool alwaysSendsAuthTime, string problem)
     {
         var site = await sites.GetOrStartAsync(new(AlwaysSendsAuthTime: alwaysSendsAuthTime));
         using var browser = new OidcBrowser(site.Api);
@@ -31,13 +31,14 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         await browser.SignInAsync(_userName);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
+        browser.RemovesLoginParameters = true;
 
         foreach (var challenge in (Uri[])[await browser.GetAuthorizationUrlAsync(), preparedEarlier])
         {
-            var end = await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(challenge));
+            var end = await browser.OpenAsync(challenge);
 
             Assert.False(await browser.IsSignedInAsync());
-            Assert.Equal("/console/sign-in?problem=provider", end.PathAndQuery);
+            Assert.Equal($"/console/sign-in?problem={problem}", end.PathAndQuery);
         }
     }
 
@@ -48,8 +49,9 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         using var browser = new OidcBrowser(site.Api);
         await browser.SignInAsync(_userName, returnToApi: false);
         await site.AdvanceProviderClockAsync(seconds: 120);
+        browser.RemovesLoginParameters = true;
 
-        await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(await browser.GetAuthorizationUrlAsync()));
+        await browser.OpenAsync(await browser.GetAuthorizationUrlAsync());
 
         Assert.False(await browser.IsSignedInAsync());
     }
@@ -62,8 +64,9 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         var kept = await browser.GetAuthorizationUrlAsync();
         await browser.SignInAsync(_userName, returnToApi: false);
         site.Api.AdvanceClock(TimeSpan.FromMinutes(20));
+        browser.RemovesLoginParameters = true;
 
-        await browser.OpenAsync(OidcBrowser.RemoveForcedLoginParameters(kept));
+        await browser.OpenAsync(kept);
 
         Assert.False(await browser.IsSignedInAsync());
     }
@@ -79,7 +82,7 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         await browser.SignInAsync(_userName);
         Assert.True(await browser.IsSignedInAsync());
         await browser.SignOutAsync();
-        await site.AdvanceProviderClockAsync(seconds: 5);
+        await site.AdvanceProviderClockAsync(seconds: 60);
 
         var challenge = await browser.GetAuthorizationUrlAsync();
         Assert.Equal(pushedRequests, challenge.Query.Contains("request_uri=", StringComparison.Ordinal));
@@ -88,16 +91,103 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         Assert.True(await browser.IsSignedInAsync());
     }
 
-    [Fact]
-    public async Task SignIn_AsksTheProviderForANewAuthentication()
+    [Theory]
+    [InlineData(ProviderBehaviour.Authentic, 0)]
+    [InlineData(ProviderBehaviour.Authentic, 240)]
+    [InlineData(ProviderBehaviour.LemonLdap, 8)]
+    [InlineData(ProviderBehaviour.LemonLdap, 240)]
+    public async Task SignIn_ProviderThatChecksTheRequestAfterEachForm_NeedsOneLogin(
+        ProviderBehaviour behaviour,
+        int readingSeconds
+    )
     {
-        var site = await sites.GetOrStartAsync(new(UsesPushedAuthorizationRequests: false));
+        var site = await sites.GetOrStartAsync(new());
+        await site.Provider.SetBehaviourAsync(behaviour);
         using var browser = new OidcBrowser(site.Api);
 
-        var parameters = (await browser.GetAuthorizationUrlAsync()).Query.Split('&');
+        Assert.Equal(1, await SubmitAllFormsAsync(site, browser, _userName, readingSeconds));
 
-        Assert.Contains("max_age=0", parameters);
-        Assert.Contains("prompt=login", parameters);
+        Assert.True(await browser.IsSignedInAsync());
+    }
+
+    [Theory]
+    [InlineData(ProviderBehaviour.Standard, 30)]
+    [InlineData(ProviderBehaviour.Authentic, 30)]
+    [InlineData(ProviderBehaviour.Authentic, 3_600)]
+    [InlineData(ProviderBehaviour.LemonLdap, 30)]
+    [InlineData(ProviderBehaviour.LemonLdap, 3_600)]
+    [InlineData(ProviderBehaviour.IgnoresMaxAge, 30)]
+    [InlineData(ProviderBehaviour.IgnoresMaxAge, 3_600)]
+    public async Task SignIn_WhileThePreviousUserIsLoggedInAtTheProvider_SignsInTheNextUser(
+        ProviderBehaviour behaviour,
+        int loginAgeSeconds
+    )
+    {
+        var site = await sites.GetOrStartAsync(new());
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync($"Previous-{_userName}", returnToApi: false);
+        await site.Provider.SetBehaviourAsync(behaviour);
+        await site.AdvanceProviderClockAsync(loginAgeSeconds);
+
+        Assert.Equal(1, await SubmitAllFormsAsync(site, browser, _userName, readingSeconds: 8));
+
+        Assert.True(await browser.IsSignedInAsync());
+        Assert.Equal([_userName], await ListSignedInNamesAsync(site));
+    }
+
+    [Theory]
+    [InlineData(ProviderBehaviour.Standard, 0)]
+    [InlineData(ProviderBehaviour.Authentic, 0)]
+    [InlineData(ProviderBehaviour.LemonLdap, 0)]
+    [InlineData(ProviderBehaviour.IgnoresMaxAgeAndPrompt, 0)]
+    [InlineData(ProviderBehaviour.IgnoresMaxAgeAndPrompt, 3_600)]
+    public async Task SignIn_PreviousLoginCannotBeReplaced_SaysWhatToDo(
+        ProviderBehaviour behaviour,
+        int loginAgeSeconds
+    )
+    {
+        var site = await sites.GetOrStartAsync(new());
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SignInAsync($"Previous-{_userName}");
+        await browser.SignOutAsync();
+        await site.Provider.SetBehaviourAsync(behaviour);
+        await site.AdvanceProviderClockAsync(loginAgeSeconds);
+
+        Assert.Equal(0, await SubmitAllFormsAsync(site, browser, _userName, readingSeconds: 0));
+
+        Assert.False(await browser.IsSignedInAsync());
+        Assert.Contains("Wait 30 seconds", browser.LastResponseBody, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task SignIn_AfterAUserWithoutARole_AsksForANewLoginAndKeepsTheDestination()
+    {
+        var site = await sites.GetOrStartAsync(new());
+        using var browser = new OidcBrowser(site.Api);
+        await browser.SubmitAllFormsAsync(CreateCredentials($"No-{_userName}", "visitor"), () => Task.CompletedTask);
+        Assert.Equal("/console/sign-in?problem=role", browser.Url.PathAndQuery);
+        await site.AdvanceProviderClockAsync(seconds: 60);
+
+        var loginPage = await browser.OpenAsync(new Uri($"{OidcBrowser.ApiBaseUrl}/console/oidc?next=/console/audit"));
+        using var form = new FormUrlEncodedContent(CreateCredentials(_userName, "staff"));
+        var end = await browser.OpenAsync(loginPage, form);
+
+        Assert.Equal("/console/audit", end.PathAndQuery);
+    }
+
+    [Fact]
+    public async Task SignIn_IdTokenSignedWithTheClientSecret_SaysWhatToChange()
+    {
+        var site = await sites.GetOrStartAsync(new());
+        await site.Provider.SetBehaviourAsync(ProviderBehaviour.SignsWithClientSecret);
+        using var browser = new OidcBrowser(site.Api);
+        using var admin = site.Api.CreateClientWithToken();
+
+        await browser.SignInAsync(_userName);
+
+        Assert.False(await browser.IsSignedInAsync());
+        Assert.Contains("RS256", browser.LastResponseBody, StringComparison.Ordinal);
+        await admin.WaitForAuditRecordAsync("RS256");
     }
 
     [Fact]
@@ -148,7 +238,7 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
         Assert.False(await ada.IsSignedInAsync());
         Assert.True(await bob.IsSignedInAsync());
 
-        await site.AdvanceProviderClockAsync(seconds: 5);
+        await site.AdvanceProviderClockAsync(seconds: 60);
         await ada.SignInAsync(_userName);
         await PostLogoutAsync(site, token);
         Assert.True(await ada.IsSignedInAsync());
@@ -202,6 +292,27 @@ public sealed class OpenIdConnectTests(OidcEnvironments sites) : IClassFixture<O
 
             return site.Provider.CreateSignedJwt(claims);
         }
+    }
+
+    private static Dictionary<string, string> CreateCredentials(string name, string roles) =>
+        new(StringComparer.Ordinal) { ["name"] = name, ["roles"] = roles };
+
+    private static Task<int> SubmitAllFormsAsync(
+        OidcEnvironment site,
+        OidcBrowser browser,
+        string name,
+        int readingSeconds
+    ) =>
+        browser.SubmitAllFormsAsync(CreateCredentials(name, "staff"), () =>
+            site.AdvanceBothClocksAsync(readingSeconds)
+        );
+
+    /// <summary>Returns the names of this test's users who have a session.</summary>
+    private async Task<IEnumerable<string>> ListSignedInNamesAsync(OidcEnvironment site)
+    {
+        using var admin = site.Api.CreateClientWithToken();
+        var sessions = await admin.GetFromJsonAsync<JsonNode>($"/api/sessions?search={_userName}", Cancellation);
+        return sessions!["items"]!.AsArray().Select(session => (string)session!["name"]!);
     }
 
     private JsonObject CreateLogoutClaims(OidcEnvironment site) =>

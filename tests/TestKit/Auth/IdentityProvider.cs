@@ -61,6 +61,12 @@ public sealed class IdentityProvider : IAsyncDisposable
         await client.GetStringAsync(new Uri($"{Issuer}/advance-clock?seconds={seconds}"));
     }
 
+    public async Task SetBehaviourAsync(ProviderBehaviour behaviour)
+    {
+        using var client = new HttpClient();
+        await client.GetStringAsync(new Uri($"{Issuer}/set-behaviour?name={behaviour}"));
+    }
+
     /// <summary>Creates a JWT with these claims, signed with the provider's key unless another is given.</summary>
     public string CreateSignedJwt(JsonObject claims, RSA? key = null)
     {

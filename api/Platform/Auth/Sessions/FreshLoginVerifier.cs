@@ -8,18 +8,18 @@ namespace Actors.Api.Auth;
 /// person at a shared computer could sign in with the previous user's session at the provider.
 /// </summary>
 /// <remarks>
-/// Sending <c>prompt=login</c> to the provider is not enough, because a user can remove it from the URL.
+/// Asking the provider is not enough, because it may ignore the request, and a user can edit the URL.
 /// </remarks>
 internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
 {
-    private const string ChallengedAtKey = "challenged-at";
-
     /// <summary>
     /// The tolerance for rounding errors. The claims <c>iat</c> and <c>auth_time</c> are whole seconds.
     /// </summary>
-    private const int ToleranceSeconds = 2;
+    public const int ToleranceSeconds = 2;
 
-    private const int MaxSignInSeconds = 15 * 60;
+    public const int MaxSignInSeconds = 15 * 60;
+
+    private const string ChallengedAtKey = "challenged-at";
 
     /// <summary>
     /// Records when the user is redirected to the provider. The time is kept in the OpenID Connect <c>state</c>
@@ -32,7 +32,8 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
     /// Checks that the user authenticated at the provider just now, and records that authentication so that it cannot
     /// be reused. The OpenID Connect handler must already have validated the ID token.
     /// </summary>
-    /// <exception cref="AuthenticationFailureException">The authentication may be old, or was already used.</exception>
+    /// <exception cref="ReusedLoginException">The authentication is old, or was already used.</exception>
+    /// <exception cref="AuthenticationFailureException">The authentication's age cannot be checked.</exception>
     public async Task<ProviderLogin> VerifyAsync(
         string subject,
         AuthenticationProperties properties,
@@ -60,14 +61,14 @@ internal sealed class FreshLoginVerifier(SessionStore store, TimeProvider time)
         var loginAge = idToken.GetPayloadValue<long>("iat") - authTime;
         if (loginAge > duration + ToleranceSeconds)
         {
-            throw new AuthenticationFailureException("The provider reused an earlier login (auth_time is too old).");
+            throw new ReusedLoginException("The provider reused an earlier login (auth_time is too old).", loginAge);
         }
 
         // Accept each authentication only once. Otherwise an attacker could start a sign-in in one tab and wait until a
         // user authenticates in another. The attacker could then finish the first sign-in as that user.
         if (!await store.TryUseLoginAsync(subject, authTime, cancellationToken))
         {
-            throw new AuthenticationFailureException("The provider reused a login that was already used here.");
+            throw new ReusedLoginException("The provider reused a login that was already used here.", loginAge);
         }
 
         var sid = OpenIdConnect.GetSid(idToken);

@@ -13,7 +13,7 @@ namespace Actors.Api.Auth;
 internal static class OpenIdConnect
 {
     public const string Scheme = "Oidc";
-    public const string FailureUrl = SessionService.SignInPath + "?problem=provider";
+    private const string ProblemUrl = SessionService.SignInPath + "?problem=";
     private const string CallerIdPrefix = "oidc:";
 
     public static void AddOidcProvider(this IServiceCollection services, OidcOptions provider) =>
@@ -34,10 +34,6 @@ internal static class OpenIdConnect
                     .Create(services.GetSettings<OutboundOptions>())
                     .CreateHandler(handler => handler.AllowAutoRedirect = true);
                 oidc.BackchannelTimeout = TimeSpan.FromSeconds(15);
-                // Staff share computers, so the provider must prompt for credentials on every sign-in.
-                oidc.Prompt = "login";
-                // max_age obliges the provider to send auth_time, which FreshLoginVerifier checks.
-                oidc.MaxAge = TimeSpan.Zero;
                 oidc.SaveTokens = true;
                 oidc.MapInboundClaims = false;
                 oidc.GetClaimsFromUserInfoEndpoint = true;
@@ -62,15 +58,30 @@ internal static class OpenIdConnect
                             .RecordRedirectTime(context.Properties);
                         return Task.CompletedTask;
                     },
+                    OnTokenResponseReceived = RejectSymmetricSignatureAsync,
                     OnTicketReceived = context => SignInAsync(context, provider),
                     OnRemoteFailure = async context =>
                     {
                         await RecordFailureAsync(context.HttpContext, context.Failure);
-                        context.Response.Redirect(FailureUrl);
+                        context.Response.Redirect(ProblemUrl + "provider");
                         context.HandleResponse();
                     },
                 };
             });
+
+    /// <summary>Redirects the browser to the provider or, if that is unreachable, to the sign-in page.</summary>
+    public static async Task ChallengeAsync(HttpContext http, AuthenticationProperties challenge)
+    {
+        try
+        {
+            await http.ChallengeAsync(Scheme, challenge);
+        }
+        catch (Exception exception) when (!http.RequestAborted.IsCancellationRequested)
+        {
+            await RecordFailureAsync(http, exception);
+            http.Response.Redirect(ProblemUrl + "provider");
+        }
+    }
 
     public static string GetCallerId(string subject) => ColumnText.Truncate(CallerIdPrefix + subject);
 
@@ -96,6 +107,23 @@ internal static class OpenIdConnect
                 )
             );
 
+    /// <summary>
+    /// Explains an ID token that is signed with the client secret. The handler would only report a missing key.
+    /// </summary>
+    private static async Task RejectSymmetricSignatureAsync(TokenResponseReceivedContext context)
+    {
+        var algorithm = new JsonWebToken(context.TokenEndpointResponse.IdToken).Alg;
+        if (algorithm.StartsWith("HS", StringComparison.Ordinal))
+        {
+            var reason =
+                $"The ID token is signed with the client secret ({algorithm}). "
+                + "At the provider, set this client's ID token signature algorithm to RSA (RS256).";
+            await RecordFailureAsync(context.HttpContext, new AuthenticationFailureException(reason));
+            context.Response.Redirect(ProblemUrl + "signature");
+            context.HandleResponse();
+        }
+    }
+
     private static async Task SignInAsync(TicketReceivedContext context, OidcOptions provider)
     {
         var http = context.HttpContext;
@@ -108,32 +136,57 @@ internal static class OpenIdConnect
         var scopes = provider.GetGrantedScopes(user, http.RequestServices.GetRequiredService<AccessCatalog>());
         var caller = new Caller(GetCallerId(subject), ColumnText.Truncate(name), scopes);
         context.HandleResponse();
-        if (caller.Scopes.IsEmpty)
+
+        // Verify the login before the roles, because a reused login has the previous user's roles.
+        if (await VerifyLoginOrRedirectAsync(context, caller) is not { } login)
         {
-            var claimValues = string.Join(", ", user.FindAll(provider.RoleClaim).Select(claim => claim.Value));
-            await http
-                .RequestServices.GetRequiredService<AuditTrail>()
-                .AddAsync(
-                    caller.WithRequest(http),
-                    StatusCodes.Status403Forbidden,
-                    $"{provider.RoleClaim}: {claimValues}"
-                );
-            http.Response.Redirect(SessionService.SignInPath + "?problem=role");
             return;
         }
 
+        if (caller.Scopes.IsEmpty)
+        {
+            var claimValues = string.Join(", ", user.FindAll(provider.RoleClaim).Select(claim => claim.Value));
+            var reason = $"{provider.RoleClaim}: {claimValues}";
+            await RefuseAsync(http, caller, StatusCodes.Status403Forbidden, reason, problem: "role");
+            return;
+        }
+
+        await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
+        http.Response.Redirect(context.ReturnUri!);
+    }
+
+    /// <summary>Returns the login if it is new. Otherwise asks the provider again, or refuses the sign-in.</summary>
+    private static async Task<ProviderLogin?> VerifyLoginOrRedirectAsync(TicketReceivedContext context, Caller caller)
+    {
+        var http = context.HttpContext;
         try
         {
             var freshLogin = http.RequestServices.GetRequiredService<FreshLoginVerifier>();
-            var login = await freshLogin.VerifyAsync(caller.Id, context.Properties!, http.RequestAborted);
-            await http.RequestServices.GetRequiredService<SessionService>().SignInAsync(http, caller, login);
-            http.Response.Redirect(context.ReturnUri!);
+            return await freshLogin.VerifyAsync(caller.Id, context.Properties!, http.RequestAborted);
+        }
+        catch (ReusedLoginException exception)
+        {
+            if (LoginChallenges.CreateNext(context.ReturnUri!, context.Properties!, exception.AgeSeconds) is { } next)
+            {
+                await ChallengeAsync(http, next);
+                return null;
+            }
+
+            await RefuseAsync(http, caller, StatusCodes.Status401Unauthorized, exception.Message, "reused-login");
         }
         catch (AuthenticationFailureException exception)
         {
-            var audit = http.RequestServices.GetRequiredService<AuditTrail>();
-            await audit.AddAsync(caller.WithRequest(http), StatusCodes.Status401Unauthorized, exception.Message);
-            http.Response.Redirect(FailureUrl);
+            await RefuseAsync(http, caller, StatusCodes.Status401Unauthorized, exception.Message, "provider");
         }
+
+        return null;
+    }
+
+    /// <param name="reason">The text for the audit log.</param>
+    /// <param name="problem">Selects the text on the sign-in page.</param>
+    private static async Task RefuseAsync(HttpContext http, Caller caller, int status, string reason, string problem)
+    {
+        await http.RequestServices.GetRequiredService<AuditTrail>().AddAsync(caller.WithRequest(http), status, reason);
+        http.Response.Redirect(ProblemUrl + problem);
     }
 }
