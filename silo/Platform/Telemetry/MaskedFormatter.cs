@@ -17,7 +17,7 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner, SecretMasker maske
     {
         using var buffer = new StringWriter();
         var scopes = scopeProvider is null ? null : new ScrubbedScopes(scopeProvider);
-        if (NeedsScrubbing(logEntry.Category, logEntry.LogLevel))
+        if (NeedsScrubbing(logEntry))
         {
             inner.Write(Scrub(logEntry), scopes, buffer);
         }
@@ -30,17 +30,21 @@ internal sealed class MaskedFormatter(ConsoleFormatter inner, SecretMasker maske
     }
 
     /// <summary>
-    /// ASP.NET Core quotes requests at every level. The warnings and errors of other libraries keep their values,
-    /// because operators need them to diagnose a cluster. <see cref="SecretMasker"/> masks the grain IDs in them.
+    /// Other warnings and errors keep their values, because operators need them to diagnose a cluster.
+    /// <see cref="SecretMasker"/> masks the grain IDs in them.
     /// </summary>
-    private static bool NeedsScrubbing(string category, LogLevel level)
+    private static bool NeedsScrubbing<TState>(in LogEntry<TState> entry)
     {
+        var category = entry.Category;
         if (category.StartsWith("Actors.", StringComparison.Ordinal) || category is "Microsoft.Hosting.Lifetime")
         {
             return false;
         }
 
-        return level < LogLevel.Warning || category.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal);
+        // ASP.NET Core quotes requests at every level. Orleans omits a call's arguments, but prints a response's value.
+        return entry.LogLevel < LogLevel.Warning
+            || category.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal)
+            || entry.Formatter(entry.State, entry.Exception).Contains("Response [", StringComparison.Ordinal);
     }
 
     private static LogEntry<ScrubbedLogState> Scrub<TState>(in LogEntry<TState> entry)

@@ -69,6 +69,28 @@ public sealed class LogMaskingTests(SharedApiFactory api)
     }
 
     [Theory]
+    [InlineData("Request", true)]
+    [InlineData("Response", false)]
+    public void Write_OrleansWarningAboutAMessage_OmitsOnlyTheBodyOfAResponse(string direction, bool hasBody)
+    {
+        // Use Orleans' internal class, so that the test notices if its text changes.
+        var type = Type.GetType("Orleans.Runtime.Message, Orleans.Core", throwOnError: true)!;
+        var message = Activator.CreateInstance(type);
+        var directionProperty = type.GetProperty("Direction")!;
+        directionProperty.SetValue(message, Enum.Parse(directionProperty.PropertyType, direction));
+        type.GetProperty("BodyObject")!.SetValue(message, "the body");
+        KeyValuePair<string, object?>[] values = [new("Message", message), new("{OriginalFormat}", "Lost {Message}")];
+
+        var line = Write(
+            "json",
+            new(LogLevel.Warning, "Orleans.Messaging", default, values, exception: null, (_, _) => $"Lost {message}")
+        );
+
+        Assert.Contains("Lost ", line, StringComparison.Ordinal);
+        Assert.Equal(hasBody, line.Contains("the body", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(LogLevel.Warning, false)]
     [InlineData(LogLevel.Error, true)]
     public void Write_IncludesExceptionMessages_ButTheStackTraceOnlyAtErrorLevel(LogLevel level, bool hasStack)
