@@ -31,8 +31,8 @@ public interface IReaderGrain : IWatchedGrain
     Task<SyncOutcome> SyncAsync(SyncScans command, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Receives the scans that a reader on another silo saw. They are added to the cache that all of the campaign's
-    /// grains on the receiving silo share.
+    /// Receives the scans that a reader saw, on this silo or another. They are added to the cache that all of the
+    /// campaign's grains on the receiving silo share, and wake the pushes to the campaign's pages.
     /// </summary>
     [Alias("hear"), Idempotent, OneWay, AlwaysInterleave]
     Task OnGossipAsync(ImmutableArray<TallyEvent> events);

@@ -11,16 +11,11 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyL
     private const int MaxContacts = 10_000;
     private const string MigratedContactsKey = "actors.tallying.contacts";
 
-    /// <summary>
-    /// How long a silo receives gossip after its last report. An open page syncs at least every 30 seconds.
-    /// </summary>
-    private static readonly TimeSpan s_siloTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_firstSaveDelay = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_lastSaveTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>For each silo, the reader that reported last. It is the most likely to be still active there.</summary>
-    private readonly Dictionary<string, (Guid Reader, DateTimeOffset Until)> _silos = new(StringComparer.Ordinal);
+    private readonly OnlineReaders _online = new(time);
     private readonly Dictionary<Guid, ReaderContact> _contacts = [];
     private readonly HashSet<Guid> _readersWithUnsavedContact = [];
     private IGrainTimer? _saveTimer;
@@ -63,18 +58,15 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyL
     public Task<GossipTargets> ReportAsync(ReaderContact contact, string silo)
     {
         RecordContact(contact);
-        RemoveStaleSilos(contact.Reader);
-        _silos[silo] = (contact.Reader, time.GetUtcNow() + s_siloTimeout);
-        var peers = _silos.Values.Select(entry => entry.Reader).Where(reader => reader != contact.Reader);
-        var hasLocalReader = _silos.ContainsKey(GrainContext.Address.SiloAddress!.ToParsableString());
-        return Task.FromResult(new GossipTargets([.. peers], IncludesDirectory: !hasLocalReader));
+        var ownSilo = GrainContext.Address.SiloAddress!.ToParsableString();
+        return Task.FromResult(_online.Report(contact.Reader, silo, ownSilo));
     }
 
     public Task ForgetAsync(Guid reader)
     {
         _contacts.Remove(reader);
         _readersWithUnsavedContact.Remove(reader);
-        RemoveStaleSilos(reader);
+        _online.Remove(reader);
         tallyLog.GetTail(Slug).Clear();
         return Task.CompletedTask;
     }
@@ -130,18 +122,5 @@ internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyL
         _save.Ignore();
         _readersWithUnsavedContact.Clear();
         return Task.CompletedTask;
-    }
-
-    /// <summary>Removes the expired entries, and that of a reader that may have left its silo.</summary>
-    private void RemoveStaleSilos(Guid reader)
-    {
-        var now = time.GetUtcNow();
-        foreach (var (silo, entry) in _silos)
-        {
-            if (entry.Until < now || entry.Reader == reader)
-            {
-                _silos.Remove(silo);
-            }
-        }
     }
 }

@@ -292,7 +292,7 @@ internal sealed partial class ReaderGrain(
     private void ApplyState(ReaderInfo stored)
     {
         _reader = stored with { Id = Id };
-        gossip.Join(this, stored.Campaign);
+        gossip.Join(this, _reader);
     }
 
     private async Task<ReaderInfo?> ChangeAsync(Func<ReaderInfo, ReaderInfo> change)

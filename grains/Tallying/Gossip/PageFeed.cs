@@ -23,7 +23,7 @@ internal sealed partial class PageFeed(
     private static readonly TimeSpan s_pushInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>
-    /// How long an event waits if no reader announces it, because staff made it or its gossip was lost.
+    /// How long an event waits if no gossip announces it, because staff or a shop made it, or its gossip was lost.
     /// </summary>
     private static readonly TimeSpan s_maxSilence = TimeSpan.FromSeconds(3);
 

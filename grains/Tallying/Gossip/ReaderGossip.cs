@@ -20,9 +20,10 @@ internal sealed partial class ReaderGossip(
     private static readonly TimeSpan s_peerReadTimeout = TimeSpan.FromMilliseconds(250);
 
     private IGrainBase _grain = null!;
+    private Guid _readerId;
     private string _campaign = null!;
 
-    /// <summary>Until the directory has responded, the reader assumes that it is on another silo.</summary>
+    /// <summary>Until the directory has responded, the reader assumes that it is alone on another silo.</summary>
     private GossipTargets _targets = new([], IncludesDirectory: true);
     private ReaderContact? _contact;
     private long? _reportedAt;
@@ -37,11 +38,12 @@ internal sealed partial class ReaderGossip(
 
     private LogTail Tail => tallyLog.GetTail(_campaign);
 
-    /// <summary>Sets the reader's grain and campaign. Call it before any other method.</summary>
-    public void Join(IGrainBase grain, string campaign)
+    /// <summary>Sets the reader's grain, ID and campaign. Call it before any other method.</summary>
+    public void Join(IGrainBase grain, ReaderInfo reader)
     {
         _grain = grain;
-        _campaign = campaign;
+        _readerId = reader.Id;
+        _campaign = reader.Campaign;
     }
 
     /// <summary>Reports that the reader is online, without waiting.</summary>
@@ -64,9 +66,7 @@ internal sealed partial class ReaderGossip(
         _reportTimer = _grain.RegisterGrainTimer(OnReportDueAsync, once);
     }
 
-    /// <summary>
-    /// Announces the stored scans of a batch on this silo, and gossips them to the campaign's other silos.
-    /// </summary>
+    /// <summary>Gossips the stored scans of a batch to each silo of the campaign, without waiting.</summary>
     public void Publish(Dictionary<(Guid Event, Guid Certificate), ScanResponse> responses)
     {
         if (responses.Count == 0)
@@ -74,12 +74,11 @@ internal sealed partial class ReaderGossip(
             return;
         }
 
-        // If this silo wrote the rows, its cache has them already, and only other silos need their events.
-        var knownUpTo = _targets.IsSplit ? 0 : Tail.EndPosition;
-        var news = ImmutableArray.CreateBuilder<TallyEvent>(initialCapacity: 0);
+        // A retried batch may have no new events. It still wakes the pushes, in case its first attempt did not.
+        var news = ImmutableArray.CreateBuilder<TallyEvent>(responses.Count);
         foreach (var (key, response) in responses)
         {
-            if (response is { Place: { } position, Stored: { } scan } && position > knownUpTo)
+            if (response is { Place: { } position, Stored: { } scan })
             {
                 var row = new TallyRow(
                     key.Certificate,
@@ -93,12 +92,7 @@ internal sealed partial class ReaderGossip(
             }
         }
 
-        var events = news.DrainToImmutable();
-        Tail.Announce(events);
-        if (!events.IsEmpty)
-        {
-            SendToOtherSilos(events);
-        }
+        Send(news.DrainToImmutable());
     }
 
     /// <inheritdoc cref="IReaderGrain.OnGossipAsync"/>
@@ -169,9 +163,9 @@ internal sealed partial class ReaderGossip(
         await Directory.ForgetAsync(reader);
     }
 
-    private void SendToOtherSilos(ImmutableArray<TallyEvent> events)
+    private void Send(ImmutableArray<TallyEvent> events)
     {
-        foreach (var reader in _targets.Readers)
+        foreach (var reader in _targets.Readers.Prepend(_targets.LocalReader ?? _readerId))
         {
             grains.GetReaderGrain(reader).OnGossipAsync(events).Ignore();
         }

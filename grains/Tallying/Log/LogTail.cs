@@ -203,7 +203,7 @@ internal sealed class LogTail
         }
     }
 
-    /// <summary>Signals that a reader has stored scans, and keeps those of the events that the tail lacks.</summary>
+    /// <summary>Signals that gossip has arrived, and keeps those of its events that the tail lacks.</summary>
     public void Announce(ImmutableArray<TallyEvent> events)
     {
         lock (_lock)

@@ -1,14 +1,151 @@
 using System.Collections.Concurrent;
+using Orleans.Core.Internal;
 
 namespace Actors.Tallying.Tests.Grains;
 
-/// <summary>Tests gossip on two silos that each have their own cache. Placement hints split the campaign.</summary>
+/// <summary>Tests gossip on silos that each have their own cache. Placement hints split the campaign.</summary>
+/// <remarks>The clock stands still unless a test advances it, so no timer can send a push in place of gossip.</remarks>
 public sealed class GossipTests
 {
     private readonly StorageFaults _faults = new();
     private readonly CallRecorder _calls = new();
+    private readonly GossipRecorder _gossip = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Scan_ByALoneReader_IsGossipedToItself()
+    {
+        await using var world = await StartAsync(siloCount: 1);
+        var reader = await CreateOnlineReaderAsync(world, await FindHomeAsync(world));
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, reader);
+        var scan = world.CreateScan(await world.CreateCertificateAsync());
+
+        await world.ScanAsync(reader, scan);
+
+        Assert.Equal([world.GetReaderGrain(reader).GetGrainId()], _gossip.GetReceivers(scan));
+        await WaitForEventsAsync(page);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Scan_WithAllReadersAtHome_IsGossipedToOneOtherOnlineReader(int siloCount)
+    {
+        await using var world = await StartAsync(siloCount);
+        var home = await FindHomeAsync(world);
+        await world.CreateReaderAsync("Never online");
+        var north = await CreateOnlineReaderAsync(world, home);
+        await CreateOnlineReaderAsync(world, home);
+        var south = await CreateOnlineReaderAsync(world, home);
+        var scan = world.CreateScan(Guid.NewGuid());
+
+        await world.ScanAsync(south, scan);
+
+        Assert.Equal([world.GetReaderGrain(north).GetGrainId()], _gossip.GetReceivers(scan));
+    }
+
+    [Fact]
+    public async Task Scan_InASplitCampaign_IsGossipedToOneReaderOnEachSilo()
+    {
+        await using var world = await StartAsync();
+        var (home, away) = await FindSilosAsync(world);
+        var north = await CreateOnlineReaderAsync(world, away);
+        await CreateOnlineReaderAsync(world, away);
+        var east = await CreateOnlineReaderAsync(world, home);
+        var south = await CreateOnlineReaderAsync(world, home);
+        var scan = world.CreateScan(Guid.NewGuid());
+
+        await world.ScanAsync(south, scan);
+
+        GrainId[] expected = [world.GetReaderGrain(north).GetGrainId(), world.GetReaderGrain(east).GetGrainId()];
+        Assert.Equal(expected.Order(), _gossip.GetReceivers(scan).Order());
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Scan_WhileItsGossipIsDelayed_IsAnsweredAndThenPushedByTheGossip(int siloCount)
+    {
+        await using var world = await StartAsync(siloCount);
+        var (page, _, sender) = await CreateDoorsAsync(world);
+        var announcements = world
+            .Cluster.SiloServices.Select(silo => silo.GetRequiredService<ITallyLog>())
+            .Select(log => log.GetTail(TallyWorld.CampaignSlug).WaitForAnnouncementAsync())
+            .ToList();
+        var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _gossip.Delay = delay.Task;
+
+        var result = await world.ScanAsync(sender, world.CreateScan(Guid.NewGuid()));
+
+        Assert.True(result.IsConfirmed);
+        Assert.DoesNotContain(announcements, announcement => announcement.IsCompleted);
+        Assert.False(page.HasReceived<EventsPush>());
+        delay.SetResult();
+        await WaitForEventsAsync(page);
+    }
+
+    [Fact]
+    public async Task Scan_WhileTheReceiverIsBusyWithAnUpload_IsPushed()
+    {
+        await using var world = await StartAsync(siloCount: 1);
+        var (page, receiver, sender) = await CreateDoorsAsync(world);
+        var delay = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _calls.NextSyncDelay = delay.Task;
+        var upload = world.SyncAsync(receiver);
+        await Poll.UntilAsync(() => _calls.NextSyncDelay is null, Cancellation);
+
+        await world.ScanAsync(sender, world.CreateScan(Guid.NewGuid()));
+
+        await WaitForEventsAsync(page);
+        delay.SetResult();
+        await upload;
+    }
+
+    [Fact]
+    public async Task Scan_AfterTheReceiverWasEndedAndDeactivated_IsPushed()
+    {
+        await using var world = await StartAsync(siloCount: 1);
+        var (page, receiver, sender) = await CreateDoorsAsync(world);
+        var grain = world.GetReaderGrain(receiver);
+        await grain.EndAsync();
+        await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle(Cancellation);
+        await Poll.UntilAsync(async () => await world.Cluster.Grains.FindSiloAsync(grain) is null, Cancellation);
+        var scan = world.CreateScan(Guid.NewGuid());
+
+        await world.ScanAsync(sender, scan);
+
+        Assert.Equal([grain.GetGrainId()], _gossip.GetReceivers(scan));
+        await WaitForEventsAsync(page);
+    }
+
+    [Fact]
+    public async Task Scan_AfterTheReceiverWasDeleted_IsPushedByTheTimer()
+    {
+        await using var world = await StartAsync(siloCount: 1);
+        var (page, receiver, sender) = await CreateDoorsAsync(world);
+        await world.GetReaderGrain(receiver).EraseAsync(TallyWorld.CampaignSlug, CampaignErasure.Deletion);
+        var scan = world.CreateScan(Guid.NewGuid());
+
+        await world.ScanAsync(sender, scan);
+
+        Assert.Equal([world.GetReaderGrain(receiver).GetGrainId()], _gossip.GetReceivers(scan));
+        Assert.Equal(scan.EventId, Assert.Single((await page.WaitForPushAsync<EventsPush>()).Events).EventId);
+    }
+
+    [Fact]
+    public async Task Scan_RelayedForAReaderThatNeverReported_IsGossipedToItself()
+    {
+        await using var world = await StartAsync(siloCount: 1);
+        var (page, _, _) = await CreateDoorsAsync(world);
+        var offline = world.GetReaderGrain(await world.CreateReaderAsync());
+        var scan = world.CreateScan(Guid.NewGuid());
+
+        await offline.SyncAsync(new SyncScans([scan], ReaderNow: null, Relayed: true), Cancellation);
+
+        Assert.Contains(offline.GetGrainId(), _gossip.GetReceivers(scan));
+        await WaitForEventsAsync(page);
+    }
 
     [Fact]
     public async Task Scan_InASplitCampaign_ReachesTheOtherSilosReaderWithoutTheLog()
@@ -43,7 +180,7 @@ public sealed class GossipTests
 
         await SiloPlacement.CallOnAsync(away, () => world.ScanAsync(south, world.CreateScan(Guid.NewGuid())));
 
-        await Poll.UntilAsync(() => Task.FromResult(page.HasReceived<EventsPush>()), Cancellation);
+        await WaitForEventsAsync(page);
     }
 
     [Fact]
@@ -79,7 +216,7 @@ public sealed class GossipTests
     }
 
     [Fact]
-    public async Task Scans_OnOneSiloWithoutPages_CauseNoGossipReportOrCounterCall()
+    public async Task Scans_OnOneSiloWithoutPages_CauseNoReportOrCounterCall()
     {
         await using var world = await StartAsync();
         var (home, _) = await FindSilosAsync(world);
@@ -92,7 +229,7 @@ public sealed class GossipTests
             await world.ScanAsync(reader, world.CreateScan(Guid.NewGuid()));
         }
 
-        string[] extraCalls = ["OnGossipAsync", "ReportAsync", "CountersAsync"];
+        string[] extraCalls = ["ReaderDirectoryGrain.OnGossipAsync", "ReportAsync", "CountersAsync"];
         Assert.Contains("ReaderGrain.SyncAsync", _calls.Names, StringComparer.Ordinal);
         Assert.DoesNotContain(_calls.Names, name =>
             extraCalls.Any(call => name.EndsWith(call, StringComparison.Ordinal))
@@ -159,13 +296,33 @@ public sealed class GossipTests
     private static IReaderDirectoryGrain GetDirectory(TallyWorld world) =>
         world.Cluster.Grains.GetReaderDirectoryGrain(TallyWorld.CampaignSlug);
 
+    /// <summary>Waits for a push of events without advancing the clock.</summary>
+    private static Task WaitForEventsAsync(ConnectedReaderPage page) =>
+        Poll.UntilAsync(page.HasReceived<EventsPush>, Cancellation);
+
+    /// <summary>Returns the silo of the reader directory.</summary>
+    private static async Task<SiloAddress> FindHomeAsync(TallyWorld world)
+    {
+        await GetDirectory(world).ReadContactsAsync();
+        return (await world.Cluster.Grains.FindSiloAsync(GetDirectory(world)))!;
+    }
+
     /// <summary>Returns the silo of the reader directory, and the other one.</summary>
     private static async Task<(SiloAddress Home, SiloAddress Away)> FindSilosAsync(TallyWorld world)
     {
-        await GetDirectory(world).ReadContactsAsync();
-        var home = (await world.Cluster.Grains.FindSiloAsync(GetDirectory(world)))!;
+        var home = await FindHomeAsync(world);
         var silos = await world.Cluster.Grains.GetSilosAsync();
         return (home, silos.Single(silo => !silo.Equals(home)));
+    }
+
+    /// <summary>Creates a reader with a page, and two without pages, of which one gossips to the other.</summary>
+    private static async Task<(ConnectedReaderPage Page, Guid Receiver, Guid Sender)> CreateDoorsAsync(TallyWorld world)
+    {
+        var home = await FindHomeAsync(world);
+        var receiver = await CreateOnlineReaderAsync(world, home);
+        var (page, _) = await ConnectedReaderPage.OpenAsync(world, await CreateOnlineReaderAsync(world, home));
+        var sender = await CreateOnlineReaderAsync(world, home);
+        return (page, receiver, sender);
     }
 
     /// <summary>Creates a reader that knows the readers that were created before it.</summary>
@@ -191,20 +348,61 @@ public sealed class GossipTests
         return reader;
     }
 
-    private Task<TallyWorld> StartAsync() =>
-        TallyWorld.StartOnTwoSilosAsync(options =>
+    private Task<TallyWorld> StartAsync(int siloCount = 2) =>
+        TallyWorld.StartAsync(options =>
+        {
+            options.SiloCount = (short)siloCount;
             options.ConfigureServices = services =>
-                _faults.InstallSeparateLog(services.AddSingleton<IIncomingGrainCallFilter>(_calls))
-        );
+            {
+                services.AddSingleton<IIncomingGrainCallFilter>(_calls).AddSingleton<IOutgoingGrainCallFilter>(_gossip);
+                _faults.InstallSeparateLog(services);
+            };
+        });
 
     private sealed class CallRecorder : IIncomingGrainCallFilter
     {
         public ConcurrentQueue<string> Names { get; } = new();
 
-        public Task Invoke(IIncomingGrainCallContext context)
+        /// <summary>Keeps the next reader that syncs busy. It is reset when that sync begins.</summary>
+        public Task? NextSyncDelay { get; set; }
+
+        public async Task Invoke(IIncomingGrainCallContext context)
         {
             Names.Enqueue($"{context.Grain.GetType().Name}.{context.MethodName}");
-            return context.Invoke();
+            if (context.MethodName is nameof(IReaderGrain.SyncAsync) && NextSyncDelay is { } delay)
+            {
+                NextSyncDelay = null;
+                await delay;
+            }
+
+            await context.Invoke();
+        }
+    }
+
+    /// <summary>Records gossip as it is sent, which is before the scan is answered.</summary>
+    private sealed class GossipRecorder : IOutgoingGrainCallFilter
+    {
+        private readonly ConcurrentQueue<(GrainId Receiver, ImmutableArray<TallyEvent> Events)> _messages = new();
+
+        /// <summary>No gossip leaves its sender until this task completes.</summary>
+        public Task Delay { get; set; } = Task.CompletedTask;
+
+        public List<GrainId> GetReceivers(ScanReport scan) =>
+            [
+                .. _messages
+                    .Where(message => message.Events.Any(seen => seen.CertificateId == scan.CertificateId))
+                    .Select(message => message.Receiver),
+            ];
+
+        public async Task Invoke(IOutgoingGrainCallContext context)
+        {
+            if (context.MethodName is nameof(IReaderGrain.OnGossipAsync))
+            {
+                _messages.Enqueue((context.TargetId, (ImmutableArray<TallyEvent>)context.Request.GetArgument(0)!));
+                await Delay;
+            }
+
+            await context.Invoke();
         }
     }
 }
