@@ -72,12 +72,12 @@ public static class BookingRules
     /// <param name="isSignUp">Whether the stated booking, or else the current one, comes from a sign-up.</param>
     /// <remarks>
     /// A ticket stays in its booking, unless that would hand it back to a former holder. A sign-up's link opens all its
-    /// tickets and its answers describe their holders, so a transfer always leaves it. A person who gets a ticket back
-    /// also gets the booking back.
+    /// tickets and its answers describe their holders, so a transfer always leaves it. A former holder or buyer who gets
+    /// a ticket back also gets the booking back.
     /// </remarks>
     internal static Booking Transfer(TicketOwner next, IReadOnlyList<TicketOwner> former, bool isSignUp)
     {
-        var returning = former.LastOrDefault(owner => owner.Booking is not null && owner.IsSamePersonAs(next));
+        var returning = former.LastOrDefault(IsReturning);
         var booking = next.Booking ?? former[^1].Booking ?? returning?.Booking ?? Booking.None;
         if (booking.Id == returning?.Booking?.Id)
         {
@@ -87,6 +87,13 @@ public static class BookingRules
         var fallsToFormerHolder =
             next is { Email: "", Booking: null } && former.Any(owner => (owner with { Booking = booking }).IsBuyer);
         return isSignUp || fallsToFormerHolder ? Booking.None : booking;
+
+        bool IsReturning(TicketOwner owner) =>
+            owner.Booking is { } held
+            && (
+                owner.IsSamePersonAs(next)
+                || new TicketOwner(held.BuyerName, held.BuyerEmail, held).IsSamePersonAs(next)
+            );
     }
 
     /// <summary>Returns whether a change leaves any doubt that the person is the same. A typo leaves none.</summary>

@@ -98,6 +98,22 @@ public sealed class TransferredSignUpTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Transfer_OfACompanionsTicketBackToThePersonWhoSignedUp_RestoresTheBooking()
+    {
+        var link = await _talk.SubmitAsync("eve", places: "2");
+        await _talk.ConfirmAsync(link);
+        var booking = (await _talk.ListAsync()).Single(signUp => signUp.Name == "eve").Booking;
+        var bookings = host.Factory.Services.GetRequiredService<BookingStore>();
+        var companion = (await bookings.ListTicketsAsync(_talk.Slug, booking, Cancellation))[^1];
+        var cy = await TransferAsync($"{companion.Id}", "Cy", "cy");
+        Assert.Single(await bookings.ListTicketsAsync(_talk.Slug, booking, Cancellation));
+
+        await TransferAsync((string)cy["id"]!, "Eve", "eve");
+
+        Assert.Equal(2, (await bookings.ListTicketsAsync(_talk.Slug, booking, Cancellation)).Length);
+    }
+
+    [Fact]
     public async Task Transfer_Afterwards_TheNewHolderCanCancel()
     {
         var bob = await TransferAsync(_ticket, "Bob", "bob");
