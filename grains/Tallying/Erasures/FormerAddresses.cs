@@ -13,8 +13,11 @@ internal sealed class FormerAddresses(
 {
     private const int RowsPerRead = 5_000;
 
+    /// <remarks>An email that still has its row in the mail queue is read from there, with more details.</remarks>
     public IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>
-        ReadRowsAsync(cancellationToken).Select(row => new RecordedMail(MailAddresses.GetKey(row.Address), row.Error));
+        ReadRowsAsync(cancellationToken)
+            .Where(row => !row.IsInQueue)
+            .Select(row => new RecordedMail(MailAddresses.GetKey(row.Address), row.Error));
 
     public async Task EraseAsync(IReadOnlySet<string> addresses, CancellationToken cancellationToken)
     {
@@ -46,7 +49,8 @@ internal sealed class FormerAddresses(
             .ReadAsync<FormerRow>(last =>
                 tables.ListAsync<FormerRow>(
                     $"""
-                    SELECT c.campaign, m.certificate, m.address, m.error, @isMessage AS is_message
+                    SELECT c.campaign, m.certificate, m.address, m.error, @isMessage AS is_message,
+                      EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) AS is_in_queue
                     FROM {(isMessage ? "tally_message_mail" : "tally_code_mail")} m CROSS JOIN tally_certificate c
                     WHERE c.certificate = m.certificate AND (m.certificate, m.address) > (@certificate, @address)
                       AND NOT {OutboxSql.IsCurrentAddress}
@@ -63,5 +67,12 @@ internal sealed class FormerAddresses(
             )
             .SelectMany(page => page);
 
-    private sealed record FormerRow(string Campaign, Guid Certificate, string Address, string? Error, bool IsMessage);
+    private sealed record FormerRow(
+        string Campaign,
+        Guid Certificate,
+        string Address,
+        string? Error,
+        bool IsMessage,
+        bool IsInQueue
+    );
 }

@@ -114,7 +114,7 @@ public abstract partial class CodeMailStoreConformance<THarness>
             Storage.GetService<AttendanceIndex>()
         );
         var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
-        Assert.Equal(["old@example.org", "old@example.org"], former.Select(mail => mail.Address));
+        Assert.Equal("old@example.org", Assert.Single(former).Address);
         await AddMessageAsync(id: Guid.NewGuid());
         await history.EraseAsync(former.Select(mail => mail.Address).ToHashSet(), Cancellation);
         Assert.Empty(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
