@@ -48,7 +48,7 @@ public interface IMeetingGrain : IWatchedGrain
     /// <summary>Emails a link's invitation again, at most once per minute.</summary>
     /// <remarks>A single-use link that has been used is always sent, with a new key.</remarks>
     /// <param name="id">The link's ID.</param>
-    /// <param name="address">The public base URL of Actors, without a trailing slash, or null to keep the link's.</param>
+    /// <param name="address">The base URL without a trailing slash, or null to keep the link's.</param>
     [Alias("invite"), Idempotent]
     Task<LinkOutcome> SendInvitationAsync(string id, string? address);
 

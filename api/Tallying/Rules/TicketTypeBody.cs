@@ -13,8 +13,8 @@ namespace Actors.Api.Tallying;
 /// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
 /// <param name="ValidFor">How long a ticket lasts if it is issued without an end: either months or days.</param>
 /// <param name="IsPass">
-/// Whether the scope <c>tally.desk</c> can issue, top up and renew these tickets. Default: unchanged, or false for a new
-/// type.
+/// Whether the scope <c>tally.desk</c> can issue, top up and renew these tickets. Default: unchanged, or false for a
+/// new type.
 /// </param>
 public sealed record TicketTypeBody(
     string? Name = null,

@@ -21,7 +21,7 @@ internal sealed class EventSites(
         )
     );
 
-    /// <summary>Returns the caller's address if it counts, or else one that the event has, or an empty string.</summary>
+    /// <summary>Returns the caller's address if it counts, or else the event's, or an empty string.</summary>
     /// <param name="scope">The scope that lets the caller choose.</param>
     public async Task<string> ChooseAsync(Caller caller, string slug, string scope = TallyScopes.Write)
     {

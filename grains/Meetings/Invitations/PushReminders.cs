@@ -107,8 +107,8 @@ internal sealed class PushReminders(
         var end = start + TimeSpan.FromMinutes(plan.DurationMinutes ?? DefaultDurationMinutes);
         var texts = InvitationTexts.ForLocale(link.Content.Locale, organisation.Value.Zone);
         var (summary, body) = texts.GetPushReminder(meeting.Content.Name, start);
-        var url =
-            $"{link.GetSite(meeting, organisations.Current)}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
+        var site = link.GetSite(meeting, organisations.Current);
+        var url = $"{site}/meeting/{saved.Id:D}#link={await saved.Keys.DeriveLinkKeyAsync(link)}";
         return new NotificationContent(
             "meetings",
             summary,

@@ -2,7 +2,7 @@ using Actors.Privacy;
 
 namespace Actors.Printing;
 
-/// <summary>The addresses that got a confirmation code. A member can enter anyone's, so they are not the member's.</summary>
+/// <summary>The addresses that got a confirmation code. They need not be the member's own.</summary>
 internal sealed class UnconfirmedAddresses(Tables tables) : IMailHistory
 {
     public IAsyncEnumerable<RecordedMail> ReadAllAsync(CancellationToken cancellationToken) =>

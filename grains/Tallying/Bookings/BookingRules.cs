@@ -68,12 +68,12 @@ public static class BookingRules
 
     /// <summary>Returns the booking of a transferred ticket, or <see cref="Booking.None"/>.</summary>
     /// <param name="next">The new holder, with the booking that the command states, if any.</param>
-    /// <param name="former">The owners of the ticket's earlier certificates, oldest first. There is at least one.</param>
+    /// <param name="former">The owners of the ticket's earlier certificates, oldest first. Never empty.</param>
     /// <param name="isSignUp">Whether the stated booking, or else the current one, comes from a sign-up.</param>
     /// <remarks>
     /// A ticket stays in its booking, unless that would hand it back to a former holder. A sign-up's link opens all its
-    /// tickets and its answers describe their holders, so a transfer always leaves it. A former holder or buyer who gets
-    /// a ticket back also gets the booking back.
+    /// tickets and its answers describe their holders, so a transfer always leaves it. A former holder or buyer who
+    /// gets a ticket back also gets the booking back.
     /// </remarks>
     internal static Booking Transfer(TicketOwner next, IReadOnlyList<TicketOwner> former, bool isSignUp)
     {

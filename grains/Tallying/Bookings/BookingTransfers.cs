@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>Reads what <see cref="BookingRules.Transfer"/> needs to choose the booking of a transferred ticket.</summary>
+/// <summary>Reads what <see cref="BookingRules.Transfer"/> needs to choose a transferred ticket's booking.</summary>
 internal sealed class BookingTransfers(HolderStore holders, SignUpStore signUps)
 {
     /// <param name="replacement">The new certificate's UUID. It must already be recorded as the replacement.</param>

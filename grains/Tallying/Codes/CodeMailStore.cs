@@ -60,7 +60,10 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// <summary>Saves a template. If the campaign already has one, it only fills in a missing site.</summary>
     public async Task AddTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            $"{InsertTemplateSql} ON CONFLICT (campaign) DO UPDATE SET site = excluded.site WHERE tally_letter.site = ''",
+            $"""
+            {InsertTemplateSql}
+            ON CONFLICT (campaign) DO UPDATE SET site = excluded.site WHERE tally_letter.site = ''
+            """,
             template,
             cancellationToken
         );

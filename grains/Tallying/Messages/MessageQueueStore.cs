@@ -192,7 +192,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
     /// Deletes an erased certificate's emails, and the messages that have no other recipient. The other tickets of a
     /// queued email get a new one.
     /// </summary>
-    /// <param name="address">The only address whose emails are deleted, exactly as it is stored, or null for all.</param>
+    /// <param name="address">The only address whose emails are deleted, as it is stored, or null for all.</param>
     internal async Task EraseAsync(
         string campaign,
         Guid certificate,

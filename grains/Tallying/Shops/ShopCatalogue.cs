@@ -31,7 +31,7 @@ internal sealed record ShopCatalogue(ShopList List, ShopProduct[] Products)
         (List.DateId is null || List.DateId == ticket.DateId)
         && (List.ProductIds?.Contains(ticket.ProductId, StringComparer.Ordinal) ?? true);
 
-    /// <summary>Returns whether a ticket is to be loaded. A towel or a donation is not, unless the list names it.</summary>
+    /// <summary>Returns whether to load a ticket. Merchandise is left out, unless the list names it.</summary>
     /// <remarks>One that is already loaded stays valid, because its product may only be marked wrongly.</remarks>
     public bool IsAttendee(ShopTicket ticket) =>
         Admits(ticket)

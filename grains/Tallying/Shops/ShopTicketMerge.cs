@@ -10,7 +10,7 @@ internal sealed class ShopTicketMerge
     private readonly ShopBaseline _after;
     private readonly bool _isTransfer;
 
-    /// <summary>Whether staff transferred the ticket, so that the shop's address and barcode are a former holder's.</summary>
+    /// <summary>Whether staff transferred the ticket, so that the shop's values are a former holder's.</summary>
     private readonly bool _namesFormerHolder;
 
     /// <summary>The first certificate of the person whom the shop now names. An erasure is looked up by it.</summary>

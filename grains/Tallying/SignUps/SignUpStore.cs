@@ -64,7 +64,8 @@ public sealed class SignUpStore(Tables tables)
             """
             SELECT 1 FROM tally_certificate c CROSS JOIN tally_sign_up s
             WHERE c.certificate IN (
-              SELECT @certificate UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = @certificate)
+              SELECT @certificate
+              UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = @certificate)
               AND s.campaign = c.campaign AND s.booking = c.booking LIMIT 1
             """,
             new { certificate },
