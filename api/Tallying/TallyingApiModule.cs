@@ -62,7 +62,6 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<WalletPass>();
         services.AddHostedService<CodeMailer>();
         services.AddHostedService<MessageMailer>();
-        services.AddHostedService<SentTimesConversion>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
         services.AddSingleton<ShopCatchUp>();

@@ -29,7 +29,7 @@ internal static class ImportCost
         using var client = door.Api.CreateClient();
         client.Timeout = Timeout.InfiniteTimeSpan;
         var tickets = await door.CreateCertificatesAsync(variant == "scans" ? 1 : 0);
-        var route = variant == "batch" ? await FindBatchRouteAsync(client) : "import?suggestions=true";
+        var route = variant == "batch" ? "certificates/batch" : "import?suggestions=true";
         var file = CreateFile(rows, variant);
         var before = ProcessUsage.Read(door.Api.ProcessId);
         var startedAt = Stopwatch.GetTimestamp();
@@ -50,13 +50,6 @@ internal static class ImportCost
                 + $"{elapsed.TotalSeconds:0.0} s, {used.CpuTime.TotalSeconds:0.0} CPU s, "
                 + $"{used.BytesWritten / 1e6:0} MB written, database {databaseBytes / 1e6:0} MB"
         );
-    }
-
-    /// <remarks>Version 1.0.0 has another batch route.</remarks>
-    private static async Task<string> FindBatchRouteAsync(HttpClient client)
-    {
-        using var probe = await client.PostAsJsonAsync($"{CampaignPath}/certificates/batch", Array.Empty<object>());
-        return probe.IsSuccessStatusCode ? "certificates/batch" : "certificates";
     }
 
     private static string CreateFile(int rows, string variant)

@@ -128,13 +128,6 @@ internal sealed class TallyBenchFixture(
     public async Task<Guid[]> CreateCertificatesAsync(int count)
     {
         const int Batch = 10_000;
-
-        // The program under test can be 1.0.0, which has another batch route.
-        using var probe = await client.PostAsJsonAsync(
-            $"/api/campaigns/{campaigns[0]}/certificates/batch",
-            Array.Empty<object>()
-        );
-        var (route, idName) = probe.IsSuccessStatusCode ? ("certificates/batch", "id") : ("certificates", "uuid");
         var created = new List<Guid>(count);
         for (var done = 0; done < count; done += Batch)
         {
@@ -142,12 +135,11 @@ internal sealed class TallyBenchFixture(
             for (var i = 0; i < campaigns.Length; i++)
             {
                 var rows = ids.Where((_, row) => row % campaigns.Length == i)
-                    .Select(id => new Dictionary<string, object>
-                    {
-                        [idName] = id,
-                        ["data"] = new { name = "Ada Lovelace" },
-                    });
-                using var response = await client.PostAsJsonAsync($"/api/campaigns/{campaigns[i]}/{route}", rows);
+                    .Select(id => new { id, data = new { name = "Ada Lovelace" } });
+                using var response = await client.PostAsJsonAsync(
+                    $"/api/campaigns/{campaigns[i]}/certificates/batch",
+                    rows
+                );
                 response.EnsureSuccessStatusCode();
             }
 

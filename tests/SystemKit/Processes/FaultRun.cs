@@ -74,9 +74,7 @@ public sealed class FaultRun : IAsyncDisposable
 
         var history = _load.History;
         var log = await StoredScanLog.ReadAsync(_cluster.DatabaseConnectionString, _campaign.Slug, Cancellation);
-        var violations = _campaign.IsVersion1
-            ? history.FindViolations(log, _campaign.Rules)
-            : await CampaignChecker.FindViolationsAsync(_campaign, GetServers(), history, log, Cancellation);
+        var violations = await CampaignChecker.FindViolationsAsync(_campaign, GetServers(), history, log, Cancellation);
         var report = history.FormatReport(violations, history.Gaps.GetAndResetLongestGap().Length);
         if (!violations.IsEmpty)
         {

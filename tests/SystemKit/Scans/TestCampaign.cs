@@ -34,9 +34,6 @@ internal sealed class TestCampaign
     /// <summary>Each door's reader in the main zone.</summary>
     public ImmutableArray<Guid> Readers { get; }
 
-    /// <summary>Whether the server is version 1.0.0, the baseline of benchmarks. Its own routes differ.</summary>
-    public bool IsVersion1 { get; private init; }
-
     private int ScansPerCertificate => Rules is null ? 4 : 8;
 
     private bool NeedsCertificates
@@ -164,7 +161,7 @@ internal sealed class TestCampaign
         );
 
         // Fail before the load starts if the token cannot read the log.
-        var log = await client.SendWithRetryAsync(
+        await client.SendWithRetryAsync(
             HttpMethod.Get,
             $"api/campaigns/{campaign}/events",
             body: null,
@@ -178,10 +175,7 @@ internal sealed class TestCampaign
             await SaveRulesAsync(client, campaign, rules, cancellationToken);
         }
 
-        var venue = new TestCampaign(campaign, token, doorCount, rules)
-        {
-            IsVersion1 = log.TryGetProperty("more", out _),
-        };
+        var venue = new TestCampaign(campaign, token, doorCount, rules);
         await venue.SaveReadersAsync(client, cancellationToken);
         while (venue.NeedsCertificates)
         {
@@ -242,7 +236,7 @@ internal sealed class TestCampaign
     {
         var batch = CreateIds(BatchSize);
         var response = await post(
-            IsVersion1 ? $"api/campaigns/{Slug}/certificates" : $"api/campaigns/{Slug}/certificates/batch",
+            $"api/campaigns/{Slug}/certificates/batch",
             batch.Select(CreateCertificateBody).ToList()
         );
         if (response?.GetProperty("saved").GetInt32() == BatchSize)
@@ -256,11 +250,7 @@ internal sealed class TestCampaign
 
     private Dictionary<string, object> CreateCertificateBody(Guid certificate)
     {
-        var body = new Dictionary<string, object>
-        {
-            [IsVersion1 ? "uuid" : "id"] = certificate,
-            ["data"] = new { name = "Ada" },
-        };
+        var body = new Dictionary<string, object> { ["id"] = certificate, ["data"] = new { name = "Ada" } };
         if (Rules is not null)
         {
             body["type"] = GetTicketType(certificate);

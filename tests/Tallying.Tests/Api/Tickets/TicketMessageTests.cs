@@ -160,10 +160,8 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         Assert.InRange((int)pdf!["size"]!, count * 1_000, 60_000 + (count * 10_000));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task SendOutdated_AfterTheDatesChanged_SendsTheNewDateWithANoticeOnce(bool wasSentByVersion1)
+    [Fact]
+    public async Task SendOutdated_AfterTheDatesChanged_SendsTheNewDateWithANoticeOnce()
     {
         await _campaign.PutAsync(
             "",
@@ -178,10 +176,6 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
         await PostAsync("mailing", new TicketMessage("Ticket", "Hello", "en"));
         Assert.Equal("Ticket", (string?)(await _smtp.WaitForNextMailAsync())["subject"]);
         await _campaign.StaffClient.GetUntilAsync(GetPath("mailing"), mailing => (int)mailing["counts"]!["sent"]! == 1);
-        if (wasSentByVersion1)
-        {
-            await ConvertFromVersion1Async();
-        }
 
         Assert.Equal(0, (int)(await _campaign.GetAsync("/mailing"))["counts"]!["outdated"]!);
         await _campaign.PutAsync(
@@ -252,19 +246,6 @@ public sealed class TicketMessageTests(TicketMessageTests.Fixture shared)
             using var response = await _campaign.StaffClient.PutAsJsonAsync(GetPath(path), body, Cancellation);
             return response.StatusCode;
         }
-    }
-
-    private async Task ConvertFromVersion1Async()
-    {
-        const string IsConverted = "SELECT sent_times IS NOT NULL FROM tally_code_mail WHERE campaign = @Slug";
-        await _api.ExecuteSqlAsync("UPDATE tally_code_mail SET times = NULL, sent_times = NULL");
-        var tables = _api.Services.GetRequiredService<Tables>();
-        using var conversion = ActivatorUtilities.CreateInstance<SentTimesConversion>(_api.Services);
-        await conversion.StartAsync(Cancellation);
-        await Eventually.TrueAsync(async () =>
-            await tables.FindAsync<bool>(IsConverted, new { _campaign.Slug }, Cancellation)
-        );
-        await conversion.StopAsync(Cancellation);
     }
 
     private string GetPath(string path) => $"/api/campaigns/{_campaign.Slug}/{path}";

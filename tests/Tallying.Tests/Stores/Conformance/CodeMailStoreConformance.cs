@@ -294,21 +294,6 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
     }
 
     [Fact]
-    public async Task Conversion_TicketSentByVersion1_IsOutdatedOnlyByALaterChange()
-    {
-        await SendOneTicketAsync();
-        var tables = Storage.GetService<Tables>();
-        await tables.WriteAsync("UPDATE tally_code_mail SET times = NULL, sent_times = NULL", null, Cancellation);
-        var now = Storage.Clock.GetUtcNow();
-        var history = new EntryRulesHistory(2, [_june, _july with { From = now.AddSeconds(1) }], 1);
-
-        await SentTimesConversion.ConvertAsync(tables, "expo", history, now, Cancellation);
-
-        Assert.Equal(0, (await CountAsync(_june)).Outdated);
-        Assert.Equal(1, (await CountAsync(_july)).Outdated);
-    }
-
-    [Fact]
     public async Task Usage_SentTicketWhoseSecondEmailFailed_StillCountsAsMailed()
     {
         await SendOneTicketAsync();
