@@ -69,12 +69,12 @@ internal sealed partial class ReaderGrain(
         var walkIns = reader.WalkIns ?? _reader?.WalkIns;
         reader = reader with
         {
-            PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader, reader.Direction, now),
+            PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader?.AsOf(now), reader.Direction, now),
             CreatedAt = _reader is null ? ReaderRules.GetCreationTime(reader, now) : _reader.CreatedAt,
             Zone = reader.Zone ?? _reader?.Zone,
             Supervisor = reader.Supervisor ?? _reader?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,
-            PastZones = ReaderZones.GetPastZonesAfterSave(_reader, reader.Zone, now),
+            PastZones = ReaderZones.GetPastZonesAfterSave(_reader?.AsOf(now), reader.Zone, now),
             ValidityChangedAt = ReaderRules.GetValidityChangedAt(_reader, reader, now),
         };
         await this.StoreAsync(state, reader);
@@ -252,7 +252,7 @@ internal sealed partial class ReaderGrain(
     public async Task RecordUseAsync()
     {
         var now = time.GetUtcNow();
-        if (_reader is { } reader && now - _useSavedAt >= s_useSaveInterval)
+        if (_reader is { } reader && (now - _useSavedAt).Duration() >= s_useSaveInterval)
         {
             _useSavedAt = now;
             await campaigns.SaveContactsAsync(reader.Campaign, [new ReaderContact(Id, reader.Name, now)]);

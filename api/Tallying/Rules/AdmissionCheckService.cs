@@ -34,6 +34,8 @@ internal sealed class AdmissionCheckService(
         var current = history.GetCurrent();
         var zone = EntryRulesService.GetZoneOrThrow(current, string.IsNullOrEmpty(zoneId) ? Zone.MainId : zoneId);
         var now = time.GetUtcNow();
+        history = history.AsOf(now);
+        certificate = certificate.AsOf(now);
         var scanTime = string.IsNullOrEmpty(at) ? now : EntryRulesParser.ParseTime("at", at, current.Event);
         var isPast = scanTime < now;
 

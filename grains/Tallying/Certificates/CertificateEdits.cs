@@ -61,7 +61,7 @@ internal static class CertificateEdits
     /// <summary>Numbers a change, and keeps the previous terms for scans that were made before it.</summary>
     public static CertificateInfo CreateRevision(CertificateInfo previous, CertificateInfo next, DateTimeOffset now)
     {
-        var pastTerms = previous.PastTerms;
+        var pastTerms = previous.AsOf(now).PastTerms;
         if (next.GetCurrentTerms() != previous.GetCurrentTerms())
         {
             var replaced = new PastTicketTerms(previous.GetCurrentTerms(), now);

@@ -8,7 +8,8 @@ internal sealed class ScanDecider(
     ITallyLog tallyLog,
     PassageStore passages,
     RetentionPeriods retention,
-    IGrainFactory grains
+    IGrainFactory grains,
+    TimeProvider time
 )
 {
     /// <summary>Returns whether an edit of the certificate could change the answer.</summary>
@@ -34,7 +35,10 @@ internal sealed class ScanDecider(
     )
     {
         cache.Validate(stored);
-        return new ScanRowBuilder(id, stored, rules, cache, tallyLog, retention, grains).BuildAsync(scan);
+        return new ScanRowBuilder(id, stored, rules, cache, tallyLog, retention, grains).BuildAsync(
+            scan,
+            time.GetUtcNow()
+        );
     }
 
     /// <summary>Starts the work that a stored row causes, and that its answer does not have to wait for.</summary>

@@ -27,7 +27,7 @@ internal sealed class ScanRowBuilder(
     private AdmissionLedger Ledger =>
         new(passages, certificateId, PassRules.GetHighestLimit(rules, stored.Content?.Pass));
 
-    public ValueTask<TallyRow> BuildAsync(Scan scan)
+    public ValueTask<TallyRow> BuildAsync(Scan scan, DateTimeOffset now)
     {
         if (stored.Content is not { } certificate || certificate.Campaign != scan.Campaign)
         {
@@ -38,14 +38,17 @@ internal sealed class ScanRowBuilder(
         {
             TallyEventType.Undo => BuildUndoAsync(scan),
             TallyEventType.Resolve => BuildResolutionAsync(scan),
-            _ => BuildScanAsync(certificate, scan),
+            _ => BuildScanAsync(rules.AsOf(now), certificate.AsOf(now), scan),
         };
     }
 
-    private async ValueTask<TallyRow> BuildScanAsync(CertificateInfo certificate, Scan scan)
+    private async ValueTask<TallyRow> BuildScanAsync(EntryRulesHistory history, CertificateInfo certificate, Scan scan)
     {
         var reported = DoorAnswers.GetReported(scan);
-        scan = reported == ScanAnswer.Ask ? await DecideAsync(certificate, scan) : Accept(certificate, scan, reported);
+        scan =
+            reported == ScanAnswer.Ask
+                ? await DecideAsync(history, certificate, scan)
+                : Accept(history, certificate, scan, reported);
         var change = await Ledger.AddAsync(State, scan);
         var decision =
             scan.Type == TallyEventType.Exit
@@ -60,16 +63,22 @@ internal sealed class ScanRowBuilder(
         return CreateRow(scan, decision, change);
     }
 
-    private async ValueTask<Scan> DecideAsync(CertificateInfo certificate, Scan scan)
+    private async ValueTask<Scan> DecideAsync(EntryRulesHistory history, CertificateInfo certificate, Scan scan)
     {
         // A question is answered by the newest rules and ticket, even if the clock of the reader's silo is behind.
-        DateTimeOffset[] times = [scan.ReceivedAt, scan.Time, rules.GetCurrent().From, certificate.GetTermsChangedAt()];
+        DateTimeOffset[] times =
+        [
+            scan.ReceivedAt,
+            scan.Time,
+            history.GetCurrent().From,
+            certificate.GetTermsChangedAt(),
+        ];
         var now = times.Max();
         var visit = State.GetVisit(scan.ZoneId);
-        var decided = AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now);
+        var decided = AdmissionRules.Decide(history, certificate.GetTermsAt, visit, scan, now);
         if (
             decided.Answer != ScanAnswer.Admitted
-            || AdmissionRules.GetEnforcedCapacity(rules.GetCurrent(), visit, decided) is not { } capacity
+            || AdmissionRules.GetEnforcedCapacity(history.GetCurrent(), visit, decided) is not { } capacity
         )
         {
             return decided;
@@ -78,19 +87,19 @@ internal sealed class ScanRowBuilder(
         var inside = await grains
             .GetCampaignGrain(scan.Campaign)
             .ReservePlaceAsync(scan.ZoneId, capacity, scan.EventId);
-        return AdmissionRules.Decide(rules, certificate.GetTermsAt, visit, scan, now, inside);
+        return AdmissionRules.Decide(history, certificate.GetTermsAt, visit, scan, now, inside);
     }
 
     /// <summary>
     /// Completes a scan that the door has already answered. A passage that is copied to a replacement certificate keeps
     /// the terms of the original.
     /// </summary>
-    private Scan Accept(CertificateInfo certificate, Scan scan, ScanAnswer answer)
+    private static Scan Accept(EntryRulesHistory history, CertificateInfo certificate, Scan scan, ScanAnswer answer)
     {
         var terms = scan.Terms;
         if (terms is null && scan.Type == TallyEventType.Seen)
         {
-            terms = AdmissionRules.GetTerms(rules.GetAt(scan.Time), certificate.GetTermsAt(scan.Time), scan);
+            terms = AdmissionRules.GetTerms(history.GetAt(scan.Time), certificate.GetTermsAt(scan.Time), scan);
         }
 
         return scan with

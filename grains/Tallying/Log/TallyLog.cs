@@ -78,9 +78,14 @@ internal sealed class TallyLog : ITallyLog, IDisposable
             ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at,
               synced_before_epoch = CASE WHEN tally_reader.synced_at <= (SELECT max(started_at) FROM storage_epoch)
                 THEN tally_reader.synced_at ELSE tally_reader.synced_before_epoch END
-            WHERE tally_reader.synced_at < excluded.synced_at
+            WHERE tally_reader.synced_at < excluded.synced_at OR tally_reader.synced_at > @misdated
             """,
-            new { reader, at },
+            new
+            {
+                reader,
+                at,
+                misdated = at + ClockSkew.Tolerance,
+            },
             CancellationToken.None
         );
 

@@ -81,7 +81,7 @@ internal sealed class LastSyncTracker
     /// <summary>Returns the time to store so that it survives a deactivation, or null if none is due.</summary>
     public DateTimeOffset? TakeTimeToSave()
     {
-        if (LastFinishedSyncAt is not { } finishedAt || finishedAt - _savedLastSync < s_saveInterval)
+        if (LastFinishedSyncAt is not { } finishedAt || (finishedAt - _savedLastSync).Duration() < s_saveInterval)
         {
             return null;
         }

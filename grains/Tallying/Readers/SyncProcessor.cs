@@ -29,6 +29,7 @@ internal sealed class SyncProcessor(
     )
     {
         instruments.ScansPerBatch.Record(command.Events.Length);
+        reader = reader.AsOf(now);
         if (!tracker.IsInitialized)
         {
             tracker.SetLastSync(await tallyLog.FindLastSyncAsync(reader.Id).WaitAsync(deadline));
@@ -70,7 +71,8 @@ internal sealed class SyncProcessor(
                 return ReceivedScan.Create(reader, report, now, offset, notBefore) with { Loss = loss };
             }
 
-            return ReceivedScan.Create(reader, report, now, offset, GetEarliestTime(reader, tracker, report, lastSync));
+            var earliest = GetEarliestTime(reader, tracker, report, lastSync, now);
+            return ReceivedScan.Create(reader, report, now, offset, earliest);
         }
     }
 
@@ -135,10 +137,12 @@ internal sealed class SyncProcessor(
         ReaderInfo reader,
         LastSyncTracker tracker,
         ScanReport report,
-        DateTimeOffset? lastSync
+        DateTimeOffset? lastSync,
+        DateTimeOffset now
     )
     {
-        var earliest = report is { Offline: true, Answer: not null } ? tracker.LastFinishedSyncAt : lastSync;
-        return earliest is null || earliest < reader.CreatedAt ? reader.CreatedAt : earliest;
+        var synced = report is { Offline: true, Answer: not null } ? tracker.LastFinishedSyncAt : lastSync;
+        var createdAt = reader.CreatedAt?.IsMisdated(now) is true ? null : reader.CreatedAt;
+        return synced is null || synced.Value.IsMisdated(now) || synced < createdAt ? createdAt : synced;
     }
 }

@@ -65,6 +65,8 @@ internal static class EntryRulesEditor
     /// <summary>Adds a version that takes effect now.</summary>
     public static EntryRulesHistory AddVersion(EntryRulesHistory history, EntryRules rules, DateTimeOffset now)
     {
+        history = history.AsOf(now);
+
         // Keep the versions in order, even if the grain has moved to a silo whose clock is behind.
         var previous = history.GetCurrent().From;
         var versions = history.Versions.Add(rules with { From = now > previous ? now : previous });
