@@ -40,7 +40,7 @@ internal sealed partial class BbbServerGrain(
     private ImmutableArray<BbbConferenceInfo> _conferences = [];
     private BbbServerStatus _status = new(Answers: true, 0, SilentSince: null, Problem: null, 0, 0, 0, AskedAt: null);
     private DateTimeOffset _fastPollingUntil;
-    private DateTimeOffset _nextIdlePollAt;
+    private DateTimeOffset _idlePolledAt;
     private DateTimeOffset _lastPollFinishedAt;
     private Task _currentPoll = Task.CompletedTask;
 
@@ -125,7 +125,7 @@ internal sealed partial class BbbServerGrain(
     public async Task<BbbServerStatus> PollUnlessRecentAsync()
     {
         _fastPollingUntil = time.GetUtcNow() + s_fastPollingDuration;
-        if (!_currentPoll.IsCompleted || time.GetUtcNow() - _lastPollFinishedAt >= s_minProbeInterval)
+        if (!_currentPoll.IsCompleted || (time.GetUtcNow() - _lastPollFinishedAt).Duration() >= s_minProbeInterval)
         {
             await StartOrJoinPollAsync();
         }
@@ -150,12 +150,12 @@ internal sealed partial class BbbServerGrain(
         var now = time.GetUtcNow();
         if (
             now < _fastPollingUntil
-            || now >= _nextIdlePollAt
+            || (now - _idlePolledAt).Duration() >= s_idlePollInterval
             || _presenceByMeeting.Values.Any(presence => presence.Running)
         )
         {
             await StartOrJoinPollAsync();
-            _nextIdlePollAt = time.GetUtcNow() + s_idlePollInterval;
+            _idlePolledAt = time.GetUtcNow();
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time)
     public async Task<PeerReportResult> ReportAsync(PeerReport report)
     {
         var now = time.GetUtcNow();
-        if (now - _refreshedAt >= s_refreshInterval)
+        if ((now - _refreshedAt).Duration() >= s_refreshInterval)
         {
             await RefreshAsync(now);
         }

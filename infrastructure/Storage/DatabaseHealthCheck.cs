@@ -25,7 +25,7 @@ public sealed class DatabaseHealthCheck(Tables tables, TimeProvider time) : IHea
     public async Task<string?> FindProblemAsync(CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
-        if (now - _probedAt >= s_probeInterval || tables.WriteProblem is not null)
+        if ((now - _probedAt).Duration() >= s_probeInterval || tables.WriteProblem is not null)
         {
             _probedAt = now;
             await tables.ProbeAsync(cancellationToken);

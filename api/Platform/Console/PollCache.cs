@@ -14,7 +14,9 @@ public sealed class PollCache : IDisposable
     private static readonly TimeSpan s_runningLifetime = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = 1_000 });
+    private readonly MemoryCache _cache = new(
+        new MemoryCacheOptions { SizeLimit = 1_000, Clock = SteadyClock.Instance }
+    );
 
     /// <summary>Returns the cached result or runs the query. Check the caller's scope before calling this.</summary>
     /// <param name="key">

@@ -37,7 +37,7 @@ internal sealed partial class GrainsHealthCheck(
             return HealthCheckResult.Unhealthy("The process is stopping.");
         }
 
-        var hasRespondedRecently = time.GetUtcNow() - _grainRespondedAt < _gracePeriod;
+        var hasRespondedRecently = (time.GetUtcNow() - _grainRespondedAt).Duration() < _gracePeriod;
         var timeout = hasRespondedRecently ? s_grainTimeout : s_decisiveTimeout;
         try
         {

@@ -12,7 +12,7 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
     private readonly Lock _lock = new();
     private X509Certificate2? _certificate;
     private string _certifiedNames = "";
-    private DateTimeOffset _nextCheckAt;
+    private DateTimeOffset _checkedAt;
 
     public string AuthorityPath => authority.CertificatePath;
 
@@ -35,9 +35,9 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
             lock (_lock)
             {
                 var now = time.GetUtcNow();
-                if (_certificate is null || now >= _nextCheckAt)
+                if (_certificate is null || (now - _checkedAt).Duration() >= s_checkInterval)
                 {
-                    _nextCheckAt = now + s_checkInterval;
+                    _checkedAt = now;
                     RenewIfNeeded(now);
                 }
 
@@ -55,6 +55,7 @@ internal sealed class LocalCertificate(LocalAuthority authority, Func<MachineNam
         if (
             _certificate is null
             || text != _certifiedNames
+            || _certificate.NotBefore.ToUniversalTime() > now.UtcDateTime
             || _certificate.NotAfter.ToUniversalTime() <= (now + s_renewalMargin).UtcDateTime
         )
         {

@@ -15,7 +15,7 @@ internal sealed class ScanRouter : IDisposable
     private static readonly TimeSpan s_routeLifetime = TimeSpan.FromSeconds(30);
 
     private readonly MemoryCache _gatewayByReader = new(new MemoryCacheOptions { SizeLimit = 100_000 });
-    private readonly MemoryCache _routeByGateway = new(new MemoryCacheOptions());
+    private readonly MemoryCache _routeByGateway = new(new MemoryCacheOptions { Clock = SteadyClock.Instance });
     private readonly IGrainFactory _grains;
     private readonly SiloLossMonitor _silos;
 

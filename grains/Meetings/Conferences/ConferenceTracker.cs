@@ -101,7 +101,7 @@ internal sealed class ConferenceTracker(
     /// </summary>
     public async Task RefreshPresenceAsync()
     {
-        var isFresh = Presence is { } cached && time.GetUtcNow() - cached.At < s_presenceMaxAge;
+        var isFresh = Presence is { } cached && (time.GetUtcNow() - cached.At).Duration() < s_presenceMaxAge;
         if (isFresh || saved.Meeting is not { Server.Length: > 0 } meeting)
         {
             return;

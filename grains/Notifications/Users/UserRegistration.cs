@@ -15,7 +15,7 @@ internal sealed class UserRegistration(
     public async Task RecordActivityAsync()
     {
         var now = time.GetUtcNow();
-        if (now - _activityRecordedAt >= NotificationRetention.ActivityPrecision)
+        if ((now - _activityRecordedAt).Duration() >= NotificationRetention.ActivityPrecision)
         {
             await users.RecordActivityAsync(userId, now, CancellationToken.None);
             _activityRecordedAt = now;

@@ -16,6 +16,18 @@ public static partial class ClusterHosting
     private const int MissedProbesLimit = 2;
 
     /// <summary>
+    /// The parts of Orleans that only measure durations within a process. With the system's clock, no grain can be
+    /// activated after the clock is set back, because its collection would be scheduled in the past.
+    /// </summary>
+    private static readonly string[] s_durationAreas =
+    [
+        TimeProviderNames.ActivationManagement,
+        TimeProviderNames.GrainDirectory,
+        TimeProviderNames.Messaging,
+        TimeProviderNames.SystemTimers,
+    ];
+
+    /// <summary>
     /// Configures a silo that runs alone inside the API process. It has no gateway and accepts no connections.
     /// </summary>
     public static ISiloBuilder UseSingleNode(this ISiloBuilder silo) =>
@@ -24,6 +36,7 @@ public static partial class ClusterHosting
                 serviceId: OrleansDatabase.ServiceId,
                 clusterId: OrleansDatabase.ServiceId
             )
+            .UseSteadyClock([.. s_durationAreas, TimeProviderNames.Membership])
             .Configure<EndpointOptions>(endpoints => endpoints.GatewayPort = 0)
             .Configure<SiloConnectionOptions>(connections =>
                 connections.ConfigureSiloInboundConnection(inbound =>
@@ -46,6 +59,7 @@ public static partial class ClusterHosting
             silo.UseKubernetesHosting();
         }
 
+        silo.UseSteadyClock(s_durationAreas);
         silo.Services.AddCommonClusterOptions(options);
         silo.Services.ConfigureFailureDetection(options);
         silo.Services.UseExclusiveListeners();
@@ -164,6 +178,16 @@ public static partial class ClusterHosting
             .AddSingleton<MembershipCopy>()
             .AddSingleton<RedisMembershipMirror>()
             .AddHostedService<RedisMembershipMonitor>();
+
+    private static ISiloBuilder UseSteadyClock(this ISiloBuilder silo, string[] areas)
+    {
+        foreach (var area in areas)
+        {
+            silo.Services.AddKeyedSingleton<TimeProvider>(area, SteadyClock.Instance);
+        }
+
+        return silo;
+    }
 
     private static void AddMembershipTable(this ISiloBuilder silo, string? redis)
     {
