@@ -6,4 +6,8 @@ namespace Actors.Storage;
 /// <param name="What">The action: an HTTP method and path, or the kind of secret that was guessed.</param>
 /// <param name="About">The resource that was created or changed, if the path does not identify it, or empty.</param>
 /// <param name="Outcome">The HTTP status code, or <c>wrong</c> for a failed guess.</param>
-public sealed record AuditEvent(string Who, string Address, string What, string About, string Outcome);
+public sealed record AuditEvent(string Who, string Address, string What, string About, string Outcome)
+{
+    /// <summary>When the event was written. The store sets it.</summary>
+    public DateTimeOffset WrittenAt { get; init; }
+}

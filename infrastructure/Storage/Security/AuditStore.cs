@@ -6,7 +6,8 @@ public sealed class AuditStore : IDisposable
     /// <summary>How many distinct actions a search describes, newest first. Their paths can contain IDs.</summary>
     private const int MaxDescribedActions = 5_000;
 
-    private const string ColumnsWithTypes = "who text, address text, what text, about text, outcome text";
+    private const string ColumnsWithTypes =
+        "who text, address text, what text, about text, outcome text, written_at bigint";
     private static readonly string s_columns = Tables.GetColumnNames(ColumnsWithTypes);
 
     private static readonly ListSql s_list = new($"id, {s_columns}", "audit_event", "id DESC")
@@ -52,24 +53,23 @@ public sealed class AuditStore : IDisposable
         var from = LogPositionCounter.GetPositionAt(query.From ?? DateTimeOffset.UnixEpoch);
         var before = LogPositionCounter.GetPositionAt(query.To ?? DateTimeOffset.MaxValue);
 
-        // The position narrows the range, because SQLite seeks by only one bound in each direction.
-        if (query.Descending)
-        {
-            before = Math.Min(before, query.Position ?? before);
-        }
-        else if (query.Position is { } position)
-        {
-            from = Math.Max(from, Math.Min(position, before) + 1);
-        }
-
+        // SQLite seeks by only one bound in each direction. No event has a position before its time.
+        var afterPosition = Math.Max(from - 1, query.Descending ? 0 : query.Position ?? 0);
+        var beforePosition = query.Descending ? query.Position ?? long.MaxValue : long.MaxValue;
         var rows = await _tables.PageWithoutTotalAsync<EventRow>(
             s_list with
             {
-                Where = GetCondition(query.FailedOnly),
+                Where = $"id > @afterPosition AND id < @beforePosition AND {GetCondition(query.FailedOnly)}",
                 Order = query.Descending ? "id DESC" : "id",
             },
             new ListQuery(query.Search, Limit: query.Limit),
-            new { from, before },
+            new
+            {
+                from,
+                before,
+                afterPosition,
+                beforePosition,
+            },
             cancellationToken
         );
         return [.. rows.Select(row => row.ToEntry())];
@@ -127,7 +127,7 @@ public sealed class AuditStore : IDisposable
             _tables.WriteAsync(
                 """
                 DELETE FROM audit_event
-                WHERE id IN (SELECT id FROM audit_event WHERE id < @before ORDER BY id LIMIT @limit)
+                WHERE id IN (SELECT id FROM audit_event WHERE written_at < @before ORDER BY written_at LIMIT @limit)
                 """,
                 new { before = LogPositionCounter.GetPositionAt(before), limit },
                 cancellationToken
@@ -161,15 +161,24 @@ public sealed class AuditStore : IDisposable
 
     public void Dispose() => _events.Dispose();
 
+    /// <summary>The additions keep the query on the primary key, which has the order of the results.</summary>
     private static string GetCondition(bool failedOnly) =>
-        "id >= @from AND id < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : "");
+        "written_at + 0 >= @from AND written_at + 0 < @before" + (failedOnly ? " AND outcome NOT LIKE '2%'" : "");
 
     private async Task<bool[]> WriteAsync(List<AuditEvent> events)
     {
-        var values = events.ConvertAll(auditEvent =>
-            new object?[] { auditEvent.Who, auditEvent.Address, auditEvent.What, auditEvent.About, auditEvent.Outcome }
-        );
         var now = LogPositionCounter.GetPositionAt(_time.GetUtcNow());
+        var values = events.ConvertAll(auditEvent =>
+            new object?[]
+            {
+                auditEvent.Who,
+                auditEvent.Address,
+                auditEvent.What,
+                auditEvent.About,
+                auditEvent.Outcome,
+                now,
+            }
+        );
         var batch = new AppendBatch(
             LogPositionCounter.Audit,
             now,
@@ -183,8 +192,23 @@ public sealed class AuditStore : IDisposable
         return result.IsRowStored;
     }
 
-    private sealed record EventRow(long Id, string Who, string Address, string What, string About, string Outcome)
+    private sealed record EventRow(
+        long Id,
+        string Who,
+        string Address,
+        string What,
+        string About,
+        string Outcome,
+        long WrittenAt
+    )
     {
-        public (long Position, AuditEvent Event) ToEntry() => (Id, new AuditEvent(Who, Address, What, About, Outcome));
+        public (long Position, AuditEvent Event) ToEntry() =>
+            (
+                Id,
+                new AuditEvent(Who, Address, What, About, Outcome)
+                {
+                    WrittenAt = LogPositionCounter.GetTimeAt(WrittenAt),
+                }
+            );
     }
 }

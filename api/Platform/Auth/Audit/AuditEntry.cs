@@ -21,7 +21,7 @@ public sealed record AuditEntry(
 {
     internal static AuditEntry From((long Position, AuditEvent Event) logged) =>
         new(
-            DateTimeOffset.UnixEpoch.AddTicks(logged.Position * TimeSpan.TicksPerMicrosecond),
+            logged.Event.WrittenAt,
             logged.Event.Who,
             logged.Event.Address,
             logged.Event.What,

@@ -53,7 +53,13 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
 
         await Log.DeleteBeforeAsync(Storage.Clock.GetUtcNow() - TimeSpan.FromDays(1), Cancellation);
 
-        Assert.Equal(CreateEvent("new"), Assert.Single(await Log.ReadAsync(0, 10, Cancellation)).Event);
+        Assert.Equal(
+            CreateEvent("new") with
+            {
+                WrittenAt = Storage.Clock.GetUtcNow(),
+            },
+            Assert.Single(await Log.ReadAsync(0, 10, Cancellation)).Event
+        );
     }
 
     [Theory]
@@ -76,6 +82,30 @@ public abstract class AuditLogConformance<THarness> : StorageConformance<THarnes
         );
 
         Assert.Equal(expected, string.Join(", ", page.Items.Select(logged => logged.Event.What)));
+    }
+
+    [Fact]
+    public async Task Add_AfterAClockThatWasAhead_KeepsTheTrueTime()
+    {
+        var now = Storage.Clock.GetUtcNow();
+        using var ahead = new AuditStore(Storage.GetService<Tables>(), new FakeTimeProvider(now.AddYears(5)));
+        await ahead.AddAsync(CreateEvent("misdated"));
+        await Log.AddAsync(CreateEvent("later"));
+        var today = new AuditFeedQuery(
+            null,
+            10,
+            Descending: true,
+            Search: null,
+            now,
+            now.AddDays(1),
+            FailedOnly: false
+        );
+
+        var found = Assert.Single(await Log.ReadFeedAsync(today, Cancellation)).Event;
+        Assert.Equal(("later", now), (found.What, found.WrittenAt));
+
+        await Log.DeleteBeforeAsync(now.AddDays(1), Cancellation);
+        Assert.Equal("misdated", Assert.Single(await Log.ReadAsync(0, 10, Cancellation)).Event.What);
     }
 
     private static AuditEvent CreateEvent(string what) => new("Ada (a1)", "192.0.2.1", what, "about", "200");

@@ -160,7 +160,10 @@ public abstract class SharedDataConformance<THarness> : StorageConformance<THarn
             new("Lin (a1)", "192.0.2.1", "PUT /campaigns/zoé", "", "200"),
             new("[erased]", "", "POST /tokens", "", "201"),
         ];
-        Assert.Equal(expected, (await audit.ReadAsync(0, 9, Cancellation)).Select(entry => entry.Event));
+        Assert.Equal(
+            expected,
+            (await audit.ReadAsync(0, 9, Cancellation)).Select(entry => entry.Event with { WrittenAt = default })
+        );
     }
 
     [Fact]
