@@ -15,6 +15,7 @@ public static class MailServiceCollectionExtensions
             .AddSingleton<MailQueue>()
             .AddSingleton<MailLayout>()
             .AddSingleton<MailIdentity>()
+            .AddSingleton<DirectMailer>()
             .AddSingleton<MailThrottle>();
         return sendsMail ? services.AddHostedService<MailSender>() : services;
     }

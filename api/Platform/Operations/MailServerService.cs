@@ -1,5 +1,3 @@
-using Actors.Http;
-
 namespace Actors.Api.Operations;
 
 /// <summary>Reads, changes and tests the mail server that administrators enter in the console.</summary>
@@ -10,11 +8,9 @@ internal sealed class MailServerService(
     MailServerProvider mailServer,
     MailOptions configured,
     MailThrottle throttle,
-    MailIdentity identity,
+    DirectMailer mailer,
     TokenService tokens,
-    AuditTrail audit,
-    OutboundConnections outbound,
-    TimeProvider time
+    AuditTrail audit
 )
 {
     public const int MaxFieldLength = 254;
@@ -103,7 +99,7 @@ internal sealed class MailServerService(
             }
 
             var profile = organisation.Current;
-            var test = new MailServerTest(options, profile, identity, profile.DefaultLanguage, outbound, time);
+            var test = new MailServerTest(options, profile, profile.DefaultLanguage, mailer);
             return await test.RunAsync(to);
         });
 

@@ -1,4 +1,3 @@
-using Actors.Http;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Operations;
@@ -9,14 +8,10 @@ namespace Actors.Operations;
 public sealed class MailServerTest(
     MailOptions mail,
     OrganisationProfile organisation,
-    MailIdentity identity,
     Language language,
-    OutboundConnections outbound,
-    TimeProvider time
+    DirectMailer mailer
 )
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
-
     private static string ProcessName => ProcessInfo.CurrentName;
 
     public async Task<Finding> RunAsync(string address)
@@ -44,7 +39,11 @@ public sealed class MailServerTest(
                 ProcessName,
                 Error,
                 isTimeout
-                    ? Translatable("{server} did not respond within {seconds} s.", server, s_timeout.TotalSeconds)
+                    ? Translatable(
+                        "{server} did not respond within {seconds} s.",
+                        server,
+                        DirectMailer.Timeout.TotalSeconds
+                    )
                     : Translatable("The connection to {server} failed.", server),
                 MailFaultTexts.GetRemedy(SmtpReplies.Classify(exception)),
                 isTimeout ? null : exception.Message
@@ -79,27 +78,14 @@ public sealed class MailServerTest(
         );
     }
 
-    private async Task<SmtpResult> SendAsync(MailParty to)
+    private Task<SmtpResult> SendAsync(MailParty to)
     {
-        var from = MailAddresses.Parse(mail.From!);
         var test = new OutgoingMail(
             $"test-{Guid.NewGuid():N}",
             [to],
             language.L("Test email from {organisation}", organisation.Name),
             language.L("Sending email works. This test was sent by {process}.", ProcessName) + "\n"
         );
-        using var timeout = new CancellationTokenSource(s_timeout, time);
-        using var session = new SmtpSession(mail, new OAuthTokenCache(outbound, time), outbound)
-        {
-            HostName = identity.GetHostName(mail),
-        };
-        var result = await session.SendAsync(
-            identity.CreateMessage(test with { Language = language.Code }, mail, time.GetUtcNow()),
-            from.Address,
-            to.Address,
-            timeout.Token
-        );
-        await session.QuitAsync(timeout.Token);
-        return result;
+        return mailer.SendAsync(mail, test with { Language = language.Code }, CancellationToken.None);
     }
 }

@@ -1,16 +1,11 @@
-using Actors.Http;
 using static Actors.Operations.FindingLevel;
 
 namespace Actors.Operations;
 
 /// <inheritdoc cref="IProbeGrain"/>
-internal sealed class ProbeGrain(
-    MailServerProvider mailServer,
-    OrganisationProvider organisations,
-    MailIdentity identity,
-    OutboundConnections outbound,
-    TimeProvider time
-) : Grain, IProbeGrain
+internal sealed class ProbeGrain(MailServerProvider mailServer, OrganisationProvider organisations, DirectMailer mailer)
+    : Grain,
+        IProbeGrain
 {
     private static string ProcessName => ProcessInfo.CurrentName;
 
@@ -30,7 +25,7 @@ internal sealed class ProbeGrain(
         }
 
         var organisation = organisations.Current;
-        var test = new MailServerTest(mail, organisation, identity, organisation.DefaultLanguage, outbound, time);
+        var test = new MailServerTest(mail, organisation, organisation.DefaultLanguage, mailer);
         return await test.RunAsync(address);
     }
 }
