@@ -61,7 +61,7 @@ builder.Services.AddActorsStorage(
 );
 if (arguments.Command != status)
 {
-    builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochMonitor();
+    builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochAndClockMonitors();
 }
 
 builder.AddClusterSilo(SiloModules.All, cluster, connections.Redis);

@@ -66,6 +66,10 @@ internal static class BackupCommands
         var schemas = ApiModules.Grains.GetSchemas();
         await using var boundSettings = settings.BuildServiceProvider();
         var passphrase = settings.GetSettings<BackupOptions>().Passphrase;
+        var file = parsed.GetRequiredValue(s_fileArgument);
+
+        // A list that the operator names replaces those that come with the backup, so that an entry can be left out.
+        var hasOwnList = parsed.GetValue(ErasureCommands.ErasuresOption) is not null;
         var backups = new BackupService(
             schemas,
             data.FullPath,
@@ -78,9 +82,10 @@ internal static class BackupCommands
             AllowUnencrypted = parsed.GetValue(s_allowUnencryptedOption),
             Secrets = settings.GetSettings<SecretsOptions>(),
             AdditionalErasures = ErasureCommands.ReadOption(parsed),
+            FolderOfBackup = hasOwnList || !File.Exists(file) ? null : Path.GetDirectoryName(Path.GetFullPath(file)),
+            UsesErasuresInBackup = !hasOwnList,
             DefaultPeriods = GetDefaultPeriods(),
         };
-        var file = parsed.GetRequiredValue(s_fileArgument);
         var isBackup = parsed.CommandResult.Command == Backup;
         if (ValidateFile(file, isBackup) is { } problem)
         {
@@ -258,7 +263,6 @@ internal static class BackupCommands
         return await backups.RestoreAsync(input, replace, cancellationToken);
     }
 
-    /// <summary>Writes the backup to a temporary file, and renames it once it is complete and flushed.</summary>
     private static async Task<BackupSummary> WriteAsync(
         BackupService backups,
         string file,
@@ -275,23 +279,6 @@ internal static class BackupCommands
             return await backups.WriteAsync(pipe, cancellationToken);
         }
 
-        var tempPath = $"{file}.{Environment.ProcessId}.part";
-        try
-        {
-            BackupSummary contents;
-            await using (var output = OwnerOnlyFile.Open(tempPath, FileShare.None))
-            {
-                contents = await backups.WriteAsync(output, cancellationToken);
-            }
-
-            await FileFlush.FlushFileAsync(tempPath);
-            File.Move(tempPath, file);
-            FileFlush.FlushFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
-            return contents;
-        }
-        finally
-        {
-            File.Delete(tempPath);
-        }
+        return await backups.WriteFileAsync(file, allowOlderSchema: false, cancellationToken);
     }
 }

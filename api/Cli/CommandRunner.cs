@@ -57,7 +57,7 @@ internal static class CommandRunner
         }
         catch (Exception exception) when (exception is not HostAbortedException)
         {
-            return Exit.WithMessage(Exit.Failure, DescribeFailure(exception));
+            return Exit.WithMessage(Exit.Failure, DescribeFailure(exception, builder.Services));
         }
     }
 
@@ -93,13 +93,15 @@ internal static class CommandRunner
         }
     }
 
-    private static string DescribeFailure(Exception exception)
+    private static string DescribeFailure(Exception exception, IServiceCollection settings)
     {
         var text = exception.Message.ReplaceLineEndings(" ").Trim();
         for (var cause = exception; cause is not null; cause = cause.InnerException)
         {
             switch (cause)
             {
+                case not null when DatabaseDamagedException.IsDamage(cause):
+                    return $"The database is damaged. {DescribeRestore(settings)} The error was: {text}";
                 case AddressInUseException or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }:
                     return $"{text.TrimEnd('.')}: another program is using the port. Choose another one with --urls.";
                 case SocketException { SocketErrorCode: SocketError.AccessDenied }:
@@ -110,5 +112,17 @@ internal static class CommandRunner
         }
 
         return text;
+    }
+
+    private static string DescribeRestore(IServiceCollection settings)
+    {
+        var folder = new BackupFolder(
+            settings.GetSettings<BackupOptions>(),
+            settings.GetSettings<DataOptions>(),
+            TimeProvider.System
+        );
+        return folder.FindNewest() is { } newest
+            ? $"Stop Actors, and restore the newest backup with '{folder.GetRestoreCommand(newest)}'."
+            : "Stop Actors, and restore a backup with 'actors restore FILE --replace'.";
     }
 }

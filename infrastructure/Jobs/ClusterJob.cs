@@ -22,8 +22,15 @@ public abstract class ClusterJob : PeriodicService
         _scheduler = scheduler;
     }
 
-    private protected sealed override Task OnTickAsync(CancellationToken cancellationToken) =>
-        _scheduler.RunIfDueAsync(GetType().Name, _interval, RunOnceAsync, cancellationToken);
+    private protected virtual bool NeedsTrustedDate => false;
+
+    private protected sealed override async Task OnTickAsync(CancellationToken cancellationToken)
+    {
+        if (!NeedsTrustedDate || !await _scheduler.Dates.IsInDoubtAsync(cancellationToken))
+        {
+            await _scheduler.RunIfDueAsync(GetType().Name, _interval, RunOnceAsync, cancellationToken);
+        }
+    }
 
     private static TimeSpan GetTickInterval(TimeSpan interval) =>
         JobScheduler.StoresLastRun(interval) ? JobScheduler.CheckInterval : interval;

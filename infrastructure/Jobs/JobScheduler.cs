@@ -1,10 +1,14 @@
+using Actors.Operations;
+
 namespace Actors.Jobs;
 
 /// <summary>Runs a <see cref="ClusterJob"/> if this process is its leader and the job is due.</summary>
-public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, TimeProvider time)
+public sealed class JobScheduler(IJobLeader leader, JobRunStore runs, DateGuard dates, TimeProvider time)
 {
     /// <summary>How often to check whether a job is due, for jobs that run less often than this.</summary>
     internal static TimeSpan CheckInterval { get; } = TimeSpan.FromMinutes(1);
+
+    internal DateGuard Dates => dates;
 
     /// <summary>
     /// Returns whether the time of a job's last run is stored in the database. It is not stored for a job that runs at

@@ -32,6 +32,9 @@ public sealed record ProcessInfo(
     /// <summary>The problems of the process's background jobs, or null if there are none.</summary>
     public IReadOnlyList<JobProblem>? JobProblems { get; init; }
 
+    /// <summary>The routes and other operations whose requests keep failing, or null if there are none.</summary>
+    public IReadOnlyList<string>? FailingRequests { get; init; }
+
     /// <summary>Returns whether the process has missed four heartbeats.</summary>
     public bool HasMissedHeartbeatsAt(DateTimeOffset now) => now - SeenAt > 4 * HeartbeatInterval;
 

@@ -102,9 +102,10 @@ public sealed class Batcher<TItem, TResult> : IDisposable
                 batch[i].Result.SetResult(results[i]);
             }
         }
-        catch (RowRefusedException) when (batch.Count > 1)
+        catch (IOException exception)
+            when (exception is RowRefusedException or DatabaseDamagedException && batch.Count > 1)
         {
-            // One invalid item fails the whole batch. Split the batch in half until that item is isolated.
+            // One item that is invalid, or needs a damaged page, fails the whole batch. Halve it until that is isolated.
             await RunBatchAsync(batch[..(batch.Count / 2)]);
             await RunBatchAsync(batch[(batch.Count / 2)..]);
         }

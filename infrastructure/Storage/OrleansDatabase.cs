@@ -17,4 +17,7 @@ public class OrleansDatabase(string invariant, DbDataSource source)
 
     /// <summary>Runs a write of grain state or of a reminder. The write is durable when the task completes.</summary>
     public virtual Task<T> WriteAsync<T>(Func<Task<T>> write) => write();
+
+    /// <summary>Wraps an error of the database in an exception whose message contains no address or secret.</summary>
+    public virtual IOException ToIOException(DbException exception) => PostgresFailure.ToIOException(exception);
 }

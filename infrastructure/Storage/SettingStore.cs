@@ -31,6 +31,17 @@ public sealed class SettingStore(Tables tables)
         return stored[0];
     }
 
+    /// <summary>Stores a value, whether or not there is one.</summary>
+    public async Task SaveAsync(string name, byte[] value, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO setting (name, value) VALUES (@name, @value)
+            ON CONFLICT (name) DO UPDATE SET value = excluded.value
+            """,
+            new { name, value },
+            cancellationToken
+        );
+
     /// <summary>Replaces a value. Returns false if the stored value is not <paramref name="expected"/>.</summary>
     public async Task<bool> TryReplaceAsync(
         string name,

@@ -22,24 +22,24 @@ public static class StorageServiceCollectionExtensions
         services.TryAddSingleton(TimeProvider.System);
         return services
             .AddSingleton(provider =>
-                SqliteDatabase.Open(
-                    dataPath,
-                    [.. provider.GetServices<ModuleSchema>()],
-                    exclusive,
-                    provider.GetService<ILogger<SqliteDatabase>>()
+                SqliteDatabase.Open(dataPath, [.. provider.GetServices<ModuleSchema>()], exclusive, beforeUpgrade: () =>
+                    PrepareUpgrade(provider, exclusive)
                 )
             )
+            .AddSingleton(provider => new StorageHealth(provider.GetService<ILogger<StorageHealth>>()))
             .AddSingleton<OrleansDatabase>(provider => new SqliteOrleansDatabase(
-                provider.GetRequiredService<SqliteDatabase>().StateFile
+                provider.GetRequiredService<SqliteDatabase>().StateFile,
+                provider.GetRequiredService<StorageHealth>()
             ))
             .AddSingleton<Tables>(provider => new SqliteTables(
                 provider.GetRequiredService<SqliteDatabase>().TablesConnectionString,
-                new StorageHealth(provider.GetService<ILogger<StorageHealth>>())
+                provider.GetRequiredService<StorageHealth>()
             ))
             .AddSingleton<StorageScrubber>(provider => new SqliteScrubber(
                 Path.GetFullPath(dataPath),
                 (SqliteTables)provider.GetRequiredService<Tables>(),
                 (SqliteOrleansDatabase)provider.GetRequiredService<OrleansDatabase>(),
+                provider.GetRequiredService<DateGuard>(),
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetService<ILogger<StorageScrubber>>() ?? NullLogger<StorageScrubber>.Instance
             ))
@@ -54,13 +54,13 @@ public static class StorageServiceCollectionExtensions
     /// <param name="connectionString">An Npgsql connection string, such as <c>Host=…;Database=…;Username=…</c>.</param>
     /// <param name="dataPath">This process's own data folder, in which incoming uploads are spooled.</param>
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
-    /// <param name="canConvert">See <see cref="PostgresOptions.CanConvert"/>.</param>
+    /// <param name="canUpgrade">See <see cref="PostgresOptions.CanUpgrade"/>.</param>
     public static IServiceCollection AddPostgresStorage(
         this IServiceCollection services,
         string connectionString,
         string dataPath,
         string? cluster = null,
-        bool canConvert = false
+        bool canUpgrade = false
     )
     {
         services.TryAddSingleton(TimeProvider.System);
@@ -71,7 +71,7 @@ public static class StorageServiceCollectionExtensions
                     ConnectionString = connectionString,
                     Modules = [.. provider.GetServices<ModuleSchema>()],
                     Cluster = cluster,
-                    CanConvert = canConvert,
+                    CanUpgrade = canUpgrade,
                     StartupTimeout = TimeSpan.FromMinutes(1),
                     StoppingToken = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
                     OnReplaced = () => ProcessShutdown.Begin(provider.GetService<IHostApplicationLifetime>()),
@@ -98,9 +98,40 @@ public static class StorageServiceCollectionExtensions
             });
     }
 
-    /// <summary>Adds the service that follows the database's epoch. Call it in processes that serve requests.</summary>
-    public static IServiceCollection AddEpochMonitor(this IServiceCollection services) =>
-        services.AddHostedService<EpochMonitor>();
+    /// <summary>Adds the services that follow the epoch and the clock. Call it in processes that serve requests.</summary>
+    public static IServiceCollection AddEpochAndClockMonitors(this IServiceCollection services) =>
+        services.AddHostedService<EpochMonitor>().AddHostedService<ClockMonitor>();
+
+    /// <summary>Adds the checks and backups of the embedded database. Call it in the process that serves it.</summary>
+    public static IServiceCollection AddSqliteMaintenance(this IServiceCollection services) =>
+        services
+            .AddSingleton<SqliteIntegrityCheck>()
+            .AddHostedService(provider => provider.GetRequiredService<SqliteIntegrityCheck>())
+            .AddSingleton(provider => new BackupService(
+                [.. provider.GetServices<ModuleSchema>()],
+                provider.GetRequiredService<DataOptions>().FullPath,
+                connectionString: null,
+                UploadStorage.Find(provider.GetServices<ModuleSchema>())?.GetFolder(provider),
+                provider.GetRequiredService<BackupOptions>().Passphrase,
+                provider.GetRequiredService<TimeProvider>()
+            )
+            {
+                Secrets = provider.GetRequiredService<SecretsOptions>(),
+            })
+            .AddSingleton<BackupFolder>()
+            .AddSingleton<BackupMaker>()
+            .AddSingleton<UpgradeBackup>()
+            .AddHostedService<NightlyBackup>();
+
+    private static void PrepareUpgrade(IServiceProvider provider, bool isServer)
+    {
+        if (!isServer)
+        {
+            throw UnsupportedVersions.CreateNotUpgradedException();
+        }
+
+        provider.GetService<UpgradeBackup>()?.Make();
+    }
 
     private static UploadStorage GetUploads(IServiceProvider provider) =>
         UploadStorage.Find(provider.GetServices<ModuleSchema>())
@@ -116,6 +147,7 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<AuditStore>()
             .AddSingleton<SettingStore>()
             .AddSingleton<EpochStore>()
+            .AddSingleton<DateGuard>()
             .AddSecretStores()
             .AddOrganisationStore()
             .AddSingleton<ProcessStore>()

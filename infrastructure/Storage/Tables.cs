@@ -32,6 +32,9 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
     public string? WriteProblem => health.Problem;
 
+    /// <inheritdoc cref="StorageHealth.IsDamaged"/>
+    public bool IsDamaged => health.IsDamaged;
+
     /// <summary>The signals that announce writes.</summary>
     public SignalBus Signals { get; private protected init; } = new();
 

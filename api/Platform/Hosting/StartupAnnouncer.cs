@@ -25,8 +25,10 @@ internal sealed class StartupAnnouncer(
     {
         var addresses = server.Features.Get<IServerAddressesFeature>()?.Addresses.ToArray() ?? [];
         var bindings = Array.ConvertAll(addresses, BindingAddress.Parse);
-        var adminMessage = await adminToken.EnsureExistsAsync(cancellationToken);
-        var linkMessage = await adminLink.CreateIfNeededAsync(GetPublicUrl(bindings), cancellationToken);
+        var adminMessage = await UnlessStorageFailsAsync(adminToken.EnsureExistsAsync(cancellationToken));
+        var linkMessage = await UnlessStorageFailsAsync(
+            adminLink.CreateIfNeededAsync(GetPublicUrl(bindings), cancellationToken)
+        );
         var lines = bindings.Zip(addresses, DescribeAddress).ToList();
         if (bindings.Length > 0)
         {
@@ -57,6 +59,19 @@ internal sealed class StartupAnnouncer(
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <summary>With a full disk or a damaged database, the process must still start, to say what is wrong.</summary>
+    private static async Task<string?> UnlessStorageFailsAsync(Task<string?> message)
+    {
+        try
+        {
+            return await message;
+        }
+        catch (IOException exception) when (Failures.IsDependencyUnavailable(exception))
+        {
+            return $"The first sign-in could not be prepared. If you need it, fix this and restart: {exception.Message}";
+        }
+    }
 
     private static string DescribeAddress(BindingAddress binding, string address)
     {

@@ -14,7 +14,7 @@ internal sealed class MeetingCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<MeetingCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     private const int MaxConcurrency = 8;
 

@@ -17,7 +17,7 @@ internal sealed class NotificationCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<NotificationCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(

@@ -14,7 +14,7 @@ internal sealed class PermitCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     /// <summary>
     /// How long a dossier is kept after it changed, even if its period has ended. This leaves time to lengthen the

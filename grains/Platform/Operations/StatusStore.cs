@@ -7,6 +7,9 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
 {
     private const string Backup = "last-backup";
 
+    /// <inheritdoc cref="StorageHealth.IsDamaged"/>
+    public bool IsDatabaseDamaged => tables.IsDamaged;
+
     public Task<QueueInfo> ReadMailQueueAsync(CancellationToken cancellationToken) =>
         tables.CountQueueAsync(
             """
@@ -62,14 +65,7 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     )
     {
         var backup = new BackupInfo(madeAt ?? time.GetUtcNow(), by);
-        await tables.WriteAsync(
-            """
-            INSERT INTO setting (name, value) VALUES (@Backup, @value)
-            ON CONFLICT (name) DO UPDATE SET value = excluded.value
-            """,
-            new { Backup, value = JsonSerializer.SerializeToUtf8Bytes(backup) },
-            cancellationToken
-        );
+        await settings.SaveAsync(Backup, JsonSerializer.SerializeToUtf8Bytes(backup), cancellationToken);
         return backup;
     }
 }

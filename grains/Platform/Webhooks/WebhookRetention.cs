@@ -9,7 +9,7 @@ internal sealed class WebhookRetention(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<WebhookRetention> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

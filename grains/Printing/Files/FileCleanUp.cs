@@ -16,7 +16,7 @@ internal sealed class FileCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<FileCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(

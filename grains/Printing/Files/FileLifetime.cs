@@ -16,7 +16,7 @@ public sealed class FileLifetime(RetentionPeriods retention)
     }
 
     /// <remarks>
-    /// <see cref="RetentionPeriods.GetAsync"/> assumes a hundred years while a cluster starts. That is right for a job
+    /// <see cref="RetentionPeriods.GetAsync"/> assumes a hundred years while retention is paused. That is right for a job
     /// that deletes, but a file would keep that expiry time.
     /// </remarks>
     public async Task<TimeSpan> GetAsync(CancellationToken cancellationToken) =>

@@ -17,7 +17,7 @@ internal sealed partial class LogRetention(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<LogRetention> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(

@@ -30,7 +30,7 @@ internal static partial class BackupArchive
     };
 
     [GeneratedRegex(
-        @"^(actors\.db|state\.db|(files|https)/[\w-][\w.-]*)\z",
+        @"^(actors\.db|state\.db|erasures\.json|(files|https)/[\w-][\w.-]*)\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
@@ -39,7 +39,7 @@ internal static partial class BackupArchive
     public static string ComputeFileHash(string file)
     {
         using var content = File.OpenRead(file);
-        return Convert.ToHexStringLower(SHA256.HashData(content));
+        return ComputeHash(content);
     }
 
     /// <summary>Archives the databases, uploads and keys in a folder. The folder must not be in use.</summary>
@@ -68,6 +68,76 @@ internal static partial class BackupArchive
         );
         OwnerOnlyFile.Write(Path.Combine(folder, ManifestName), JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
 
+        Pack(output, passphrase, keyDerivationCost, createdAt, tar =>
+        {
+            foreach (var path in paths.Prepend(ManifestName))
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                tar.WriteEntry(Path.Combine(folder, path), path);
+            }
+        });
+    }
+
+    /// <summary>Copies a backup entry by entry, with a list of erasures. It is encrypted if there is a passphrase.</summary>
+    /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
+    public static void CopyWithErasures(
+        Stream input,
+        byte[] erasures,
+        Stream output,
+        string? passphrase,
+        int keyDerivationCost,
+        CancellationToken cancellationToken
+    ) =>
+        Open(input, passphrase, allowUnencrypted: true, (manifest, source) =>
+            Pack(output, passphrase, keyDerivationCost, manifest.MadeAt, tar =>
+            {
+                manifest.Files[ErasureFile.DefaultName] = Convert.ToHexStringLower(SHA256.HashData(erasures));
+                using var json = new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(manifest, s_json));
+                using var list = new MemoryStream(erasures);
+                WriteEntry(tar, ManifestName, json, manifest.MadeAt);
+                WriteEntry(tar, ErasureFile.DefaultName, list, manifest.MadeAt);
+                while (source.GetNextEntry() is { } entry)
+                {
+                    cancellationToken.ThrowIfCancellationRequested();
+                    if (entry.Name != ErasureFile.DefaultName)
+                    {
+                        using var data = new KnownLengthStream(entry.DataStream ?? Stream.Null, entry.Length);
+                        WriteEntry(tar, entry.Name, data, entry.ModificationTime);
+                    }
+                }
+            })
+        );
+
+    /// <summary>Verifies every file of a backup against the manifest, without extracting it.</summary>
+    /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
+    public static void Verify(Stream input, string? passphrase, CancellationToken cancellationToken) =>
+        Open(input, passphrase, allowUnencrypted: true, (manifest, tar) =>
+            CheckEntries(manifest, tar, entry => ComputeHash(entry.DataStream ?? Stream.Null), cancellationToken)
+        );
+
+    /// <summary>Extracts a backup into an empty folder and verifies every file against the manifest.</summary>
+    /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
+    public static BackupManifest Read(
+        Stream input,
+        string? passphrase,
+        bool allowUnencrypted,
+        string folder,
+        CancellationToken cancellationToken
+    ) =>
+        Open(input, passphrase, allowUnencrypted, (manifest, tar) =>
+            CheckEntries(manifest, tar, entry => Extract(entry, folder), cancellationToken)
+        );
+
+    private static string ComputeHash(Stream content) => Convert.ToHexStringLower(SHA256.HashData(content));
+
+    private static void Pack(
+        Stream output,
+        string? passphrase,
+        int keyDerivationCost,
+        DateTimeOffset createdAt,
+        Action<TarWriter> writeEntries
+    )
+    {
         using var encrypted = passphrase is null ? null : Encrypt(output, passphrase, keyDerivationCost);
         using var literal = encrypted is null
             ? null
@@ -80,21 +150,25 @@ internal static partial class BackupArchive
             );
         using var gzip = new GZipStream(literal ?? output, CompressionLevel.Fastest, leaveOpen: true);
         using var tar = new TarWriter(gzip, leaveOpen: true);
-        foreach (var path in paths.Prepend(ManifestName))
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            tar.WriteEntry(Path.Combine(folder, path), path);
-        }
+        writeEntries(tar);
     }
 
-    /// <summary>Extracts a backup into an empty folder and verifies every file against the manifest.</summary>
-    /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
-    public static BackupManifest Read(
+    private static void WriteEntry(TarWriter tar, string name, Stream data, DateTimeOffset modifiedAt) =>
+        tar.WriteEntry(
+            new PaxTarEntry(TarEntryType.RegularFile, name)
+            {
+                DataStream = data,
+                ModificationTime = modifiedAt,
+                Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            }
+        );
+
+    /// <summary>Decrypts a backup, reads its manifest, and passes the remaining entries to a callback.</summary>
+    private static BackupManifest Open(
         Stream input,
         string? passphrase,
         bool allowUnencrypted,
-        string folder,
-        CancellationToken cancellationToken
+        Action<BackupManifest, TarReader> readEntries
     )
     {
         const string Damaged = "The file is damaged, incomplete or not an Actors backup. Nothing was restored.";
@@ -120,10 +194,9 @@ internal static partial class BackupArchive
         {
             var encrypted = first == GzipFirstByte ? null : ReadEncryptedPacket(source);
             var content = encrypted is null ? source : Decrypt(encrypted, passphrase);
-            var manifest = Unpack(content, folder, cancellationToken);
+            var manifest = Unpack(content, readEntries);
             content.CopyTo(Stream.Null);
-            var failedIntegrityCheck = encrypted is not null && !encrypted.Verify();
-            if (failedIntegrityCheck || !MatchesManifest(folder, manifest))
+            if (encrypted is not null && !encrypted.Verify())
             {
                 throw new InvalidDataException("A checksum does not match.");
             }
@@ -157,21 +230,7 @@ internal static partial class BackupArchive
                 or ArgumentException
         || (exception is IOException && exception.Source?.StartsWith("BouncyCastle", StringComparison.Ordinal) is true);
 
-    private static bool MatchesManifest(string folder, BackupManifest manifest) =>
-        manifest.Files.ContainsKey(SqliteDatabase.TablesFileName)
-        && manifest.Files.ContainsKey(SqliteDatabase.StateFileName)
-        && manifest.Files.All(file =>
-        {
-            if (!AllowedPathRegex.IsMatch(file.Key))
-            {
-                return false;
-            }
-
-            var path = Path.Combine(folder, file.Key);
-            return File.Exists(path) && ComputeFileHash(path) == file.Value;
-        });
-
-    private static BackupManifest Unpack(Stream content, string folder, CancellationToken cancellationToken)
+    private static BackupManifest Unpack(Stream content, Action<BackupManifest, TarReader> readEntries)
     {
         using var gzip = new GZipStream(content, CompressionMode.Decompress, leaveOpen: true);
         using var tar = new TarReader(gzip, leaveOpen: true);
@@ -182,27 +241,59 @@ internal static partial class BackupArchive
 
         var manifest = JsonSerializer.Deserialize<BackupManifest>(json, s_json)
             ?? throw new InvalidDataException("The manifest is empty.");
+        readEntries(manifest, tar);
+        return manifest;
+    }
+
+    /// <param name="read">Consumes an entry, and returns the hash of its contents.</param>
+    private static void CheckEntries(
+        BackupManifest manifest,
+        TarReader tar,
+        Func<TarEntry, string> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var missing = new HashSet<string>(manifest.Files.Keys, StringComparer.Ordinal)
+        {
+            SqliteDatabase.TablesFileName,
+            SqliteDatabase.StateFileName,
+        };
         while (tar.GetNextEntry() is { } entry)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!AllowedPathRegex.IsMatch(entry.Name) || !manifest.Files.ContainsKey(entry.Name))
+            if (!AllowedPathRegex.IsMatch(entry.Name) || !manifest.Files.TryGetValue(entry.Name, out var hash))
             {
                 throw new InvalidDataException("The archive contains an unexpected file.");
             }
 
-            // Always create a regular file, even if the entry describes a link or a device.
-            var path = Path.Combine(folder, entry.Name);
-            OwnerOnlyFile.CreateFolder(Path.GetDirectoryName(path)!);
-            using (var file = OwnerOnlyFile.Open(path, FileShare.None))
+            if (read(entry) != hash)
             {
-                entry.DataStream?.CopyTo(file);
+                throw new InvalidDataException("A checksum does not match.");
             }
 
-            // Preserve the timestamp, because uploads are deleted by age.
-            File.SetLastWriteTimeUtc(path, entry.ModificationTime.UtcDateTime);
+            missing.Remove(entry.Name);
         }
 
-        return manifest;
+        if (missing.Count > 0)
+        {
+            throw new InvalidDataException("The archive lacks a file.");
+        }
+    }
+
+    /// <returns>The hash of the file as it was written.</returns>
+    private static string Extract(TarEntry entry, string folder)
+    {
+        // Always create a regular file, even if the entry describes a link or a device.
+        var path = Path.Combine(folder, entry.Name);
+        OwnerOnlyFile.CreateFolder(Path.GetDirectoryName(path)!);
+        using (var file = OwnerOnlyFile.Open(path, FileShare.None))
+        {
+            entry.DataStream?.CopyTo(file);
+        }
+
+        // Preserve the timestamp, because uploads are deleted by age.
+        File.SetLastWriteTimeUtc(path, entry.ModificationTime.UtcDateTime);
+        return ComputeFileHash(path);
     }
 
     private static Stream Encrypt(Stream output, string passphrase, int keyDerivationCost)

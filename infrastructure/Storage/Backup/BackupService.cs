@@ -2,7 +2,6 @@ using System.Data;
 using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 
 namespace Actors.Storage;
@@ -40,6 +39,12 @@ public sealed class BackupService(
     /// <summary>Erasures that a restore applies again, in addition to those that it finds in its target.</summary>
     public IReadOnlyList<KnownErasure> AdditionalErasures { get; init; } = [];
 
+    /// <summary>The folder whose list of erasures a restore also applies, or null.</summary>
+    public string? FolderOfBackup { get; init; }
+
+    /// <summary>Whether a restore applies the list of erasures that a download from the console contains.</summary>
+    public bool UsesErasuresInBackup { get; init; } = true;
+
     /// <summary>The default retention periods by rule, which a restore needs to tell which period is longer.</summary>
     public IReadOnlyDictionary<string, TimeSpan> DefaultPeriods { get; init; } =
         ImmutableDictionary<string, TimeSpan>.Empty;
@@ -62,41 +67,60 @@ public sealed class BackupService(
     /// The database is missing, is corrupt or has a different schema version, or <c>Secrets:Key</c> is wrong.
     /// </exception>
     public Task<BackupSummary> WriteAsync(Stream output, CancellationToken cancellationToken) =>
-        RunInWorkFolderAsync(async () =>
+        WriteAsync(output, allowOlderSchema: false, cancellationToken);
+
+    /// <summary>Writes a backup to a temporary file, reads it back, and only then gives it its name.</summary>
+    /// <param name="allowOlderSchema">Whether to accept an embedded database that is about to be upgraded.</param>
+    /// <exception cref="InvalidDataException">See <see cref="WriteAsync(Stream, CancellationToken)"/>.</exception>
+    public async Task<BackupSummary> WriteFileAsync(
+        string file,
+        bool allowOlderSchema,
+        CancellationToken cancellationToken
+    )
+    {
+        var tempPath = $"{file}.{Environment.ProcessId}.part";
+        try
         {
-            var createdAt = time.GetUtcNow();
-            if (connectionString is null)
-            {
-                SqliteSnapshot.Write(dataPath, _workFolder, modules);
-            }
-            else
-            {
-                SnapshotPostgres(cancellationToken);
-            }
-
-            // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
-            // copied row will have its file.
-            CopyFiles(_uploadFolder, WorkUploadFolder);
-            CopyFiles(Path.Combine(dataPath, HttpsFolderName), Path.Combine(_workFolder, HttpsFolderName));
             BackupSummary contents;
-            using (var copy = OpenWorkDatabase())
+            await using (var stream = OwnerOnlyFile.Open(tempPath, FileShare.None))
             {
-                BackupCleaner.DeleteTransientRows(copy, _uploads);
-                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
-                {
-                    throw new InvalidDataException(
-                        "The database file is damaged, so no backup was made. Restore the most recent backup."
-                    );
-                }
-
-                contents = CountContents(copy, createdAt);
+                contents = await WriteAsync(stream, allowOlderSchema, cancellationToken);
+                stream.Flush(flushToDisk: true);
+                stream.Position = 0;
+                BackupArchive.Verify(stream, passphrase, cancellationToken);
             }
 
-            contents = contents with { OmitsLocalAuthority = !WorkSecrets.TryProtect() };
-            BackupCleaner.RemoveRemnants(_workFolder);
-            BackupArchive.Write(_workFolder, createdAt, output, passphrase, KeyDerivationCost, cancellationToken);
+            File.Move(tempPath, file);
+            FileFlush.FlushFolder(Path.GetDirectoryName(Path.GetFullPath(file))!);
             return contents;
-        });
+        }
+        finally
+        {
+            File.Delete(tempPath);
+        }
+    }
+
+    /// <summary>Reads a whole backup, and compares its contents with their checksums.</summary>
+    /// <exception cref="InvalidDataException">The backup is damaged, or has another passphrase.</exception>
+    public void Verify(Stream backup, CancellationToken cancellationToken) =>
+        BackupArchive.Verify(backup, passphrase, cancellationToken);
+
+    /// <summary>Copies a backup and adds a list of erasures, which a restore then applies.</summary>
+    /// <exception cref="InvalidDataException">The backup is damaged, or has another passphrase.</exception>
+    public void CopyWithErasures(
+        Stream backup,
+        IReadOnlyList<KnownErasure> erasures,
+        Stream output,
+        CancellationToken cancellationToken
+    ) =>
+        BackupArchive.CopyWithErasures(
+            backup,
+            Encoding.UTF8.GetBytes(ErasureFile.Serialize(erasures)),
+            output,
+            passphrase,
+            KeyDerivationCost,
+            cancellationToken
+        );
 
     /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
     /// <remarks>Known erasures that the backup lacks are pending in the restored data.</remarks>
@@ -123,7 +147,7 @@ public sealed class BackupService(
             }
 
             var manifest = BackupArchive.Read(input, passphrase, AllowUnencrypted, _workFolder, cancellationToken);
-            ConvertUnpackedBackup();
+            ThrowIfUnpackedBackupIsUnsupported();
             using (var unpacked = SqliteDatabase.Open(_workFolder, modules, exclusive: false))
             {
                 WorkSecrets.CheckAndUnprotect();
@@ -134,6 +158,16 @@ public sealed class BackupService(
             var safeguards = new SafeguardRestorer(DefaultPeriods);
             var erasures = new ErasureRestorer(AdditionalErasures, modules, safeguards);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
+            if (FolderOfBackup is not null)
+            {
+                erasures.AddFromFile(Path.Combine(FolderOfBackup, ErasureFile.DefaultName));
+            }
+
+            if (UsesErasuresInBackup)
+            {
+                erasures.AddFromFile(Path.Combine(_workFolder, ErasureFile.DefaultName));
+            }
+
             BackupSummary contents;
             using (var copy = OpenWorkDatabase())
             {
@@ -227,6 +261,18 @@ public sealed class BackupService(
         }
     }
 
+    /// <summary>Returns the size of the embedded database's files and of the uploads, in bytes.</summary>
+    internal long MeasureEmbeddedData()
+    {
+        var database = SqliteDatabase.FileNames.Select(name => Path.Combine(dataPath, name));
+        var uploads = ListFileNames(_uploadFolder).Select(name => Path.Combine(_uploadFolder!, name));
+        return database
+            .Concat(uploads)
+            .Select(path => new FileInfo(path))
+            .Where(file => file.Exists)
+            .Sum(file => file.Length);
+    }
+
     private static List<string> ListFileNames(string? folder) =>
         Directory.Exists(folder)
             ?
@@ -285,6 +331,43 @@ public sealed class BackupService(
 
     private static FileStream? TryLock(string folder) => OwnerOnlyFile.TryLock(Path.Combine(folder, "backup.lock"));
 
+    private Task<BackupSummary> WriteAsync(Stream output, bool allowOlderSchema, CancellationToken cancellationToken) =>
+        RunInWorkFolderAsync(async () =>
+        {
+            var createdAt = time.GetUtcNow();
+            if (connectionString is null)
+            {
+                SqliteSnapshot.Write(dataPath, _workFolder, allowOlderSchema ? null : modules);
+            }
+            else
+            {
+                SnapshotPostgres(cancellationToken);
+            }
+
+            // Copy the uploads after the database. An upload is stored before the row that refers to it, so every
+            // copied row will have its file.
+            CopyFiles(_uploadFolder, WorkUploadFolder);
+            CopyFiles(Path.Combine(dataPath, HttpsFolderName), Path.Combine(_workFolder, HttpsFolderName));
+            BackupSummary contents;
+            using (var copy = OpenWorkDatabase())
+            {
+                BackupCleaner.DeleteTransientRows(copy, _uploads);
+                if (await copy.ExecuteScalarAsync<string>("PRAGMA quick_check(1)") is not "ok")
+                {
+                    throw new InvalidDataException(
+                        "The database file is damaged, so no backup was made. Restore the most recent backup."
+                    );
+                }
+
+                contents = CountContents(copy, createdAt);
+            }
+
+            contents = contents with { OmitsLocalAuthority = !WorkSecrets.TryProtect() };
+            BackupCleaner.RemoveRemnants(_workFolder);
+            BackupArchive.Write(_workFolder, createdAt, output, passphrase, KeyDerivationCost, cancellationToken);
+            return contents;
+        });
+
     /// <summary>
     /// Runs a backup or restore in an empty work folder, while holding the backup lock. The work folder holds
     /// unencrypted signing keys, so it is inside the data folder rather than the system's temporary folder.
@@ -317,11 +400,15 @@ public sealed class BackupService(
         }
     }
 
-    private void ConvertUnpackedBackup()
+    private void ThrowIfUnpackedBackupIsUnsupported()
     {
         try
         {
-            SqliteConverter.Convert(_workFolder, canConvert: true, NullLogger.Instance);
+            Schema.NeedsUpgrade(
+                Path.Combine(_workFolder, SqliteDatabase.TablesFileName),
+                Path.Combine(_workFolder, SqliteDatabase.StateFileName),
+                modules
+            );
         }
         catch (InvalidDataException exception)
         {
@@ -403,6 +490,7 @@ public sealed class BackupService(
             {
                 ConnectionString = settings.ConnectionString,
                 Modules = modules,
+                CanUpgrade = replace,
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );

@@ -16,6 +16,8 @@ public sealed class ErasureFile(string path)
         RespectRequiredConstructorParameters = true,
     };
 
+    internal bool Exists => File.Exists(path);
+
     public static string Serialize(IReadOnlyList<KnownErasure> erasures) =>
         JsonSerializer.Serialize(new Content([.. erasures]), s_json);
 
@@ -42,6 +44,19 @@ public sealed class ErasureFile(string path)
         catch (JsonException exception)
         {
             throw new InvalidDataException(invalid, exception);
+        }
+    }
+
+    /// <summary>Returns the erasures, or none if the file is missing or damaged.</summary>
+    public IReadOnlyList<KnownErasure> ReadOrDiscard()
+    {
+        try
+        {
+            return Read();
+        }
+        catch (InvalidDataException)
+        {
+            return [];
         }
     }
 

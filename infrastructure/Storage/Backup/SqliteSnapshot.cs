@@ -8,7 +8,8 @@ internal static class SqliteSnapshot
 {
     private const int MaxSnapshotAttempts = 100_000;
 
-    public static void Write(string dataPath, string workFolder, IReadOnlyList<ModuleSchema> modules)
+    /// <param name="modules">The schema that the database must have, or null to accept an older one.</param>
+    public static void Write(string dataPath, string workFolder, IReadOnlyList<ModuleSchema>? modules)
     {
         SqliteDatabase.ThrowIfRestoreIncomplete(dataPath);
         if (!File.Exists(Path.Combine(dataPath, SqliteDatabase.TablesFileName)))
@@ -22,7 +23,11 @@ internal static class SqliteSnapshot
         using var tables = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.TablesFileName));
         using var state = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.StateFileName));
         using var watcher = SqliteDatabase.Connect(Path.Combine(dataPath, SqliteDatabase.StateFileName));
-        BackupService.ThrowIfSchemaDiffers(tables, modules);
+        if (modules is not null)
+        {
+            BackupService.ThrowIfSchemaDiffers(tables, modules);
+        }
+
         // A file truncated to zero bytes passes SQLite's integrity checks, so check that a known table exists.
         state.ExecuteScalar("SELECT 1 FROM grain_state LIMIT 1");
 

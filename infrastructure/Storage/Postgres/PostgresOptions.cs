@@ -28,8 +28,12 @@ public sealed record PostgresOptions
     /// </summary>
     public int MigrationRetries { get; init; } = 15;
 
-    /// <summary>Whether a database of version 1.0.0 is converted. If false, it is refused.</summary>
-    public bool CanConvert { get; init; }
+    /// <summary>Whether a database of an older minor version is upgraded. If false, it is refused.</summary>
+    public bool CanUpgrade { get; init; }
+
+    /// <summary>The first two numbers of this program's version. Only tests change it.</summary>
+    internal Version MinorVersion { get; init; } =
+        Version.Parse(typeof(PostgresOptions).Assembly.GetName().Version!.ToString(fieldCount: 2));
 
     /// <summary>Cancels the startup retries when the process is stopping.</summary>
     public CancellationToken StoppingToken { get; init; }

@@ -37,11 +37,8 @@ internal static partial class PostgresSetup
             {
                 try
                 {
-                    PostgresConverter.Convert(options, logger);
-                    ConnectionPoolerCheck.ThrowIfSessionsAreShared(options);
+                    ValidateAndMigrate(options);
                     using var connection = source.OpenConnection();
-                    ValidateConfiguration(connection);
-                    Schema.Upgrade(source, options.Modules);
                     guard.Initialize(connection);
                     break;
                 }
@@ -147,6 +144,23 @@ internal static partial class PostgresSetup
             // Discard the exception: its message may quote the connection string, including the password.
             return null;
         }
+    }
+
+    /// <summary>Uses a pool with its own application name, which <see cref="PostgresUpgrade.Run"/> needs.</summary>
+    private static void ValidateAndMigrate(PostgresOptions options)
+    {
+        var settings = Parse(options.ConnectionString)!;
+        var applicationName = settings.ApplicationName ?? ApplicationName;
+        settings.ApplicationName = $"upgrade by {applicationName}";
+        options = options with { ConnectionString = settings.ConnectionString, MaxConnections = 2, ClusterLock = null };
+        ConnectionPoolerCheck.ThrowIfSessionsAreShared(options);
+        using var source = Build(options, new DatabaseRestoreDetector());
+        using (var connection = source.OpenConnection())
+        {
+            ValidateConfiguration(connection);
+        }
+
+        PostgresUpgrade.Run(source, options, applicationName);
     }
 
     /// <summary>Throws if the database's version or settings would break the storage guarantees.</summary>

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Microsoft.Data.Sqlite;
 
 namespace Actors.Storage;
@@ -11,6 +12,7 @@ internal sealed partial class SqliteScrubber(
     string dataPath,
     SqliteTables tables,
     SqliteOrleansDatabase state,
+    DateGuard dates,
     TimeProvider time,
     ILogger logger
 ) : StorageScrubber, IDisposable
@@ -68,7 +70,11 @@ internal sealed partial class SqliteScrubber(
             return false;
         }
 
-        DeleteExpiredCopies();
+        if (!await dates.IsInDoubtAsync(cancellationToken))
+        {
+            DeleteExpiredCopies();
+        }
+
         var usedBytes = GetUsedBytes();
         if (usedBytes > MaxSmallBytes)
         {
@@ -116,7 +122,7 @@ internal sealed partial class SqliteScrubber(
         }
     }
 
-    private async Task<bool> IsQuietAsync(CancellationToken cancellationToken)
+    internal override async Task<bool> IsQuietAsync(CancellationToken cancellationToken)
     {
         // A log position is the time of its write, in microseconds.
         var lastAppend = await tables.FindAsync<long>(

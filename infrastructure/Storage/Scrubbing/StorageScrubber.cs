@@ -12,4 +12,7 @@ public class StorageScrubber
 
     /// <summary>Returns whether scrubbing now would take only a moment and delay no scan.</summary>
     internal virtual Task<bool> IsCheapAsync(CancellationToken cancellationToken) => Task.FromResult(true);
+
+    /// <summary>Returns whether no ticket has been scanned or changed for a minute.</summary>
+    internal virtual Task<bool> IsQuietAsync(CancellationToken cancellationToken) => Task.FromResult(true);
 }

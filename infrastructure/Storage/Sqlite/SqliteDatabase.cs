@@ -1,6 +1,5 @@
 using Dapper;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Storage;
 
@@ -18,11 +17,19 @@ internal sealed class SqliteDatabase : IDisposable
 
     /// <summary>The marker file that exists while a restore is replacing the database files.</summary>
     public const string RestoreMarkerFileName = "restore.incomplete";
+
+    /// <summary>
+    /// Makes a connection flush the drive's own cache too, which fsync(2) on macOS does not. Other systems ignore it.
+    /// See https://sqlite.org/pragma.html#pragma_fullfsync.
+    /// </summary>
+    public const string FullFlushSql = "PRAGMA fullfsync = ON";
+
     private const string PidFileName = "actors.pid";
 
     private readonly string _tablesFile;
     private readonly string _pidFile;
     private readonly FileStream? _lock;
+    private readonly DiskReserve _reserve;
 
     /// <summary>Uses the files as they are. <see cref="Open"/> also checks and migrates them.</summary>
     internal SqliteDatabase(string folder, bool exclusive)
@@ -30,6 +37,7 @@ internal sealed class SqliteDatabase : IDisposable
         _tablesFile = Path.Combine(folder, TablesFileName);
         _pidFile = Path.Combine(folder, PidFileName);
         StateFile = Path.Combine(folder, StateFileName);
+        _reserve = new DiskReserve(folder);
         _lock = exclusive ? Lock(folder) : null;
     }
 
@@ -46,8 +54,8 @@ internal sealed class SqliteDatabase : IDisposable
     /// <param name="dataPath">The data folder. If it is missing, it is created with owner-only permissions.</param>
     /// <param name="exclusive">
     /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
-    /// A folder of version 1.0.0 is converted only if it is locked.
     /// </param>
+    /// <param name="beforeUpgrade">Called before the schema of an older version changes. It can throw to refuse.</param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     /// <exception cref="InvalidDataException">
     /// One of the two database files has been lost, or they belong to an unsupported version.
@@ -56,7 +64,7 @@ internal sealed class SqliteDatabase : IDisposable
         string dataPath,
         IReadOnlyList<ModuleSchema> modules,
         bool exclusive = true,
-        ILogger? logger = null
+        Action? beforeUpgrade = null
     )
     {
         var database = new SqliteDatabase(OwnerOnlyFile.CreateFolder(Path.GetFullPath(dataPath)), exclusive);
@@ -65,12 +73,16 @@ internal sealed class SqliteDatabase : IDisposable
             ThrowIfRestoreIncomplete(dataPath);
             if (exclusive)
             {
-                // Write the process id to a separate file, because other processes cannot read the lock file.
-                OwnerOnlyFile.Write(database._pidFile, $"{Environment.ProcessId}");
+                database._reserve.ReleaseIfDiskIsFull();
+                database.WriteProcessId();
             }
 
             database.ThrowIfTablesFileLost();
-            SqliteConverter.Convert(dataPath, canConvert: exclusive, logger ?? NullLogger.Instance);
+            if (Schema.NeedsUpgrade(database._tablesFile, database.StateFile, modules))
+            {
+                beforeUpgrade?.Invoke();
+            }
+
             Schema.UpgradeTablesFile(database._tablesFile, modules);
             database.ThrowIfStateFileLost();
             Schema.UpgradeStateFile(database.StateFile);
@@ -98,6 +110,7 @@ internal sealed class SqliteDatabase : IDisposable
             }.ToString()
         );
         connection.Open();
+        connection.Execute(FullFlushSql);
         return connection;
     }
 
@@ -113,6 +126,7 @@ internal sealed class SqliteDatabase : IDisposable
         if (_lock is not null)
         {
             File.Delete(_pidFile);
+            _reserve.Refill();
             _lock.Dispose();
         }
     }
@@ -133,11 +147,24 @@ internal sealed class SqliteDatabase : IDisposable
 
     public static bool HasContent(string file) => new FileInfo(file) is { Exists: true, Length: > 0 };
 
-    public static InvalidDataException CreateLostFileException(string file) =>
+    private static InvalidDataException CreateLostFileException(string file) =>
         new(
             $"The database file {file} is missing or empty, but the data folder has been used. "
                 + "Put the file back, or run 'restore FILE --replace' with a backup. To start over, use a new folder."
         );
+
+    /// <summary>Writes the process ID to a separate file, because other processes cannot read the lock file.</summary>
+    private void WriteProcessId()
+    {
+        try
+        {
+            OwnerOnlyFile.Write(_pidFile, $"{Environment.ProcessId}");
+        }
+        catch (IOException exception) when (Failures.IsDependencyUnavailable(exception))
+        {
+            // Only an error message needs the ID, so a full disk must not prevent the start.
+        }
+    }
 
     /// <summary>The tables file is created first, so the state file never exists without it.</summary>
     private void ThrowIfTablesFileLost()
@@ -155,8 +182,7 @@ internal sealed class SqliteDatabase : IDisposable
     private void ThrowIfStateFileLost()
     {
         using var tables = Connect(_tablesFile);
-        var isUsed = tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)");
-        if (isUsed && !HasContent(StateFile))
+        if (!HasContent(StateFile) && tables.ExecuteScalar<bool>("SELECT EXISTS (SELECT 1 FROM api_token)"))
         {
             throw CreateLostFileException(StateFile);
         }

@@ -18,11 +18,13 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, ID
     private readonly ConcurrentExclusiveSchedulerPair _writeScheduler = new();
     private readonly string _walFile;
     private readonly Batcher<bool, bool> _flushes;
+    private readonly StorageHealth _health;
     private bool _needsCheckpoint;
 
-    public SqliteOrleansDatabase(string file)
+    public SqliteOrleansDatabase(string file, StorageHealth health)
         : base("System.Data.SQLite", new SqliteDataSource(file))
     {
+        _health = health;
         _walFile = $"{file}-wal";
         _flushes = new Batcher<bool, bool>(async writes =>
         {
@@ -47,6 +49,9 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, ID
         await _flushes.AddAsync(item: true);
         return result;
     }
+
+    public override IOException ToIOException(DbException exception) =>
+        _health.Observe(SqliteFailure.ToIOException((SqliteException)exception));
 
     public Task<T> RunExclusiveAsync<T>(Func<T> action, CancellationToken cancellationToken) =>
         Task.Factory.StartNew(
@@ -104,7 +109,7 @@ internal sealed class SqliteOrleansDatabase : OrleansDatabase, ISqliteWriter, ID
             {
                 if (change.CurrentState is ConnectionState.Open)
                 {
-                    ((SqliteConnection)sender!).Execute("PRAGMA synchronous = NORMAL");
+                    ((SqliteConnection)sender!).Execute($"PRAGMA synchronous = NORMAL; {SqliteDatabase.FullFlushSql}");
                 }
             };
             return connection;

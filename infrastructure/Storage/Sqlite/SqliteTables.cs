@@ -4,7 +4,6 @@ using System.Data.Common;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.ObjectPool;
-using SQLitePCL;
 
 namespace Actors.Storage;
 
@@ -40,6 +39,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
             new ReadConnectionPolicy(connectionString)
         );
         _writeConnection.Open();
+        _writeConnection.Execute(SqliteDatabase.FullFlushSql);
         _writeConnection.Execute(
             $"PRAGMA synchronous = FULL; PRAGMA cache_size = -{CacheKiB}; PRAGMA wal_autocheckpoint = {CheckpointPages}"
                 + (maxPages is { } pages ? $"; PRAGMA max_page_count = {pages}" : "")
@@ -149,7 +149,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         }
         catch (SqliteException exception)
         {
-            throw ToIOException(exception);
+            throw Health.Observe(SqliteFailure.ToIOException(exception));
         }
         finally
         {
@@ -182,8 +182,9 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         }
         catch (SqliteException exception)
         {
-            var translated = ToIOException(exception);
-            if (translated is not RowRefusedException)
+            // Damage affects only some statements, so the process stays ready and its status page stays reachable.
+            var translated = Health.Observe(SqliteFailure.ToIOException(exception));
+            if (translated is not (RowRefusedException or DatabaseDamagedException))
             {
                 Health.Report(translated.Message);
             }
@@ -213,33 +214,6 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 
         return insert;
     }
-
-    private static IOException ToIOException(SqliteException exception) =>
-        exception.SqliteErrorCode switch
-        {
-            raw.SQLITE_FULL => new DependencyUnavailableException(
-                "Nothing was written: the disk or the database file is full.",
-                exception
-            ),
-            raw.SQLITE_BUSY => new DependencyUnavailableException(
-                "Nothing was written: another process has locked the database.",
-                exception
-            ),
-            raw.SQLITE_READONLY => new DependencyUnavailableException(
-                "Nothing was written: the database file is read-only.",
-                exception
-            ),
-            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => new DependencyUnavailableException(
-                "The database file is damaged.",
-                exception
-            ),
-            raw.SQLITE_TOOBIG => new RowRefusedException("Nothing was written: the row is too large.", exception),
-            raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_ERROR => new RowRefusedException(
-                $"Database error: {exception.Message}",
-                exception
-            ),
-            _ => new DependencyUnavailableException($"Database error: {exception.Message}", exception),
-        };
 
     /// <remarks>The driver's own pool discards a connection's prepared statements when it is returned.</remarks>
     private sealed class ReadConnectionPolicy(string connectionString) : PooledObjectPolicy<SqliteConnection>

@@ -65,6 +65,6 @@ internal sealed class OutageAwareGrainStorage(IGrainStorage storage, OrleansData
             (database.Source as NpgsqlDataSource)?.Clear();
         }
 
-        return PostgresFailure.ToIOException(exception);
+        return database.ToIOException(exception);
     }
 }

@@ -16,6 +16,7 @@ public sealed partial class ProcessHeartbeat(
     DataOptions data,
     MailServerProvider mailServer,
     SkippedItemTracker skipped,
+    RequestFailures requests,
     IServiceProvider container,
     TimeProvider time,
     ILogger<ProcessHeartbeat> logger
@@ -32,6 +33,7 @@ public sealed partial class ProcessHeartbeat(
 
     public static void Register(IServiceCollection services, ProcessRole role) =>
         services
+            .AddSingleton<RequestFailures>()
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<ProcessHeartbeat>(provider, role))
             .AddHostedService(provider => provider.GetRequiredService<ProcessHeartbeat>());
 
@@ -51,6 +53,7 @@ public sealed partial class ProcessHeartbeat(
         )
         {
             JobProblems = FindJobProblems(),
+            FailingRequests = requests.ListFailing() is { Count: > 0 } failing ? failing : null,
         };
 
     public override Task StartAsync(CancellationToken cancellationToken)

@@ -22,7 +22,7 @@ public static class SiloHosting
     /// <summary>Registers the stores on PostgreSQL if there is a connection string, and otherwise on SQLite.</summary>
     /// <param name="connectionString">The value of <c>ConnectionStrings:Actors</c>, or null.</param>
     /// <param name="exclusive">
-    /// True for a server, which locks the SQLite data folder and converts a database of version 1.0.0.
+    /// True for a server, which locks the SQLite data folder and upgrades the database of an older version.
     /// </param>
     /// <param name="cluster">See <see cref="PostgresOptions.Cluster"/>.</param>
     public static IServiceCollection AddActorsStorage(
@@ -41,7 +41,7 @@ public static class SiloHosting
         return string.IsNullOrWhiteSpace(connectionString)
             ? services.AddSqliteStorage(dataPath, exclusive).AddStores(modules)
             : services
-                .AddPostgresStorage(connectionString, dataPath, cluster, canConvert: exclusive)
+                .AddPostgresStorage(connectionString, dataPath, cluster, canUpgrade: exclusive)
                 .AddStores(modules);
     }
 
@@ -67,12 +67,13 @@ public static class SiloHosting
         );
         if (isServing)
         {
-            builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochMonitor();
+            builder.Services.ApplySecretsKeyAtStartup().AddOrganisationRefresher().AddEpochAndClockMonitors();
             builder.Services.AddMemoryReleaser();
         }
 
         if (connections.Actors is null)
         {
+            builder.Services.AddSqliteMaintenance();
             builder.UseOrleans(silo => silo.UseSingleNode().AddTracing().AddActorsGrains(modules).AddSiloDashboard());
         }
         else

@@ -1,4 +1,5 @@
 using Actors.Jobs;
+using Actors.Operations;
 using Actors.Privacy;
 using Actors.Silo.Telemetry;
 using Microsoft.Extensions.Hosting;
@@ -54,9 +55,10 @@ public sealed class RetentionMarkerTests
         Task<StoredData> ReadAsync() => StoredData.ReadDataFolderAsync(server.DataPath);
     }
 
-    /// <summary>Runs every job once, because their timers are on real time. Erasures run often enough anyway.</summary>
+    /// <summary>Confirms the date and runs every job once, because their timers are on real time. Erasures run anyway.</summary>
     private static async Task RunJobsAsync(ApiServer server)
     {
+        await server.Services.GetRequiredService<DateGuard>().ConfirmAsync(Cancellation);
         var jobs = server.Services.GetServices<IHostedService>().OfType<ClusterJob>();
         foreach (var job in jobs.Where(candidate => candidate is not ErasureJob))
         {

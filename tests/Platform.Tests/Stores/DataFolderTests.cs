@@ -89,7 +89,7 @@ public sealed class DataFolderTests : IDisposable
         "INSERT INTO SchemaVersions (ScriptName, Applied) VALUES ('999-later.sql', datetime())",
         "newer version"
     )]
-    [InlineData("PRAGMA user_version=6", "old version")]
+    [InlineData("PRAGMA user_version=6", "1.0.0 or earlier")]
     public void Open_DatabaseOfAnotherProgramOrVersion_IsRejected(string change, string expected)
     {
         SqliteDatabase.Open(DataPath, SiloModules.All.GetSchemas()).Dispose();

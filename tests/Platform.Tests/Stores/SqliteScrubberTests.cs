@@ -1,4 +1,5 @@
 using Actors.Jobs;
+using Actors.Operations;
 using Dapper;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -95,6 +96,7 @@ public sealed class SqliteScrubberTests : IDisposable
             _folder.Path,
             (SqliteTables)_services.GetRequiredService<Tables>(),
             (SqliteOrleansDatabase)_services.GetRequiredService<OrleansDatabase>(),
+            _services.GetRequiredService<DateGuard>(),
             Clock,
             NullLogger.Instance
         )

@@ -39,7 +39,7 @@ public sealed class MigrationLockTests
         Assert.Matches($"{Script}.*Let any backup", exception.Message);
     }
 
-    /// <summary>Creates a database that lacks only <see cref="Script"/>.</summary>
+    /// <summary>Creates a database that lacks only the scripts of the cluster's tables.</summary>
     private static async Task<PostgresOptions> CreateOutdatedDatabaseAsync()
     {
         var server = await PostgresServer.GetSharedAsync();
@@ -53,7 +53,7 @@ public sealed class MigrationLockTests
         await connection.ExecuteAsync(
             $"""
             DROP TABLE storage_generation, membership_copy;
-            DELETE FROM schemaversions WHERE scriptname = '{Script}'
+            DELETE FROM schemaversions WHERE scriptname LIKE 'postgres/cluster-%'
             """
         );
         return options;

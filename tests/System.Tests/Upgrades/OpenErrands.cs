@@ -3,7 +3,7 @@ using Actors.Platform.Tests.Stores;
 namespace Actors.SystemTests.Upgrades;
 
 /// <summary>
-/// A staff account, a print job, a meeting, notifications and permits that are created under version 1.0.0 and used
+/// A staff account, a print job, a meeting, notifications and permits that are created under version 2.0.0 and used
 /// after the upgrade.
 /// </summary>
 internal sealed class OpenErrands(JsonClient admin, Installation installation, OtherServers servers) : IDisposable
@@ -28,7 +28,7 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Runs on version 1.0.0.</summary>
+    /// <summary>Runs on version 2.0.0.</summary>
     public async Task BeginAsync()
     {
         await CreateStaffAccountAsync();
@@ -54,11 +54,18 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
         await CreateMeetingWithLinksAsync();
     }
 
-    public async Task FinishAsync(CurrentApi current)
+    public async Task FinishAsync()
     {
         using var otherBrowser = new HttpClient();
-        Assert.Equal(HttpStatusCode.OK, await current.OpenConsoleAsync(_browser));
-        Assert.Equal(HttpStatusCode.OK, await current.SignInAsync(otherBrowser, StaffEmail, StaffPassword));
+        using var console = await _browser.GetAsync(new Uri(admin.Address, "/console/campaigns"), Cancellation);
+        Assert.Equal(HttpStatusCode.OK, console.StatusCode);
+        using var form = new FormUrlEncodedContent([new("email", StaffEmail), new("password", StaffPassword)]);
+        using var signIn = await otherBrowser.PostAsync(
+            new Uri(admin.Address, "/console/sign-in/password"),
+            form,
+            Cancellation
+        );
+        Assert.Equal(HttpStatusCode.OK, signIn.StatusCode);
 
         await PrintAsync(_pin, await UploadAsync());
         Assert.Equal(_permits, await CheckPermitsAsync());
@@ -77,7 +84,7 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
         string[] pushed = [await ReceivePushAsync(), await ReceivePushAsync()];
         Assert.Single(pushed, text => text.Contains("permit-ready", StringComparison.Ordinal));
         Assert.Single(pushed, text => text.Contains(MeetingName, StringComparison.Ordinal));
-        await current.NotifyAsync("ada", "permit-sent");
+        await NotifyAsync("permit-sent");
         Assert.Contains("permit-sent", await ReceivePushAsync(), StringComparison.Ordinal);
     }
 
@@ -122,19 +129,19 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
         };
         await NotifyAsync("permit-ready");
         await installation.WaitForRowAsync("push_delivery WHERE state = 1");
-
-        Task NotifyAsync(string id) =>
-            admin.PostAsync(
-                "/api/notifications",
-                new
-                {
-                    id,
-                    user = "ada",
-                    origin = "permits",
-                    summary = id,
-                }
-            );
     }
+
+    private Task<JsonNode> NotifyAsync(string id) =>
+        admin.PostAsync(
+            "/api/notifications",
+            new
+            {
+                id,
+                user = "ada",
+                origin = "permits",
+                summary = id,
+            }
+        );
 
     /// <summary>Leaves one invitation that was sent, one that is queued, and a reminder that is not due yet.</summary>
     private async Task CreateMeetingWithLinksAsync()
@@ -159,6 +166,9 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
         Assert.Equal("marie@example.org", await ReceiveMailAsync());
         await InviteAsync("paul", DeferredEmail);
         await installation.WaitForRowAsync("mail WHERE state = 1 AND last_error IS NOT NULL");
+
+        // A meeting with personal links has a key in its shared link.
+        _meeting = await CreateMeetingAsync();
     }
 
     private async Task<JsonNode> CreateMeetingAsync()

@@ -2,7 +2,7 @@ using Actors.Platform.Tests.Stores;
 
 namespace Actors.SystemTests.Upgrades;
 
-/// <summary>An event whose doors open under version 1.0.0 and keep scanning after the upgrade.</summary>
+/// <summary>An event whose doors open under version 2.0.0 and keep scanning after the upgrade.</summary>
 internal sealed class RunningEvent(JsonClient admin, Installation installation, WebhookReceiver webhooks)
 {
     private const string CampaignPath = "/api/campaigns/fair";
@@ -11,6 +11,13 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
 
     private static readonly string[] s_names = ["Müller;Jürgen", "O'Brien;Zoé", "Иванов;Олег", "Nguyen;Li"];
     private static readonly string[] s_webhookEvents = ["tally.first_entry"];
+    private static readonly string[] s_reports =
+    [
+        "statistics",
+        "events?limit=1000",
+        "conflicts",
+        "certificates?limit=1000",
+    ];
     private static readonly string[] s_loungeTypes = ["vip"];
 
     private static readonly string s_attendeeFile = string.Join(
@@ -28,7 +35,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
     /// <summary>A phone that goes offline before the upgrade, and uploads its scans afterwards.</summary>
     private readonly Guid _offlinePhone = Guid.NewGuid();
     private readonly List<(Guid Reader, JsonObject[] Scans)> _uploads = [];
-    private readonly Dictionary<string, JsonNode> _version1Responses = [];
+    private readonly Dictionary<string, JsonNode> _oldResponses = [];
     private string[] _tickets = [];
     private string[] _ticketLinks = [];
     private JsonObject[] _unsentScans = [];
@@ -57,7 +64,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
 
     private static double Now => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() / 1000.0;
 
-    /// <summary>Runs on version 1.0.0.</summary>
+    /// <summary>Runs on version 2.0.0.</summary>
     public async Task BeginAsync()
     {
         await CreateEventAsync();
@@ -78,23 +85,33 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
 
         var ticket = (await admin.GetAsync($"/qrcode/fair/get-certificate/{UnusedTicket}"))["data"]!;
         _ticketLinks = [(string)ticket["qrcode_url"]!, (string)ticket["ticket_url"]!];
-        _version1Responses["doors"] = await ReadDoorResponsesAsync();
-        _version1Responses["statistics"] = await admin.GetAsync($"{CampaignPath}/statistics");
-        _version1Responses["log"] = (await admin.GetAsync($"{CampaignPath}/events?limit=1000"))["events"]!;
-        _version1Responses["conflicts"] = (await admin.GetAsync($"{CampaignPath}/conflicts"))["conflicts"]!;
+        _oldResponses["doors"] = await ReadDoorResponsesAsync();
+        await WaitUntilAvailableAsync(admin);
+        foreach (var report in s_reports)
+        {
+            _oldResponses[report] = await admin.GetAsync($"{CampaignPath}/{report}");
+        }
     }
 
-    public async Task AssertReportsAreUnchangedAsync(CurrentApi current)
+    /// <summary>Waits until the silo serves requests, and the attendee list is up to date.</summary>
+    public static Task WaitUntilAvailableAsync(JsonClient client) =>
+        client.WaitUntilAvailableAsync($"{CampaignPath}/attendance");
+
+    public async Task AssertReportsAreUnchangedAsync(JsonClient client)
     {
-        AssertIsUnchanged("statistics", await current.GetStatisticsAsync());
-        AssertIsUnchanged("log", await current.GetLogAsync());
-        AssertIsUnchanged("conflicts", await current.GetConflictsAsync());
-        Assert.Equal(ArrivedCount + 1 + UnreportedTickets.Length, await current.CountArrivedAsync());
+        await WaitUntilAvailableAsync(client);
+        foreach (var report in s_reports)
+        {
+            AssertIsUnchanged(report, await client.GetAsync($"{CampaignPath}/{report}"));
+        }
+
+        var attendance = await client.GetAsync($"{CampaignPath}/attendance");
+        Assert.Equal(ArrivedCount + 1 + UnreportedTickets.Length, (int)attendance["came"]!);
     }
 
-    public async Task ContinueAsync(CurrentApi current)
+    public async Task ContinueAsync()
     {
-        await AssertReportsAreUnchangedAsync(current);
+        await AssertReportsAreUnchangedAsync(admin);
         AssertIsUnchanged("doors", await ReadDoorResponsesAsync());
         foreach (var link in _ticketLinks)
         {
@@ -116,12 +133,13 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         await AskAsync(_entrance, "seen", "duplicate", InsideTicket, UnsentTicket);
         await AskForRefusalsAsync();
 
-        // The same file must match the attendees that version 1.0.0 created.
-        await current.ImportAsync(s_attendeeFile);
-        Assert.Equal(AttendeeCount, await current.CountAttendeesAsync());
+        // The same file must match the attendees that version 2.0.0 created.
+        using var file = new StringContent(s_attendeeFile);
+        await admin.PostAsync($"{CampaignPath}/import", file);
+        Assert.Equal(AttendeeCount, (int)(await admin.GetAsync($"{CampaignPath}/certificates"))["total"]!);
     }
 
-    /// <summary>Creates a scan in the form that the scanner page of version 1.0.0 uploads.</summary>
+    /// <summary>Creates a scan in the form that the scanner page of version 2.0.0 uploads.</summary>
     private static JsonObject CreateScan(string? certificate, string type, string? answer)
     {
         var scan = new JsonObject
@@ -170,7 +188,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         for (var offset = 0; offset < AttendeeCount; offset += 100)
         {
             var page = await admin.GetAsync($"{CampaignPath}/certificates?limit=100&offset={offset}");
-            _tickets = [.. _tickets, .. page["items"]!.AsArray().Select(item => (string)item!["uuid"]!)];
+            _tickets = [.. _tickets, .. page["items"]!.AsArray().Select(item => (string)item!["id"]!)];
         }
 
         await admin.PatchAsync($"{CampaignPath}/certificates/{VipTicket}", new { type = "vip" });
@@ -327,8 +345,9 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         return JsonSerializer.SerializeToNode(parts)!;
     }
 
+    /// <summary>The API changes only by addition, so an object may have gained members. No list may have grown.</summary>
     private void AssertIsUnchanged(string name, JsonNode actual) =>
-        Assert.Equal(ListValues(_version1Responses[name]), ListValues(actual));
+        Assert.Empty(ListValues(_oldResponses[name]).Except(ListValues(actual), StringComparer.Ordinal));
 
     /// <summary>Returns each value with its path, so that the order of properties does not matter.</summary>
     private static List<string> ListValues(JsonNode root)
@@ -339,7 +358,9 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
             node switch
             {
                 JsonObject members => members.SelectMany(member => Flatten($"{name}.{member.Key}", member.Value)),
-                JsonArray items => items.SelectMany((item, index) => Flatten($"{name}[{index}]", item)),
+                JsonArray items => items
+                    .SelectMany((item, index) => Flatten($"{name}[{index}]", item))
+                    .Append($"{name} has {items.Count}"),
                 _ => [$"{name} = {node}"],
             };
     }

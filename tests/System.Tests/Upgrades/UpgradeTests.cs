@@ -3,7 +3,8 @@ using Actors.Platform.Tests.Stores;
 namespace Actors.SystemTests.Upgrades;
 
 /// <summary>
-/// Fills the real version 1.0.0 through its API, stops it, and continues the same work on the current build.
+/// Fills the real version 2.0.0 through its API, stops it, and continues the same work on the current build. Both get
+/// the same calls, because the API changes only by addition.
 /// </summary>
 [Trait("Category", "Gate")]
 public sealed class UpgradeTests : IDisposable
@@ -13,7 +14,7 @@ public sealed class UpgradeTests : IDisposable
     /// <summary>The meeting starts in two hours. With this setting, its reminder is due.</summary>
     private const string RemindEarly = "--Bbb:RemindBefore=03:00:00";
 
-    /// <summary>Stands in for a long stop: every retry and reminder of the stopped version 1.0.0 becomes due.</summary>
+    /// <summary>Stands in for a long stop: every retry and reminder of the stopped version 2.0.0 becomes due.</summary>
     private const string PassTimeSql = """
         UPDATE mail SET next_attempt_at = 0 WHERE state = 1;
         UPDATE push_delivery SET due = 0 WHERE state < 2;
@@ -25,7 +26,7 @@ public sealed class UpgradeTests : IDisposable
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    private string BackupFile => Path.Combine(_folder.Path, "1.0.0.backup");
+    private string BackupFile => Path.Combine(_folder.Path, "2.0.0.backup");
 
     public void Dispose() => _folder.Dispose();
 
@@ -43,7 +44,7 @@ public sealed class UpgradeTests : IDisposable
         database is null ? [] : ["--ConnectionStrings:Actors", database];
 
     /// <summary>Runs the API program until it exits.</summary>
-    /// <param name="programs">The folder of version 1.0.0, or null for the current build.</param>
+    /// <param name="programs">The folder of version 2.0.0, or null for the current build.</param>
     private static Task<(int Code, string Output)> RunAsync(string? programs, Installation installation, string command)
     {
         var program = Programs.GetAssemblyPath(Programs.Api, programs);
@@ -66,13 +67,13 @@ public sealed class UpgradeTests : IDisposable
 
     private async Task UpgradeAsync(string? database)
     {
-        var version1 = await Version1.BuildAsync();
+        var lastRelease = await LastRelease.BuildAsync();
         await using var servers = await OtherServers.StartAsync();
         string[] apiSettings = [.. servers.Settings, .. GetDatabaseSettings(database)];
         await using var oldSilo = database is null
             ? null
-            : SiloProcess.StartPublished(version1, database, servers.Settings);
-        await using var api = await ApiProcess.StartPublishedAsync(version1, Cancellation, apiSettings);
+            : SiloProcess.StartPublished(lastRelease, database, servers.Settings);
+        await using var api = await ApiProcess.StartPublishedAsync(lastRelease, Cancellation, apiSettings);
         var installation = new Installation(api.DataPath, database);
         using var admin = await JsonClient.CreateWithNewApiKeyAsync(api);
         var fair = new RunningEvent(admin, installation, servers.Webhooks);
@@ -84,9 +85,9 @@ public sealed class UpgradeTests : IDisposable
             installation,
             $"--urls http://127.0.0.1:{LoopbackPorts.Allocate()}"
         );
-        AssertFails("in use by process|1.0.0 are still using the database", tooEarly);
+        AssertFails("in use by process|version 2.0 are still using the database", tooEarly);
         await errands.BeginAsync();
-        AssertSucceeds(await RunAsync(version1, installation, $"backup '{BackupFile}'"));
+        AssertSucceeds(await RunAsync(lastRelease, installation, $"backup '{BackupFile}'"));
         await api.StopAsync();
         if (oldSilo is not null)
         {
@@ -97,17 +98,16 @@ public sealed class UpgradeTests : IDisposable
         var oldOutputLength = api.Output.Length;
         installation.Execute(PassTimeSql);
         await servers.RecoverAsync();
+        AssertFails("start this version once", await RunAsync(programs: null, installation, "token list"));
 
-        // On PostgreSQL, both processes start at once, and one of them converts the database.
+        // On PostgreSQL, both processes start at once, and one of them upgrades the database.
         await using var silo = database is null
             ? null
             : SiloProcess.Start(database, [.. servers.Settings, RemindEarly]);
         await api.RestartWithCurrentBuildAsync(Cancellation, [.. apiSettings, RemindEarly]);
-        var current = new CurrentApi(admin);
-        await current.WaitUntilAvailableAsync();
 
-        await fair.ContinueAsync(current);
-        await errands.FinishAsync(current);
+        await fair.ContinueAsync();
+        await errands.FinishAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)
         );
@@ -119,11 +119,19 @@ public sealed class UpgradeTests : IDisposable
             await silo.KillAsync();
         }
 
-        AssertFails("newer version", await RunAsync(version1, installation, "token list"));
+        AssertFails("newer version", await RunAsync(lastRelease, installation, "token list"));
+        if (database is null)
+        {
+            // The backup that the upgrade has made is the way back.
+            var before = Assert.Single(Directory.GetFiles(Path.Combine(api.DataPath, "backups"), "*-upgrade.backup"));
+            AssertSucceeds(await RunAsync(lastRelease, installation, $"restore '{before}' --replace"));
+            AssertSucceeds(await RunAsync(lastRelease, installation, "token list"));
+        }
+
         await RestoreBackupAsync(fair, admin.Token, reminders);
     }
 
-    /// <summary>Restores the backup of version 1.0.0 into both databases, and serves the event from one.</summary>
+    /// <summary>Restores the backup of version 2.0.0 into both databases, and serves the event from one.</summary>
     private async Task RestoreBackupAsync(RunningEvent fair, string apiKey, List<string> reminders)
     {
         var embedded = new Installation(Path.Combine(_folder.Path, "embedded"), Database: null);
@@ -139,8 +147,6 @@ public sealed class UpgradeTests : IDisposable
 
         await using var api = await ApiProcess.StartAsync(Cancellation, "--Data:Path", embedded.Folder);
         using var admin = new JsonClient(api.BaseAddress, apiKey);
-        var current = new CurrentApi(admin);
-        await current.WaitUntilAvailableAsync();
-        await fair.AssertReportsAreUnchangedAsync(current);
+        await fair.AssertReportsAreUnchangedAsync(admin);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class AuditRetention(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<AuditRetention> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

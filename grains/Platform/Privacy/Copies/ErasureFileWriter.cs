@@ -4,10 +4,12 @@ namespace Actors.Privacy;
 /// Keeps a list of the erasures beside the embedded database, so that a restore knows them if the database is lost.
 /// </summary>
 /// <param name="file">The list, or null on PostgreSQL, where a silo's data folder need not be persistent.</param>
+/// <param name="backups">Gets a copy of the list. Null in a process that makes no backups.</param>
 internal sealed class ErasureFileWriter(
     Tables tables,
     IEnumerable<IPersonalDataHandler> handlers,
-    ErasureFile? file = null
+    ErasureFile? file = null,
+    BackupFolder? backups = null
 )
 {
     private VersionRow? _written = new(Count: 0, Latest: null);
@@ -32,19 +34,20 @@ internal sealed class ErasureFileWriter(
 
         // Keep the file's entries, because the database may have been replaced by an older or an empty one.
         var current = await new ErasureExporter(tables, handlers).ListAsync(cancellationToken);
-        file.Write(KnownErasure.Merge(current.Concat(ReadOrDiscard(file))));
+        file.Write(KnownErasure.Merge(current.Concat(file.ReadOrDiscard())));
         _written = version;
+        UpdateListBesideBackups();
     }
 
-    private static IReadOnlyList<KnownErasure> ReadOrDiscard(ErasureFile existing)
+    private void UpdateListBesideBackups()
     {
         try
         {
-            return existing.Read();
+            backups?.UpdateErasures();
         }
-        catch (InvalidDataException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            return [];
+            // A disconnected disk must not hold up an erasure. The next backup updates the list, or reports the fault.
         }
     }
 

@@ -8,7 +8,7 @@ internal sealed class SharedDataCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<SharedDataCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     internal Task ApplyRulesAsync(CancellationToken cancellationToken)
     {

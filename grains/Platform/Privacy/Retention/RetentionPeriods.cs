@@ -11,6 +11,7 @@ namespace Actors.Privacy;
 public sealed class RetentionPeriods(
     RetentionStore store,
     IEnumerable<RetentionRule> rules,
+    DateGuard dates,
     TimeProvider time,
     EffectiveSettings? settings = null,
     ConnectionStringsOptions? connections = null
@@ -29,8 +30,9 @@ public sealed class RetentionPeriods(
     {
         var status = GetStatus(rule, await ReadSourcesAsync(cancellationToken));
 
-        // A process that has not started yet may configure any period, so assume the longest.
-        return status.AwaitsProcesses ? TimeSpan.FromDays(MaxDays) : status.Period;
+        // A process that has not started yet may configure any period, and a wrong date makes all data look old.
+        var isPaused = status.AwaitsProcesses || await dates.IsInDoubtAsync(cancellationToken);
+        return isPaused ? TimeSpan.FromDays(MaxDays) : status.Period;
     }
 
     /// <summary>Returns the time before which data has expired. It is never before the Unix epoch.</summary>

@@ -9,7 +9,7 @@ internal sealed class StaffCleanUp(
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<StaffCleanUp> logger
-) : ClusterJob(TimeSpan.FromHours(1), scheduler, time, logger)
+) : RetentionJob(scheduler, time, logger)
 {
     protected override Task RunOnceAsync(CancellationToken cancellationToken) =>
         FanOut.RunStepsAsync(

@@ -64,6 +64,17 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
+    /// <summary>Returns the email addresses of up to 20 active administrators, the permanent ones first.</summary>
+    public ValueTask<ImmutableArray<string>> ListAdminAddressesAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            $"""
+            SELECT email FROM staff_account WHERE admin_until > @now AND {IsActiveSql}
+            ORDER BY admin_until DESC, email_key LIMIT 20
+            """,
+            new { now = time.GetUtcNow() },
+            cancellationToken
+        );
+
     public async Task<bool> HasAnyAsync(CancellationToken cancellationToken) =>
         await tables.FindAsync<string>("SELECT id FROM staff_account LIMIT 1", parameters: null, cancellationToken)
             is not null;

@@ -50,6 +50,26 @@ public sealed record Installation(string Folder, string? Database)
         return connection;
     }
 
+    /// <summary>Overwrites the root page of a SQLite table with zeros. No process may be using the database.</summary>
+    public void ZeroFirstPageOf(string table, string fileName = SqliteDatabase.TablesFileName)
+    {
+        var path = Path.Combine(Folder, fileName);
+        long page;
+        int size;
+        using (var connection = SqliteDatabase.Connect(path))
+        {
+            page = connection.QuerySingle<long>(
+                "SELECT rootpage FROM sqlite_schema WHERE name = @table",
+                new { table }
+            );
+            size = connection.ExecuteScalar<int>("PRAGMA page_size");
+            connection.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+        }
+
+        using var file = File.OpenHandle(path, FileMode.Open, FileAccess.Write);
+        RandomAccess.Write(file, new byte[size], (page - 1) * size);
+    }
+
     public async Task<byte[]> BackUpAsync(string? passphrase = null)
     {
         using var output = new MemoryStream();

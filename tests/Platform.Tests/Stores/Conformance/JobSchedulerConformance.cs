@@ -1,4 +1,5 @@
 using Actors.Jobs;
+using Actors.Operations;
 
 namespace Actors.Platform.Tests.Stores;
 
@@ -59,7 +60,12 @@ public abstract class JobSchedulerConformance<THarness> : StorageConformance<THa
     }
 
     private JobScheduler CreateScheduler(bool isLeader) =>
-        new(new FixedLeader(isLeader), Storage.GetService<JobRunStore>(), Storage.Clock);
+        new(
+            new FixedLeader(isLeader),
+            Storage.GetService<JobRunStore>(),
+            Storage.GetService<DateGuard>(),
+            Storage.Clock
+        );
 
     private async Task<bool> TryRunJobAsync(TimeSpan interval, bool isLeader = true)
     {

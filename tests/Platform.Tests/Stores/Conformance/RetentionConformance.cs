@@ -1,3 +1,4 @@
+using Actors.Jobs;
 using Actors.Operations;
 using Actors.Privacy;
 using Actors.Webhooks;
@@ -61,6 +62,55 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
         Assert.Equal(_ruleWithSetting.Default, await silo.GetAsync(_ruleWithSetting, Cancellation));
     }
 
+    [Theory]
+    [InlineData(6, false)]
+    [InlineData(8, true)]
+    [InlineData(1_826, true)]
+    [InlineData(-400, true)]
+    public async Task Date_AfterAJumpOfDays_IsInDoubtAcrossRestartsUntilConfirmed(int days, bool isInDoubt)
+    {
+        var clock = new OffsetClock();
+        using var running = CreateDateGuard(clock);
+        Assert.False(await running.IsInDoubtAsync(Cancellation));
+
+        clock.Offset = TimeSpan.FromDays(days);
+        Assert.Equal(isInDoubt, await running.IsInDoubtAsync(Cancellation));
+        using var restarted = CreateDateGuard(clock);
+        Assert.Equal(isInDoubt, await restarted.IsInDoubtAsync(Cancellation));
+
+        await restarted.ConfirmAsync(Cancellation);
+        Assert.False(await running.IsInDoubtAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Date_AtTheFirstStartAfterAnUpgrade_IsComparedWithTheLastJob()
+    {
+        var clock = new OffsetClock();
+        var runs = Storage.GetService<JobRunStore>();
+        await runs.SaveLastRunAsync("CleanUp", clock.GetUtcNow(), Cancellation);
+        clock.Offset = TimeSpan.FromDays(1_826);
+        using var dates = CreateDateGuard(clock);
+        Assert.True(await dates.IsInDoubtAsync(Cancellation));
+
+        await runs.SaveLastRunAsync("Other", clock.GetUtcNow(), Cancellation);
+        Assert.True(await dates.IsInDoubtAsync(Cancellation));
+
+        clock.Offset = TimeSpan.Zero;
+        Assert.False(await dates.IsInDoubtAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Cutoff_WhileTheDateIsInDoubt_SparesAllData()
+    {
+        using var earlierRun = CreateDateGuard(new FakeTimeProvider(Storage.Clock.GetUtcNow().AddYears(-5)));
+        await earlierRun.ConfirmAsync(Cancellation);
+
+        Assert.Equal(DateTimeOffset.UnixEpoch, await CreatePeriods().GetCutoffAsync(_plainRule, Cancellation));
+    }
+
+    private DateGuard CreateDateGuard(TimeProvider clock) =>
+        new(Storage.GetService<Tables>(), Storage.GetService<SettingStore>(), clock);
+
     private RetentionPeriods CreatePeriods(string? setting = null, bool isCluster = false)
     {
         var configuration = new ConfigurationBuilder()
@@ -71,6 +121,7 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
         return new RetentionPeriods(
             Store,
             [_plainRule, _ruleWithSetting],
+            Storage.GetService<DateGuard>(),
             Storage.Clock,
             services.GetSettings<EffectiveSettings>(),
             new ConnectionStringsOptions { Actors = isCluster ? "Host=db" : null }

@@ -222,6 +222,17 @@ public abstract class StaffAccountConformance<THarness> : StorageConformance<THa
         Assert.Equal(["active Müller", "back Müller", "reinvited Müller"], kept.Items.Select(account => account.Name));
     }
 
+    [Fact]
+    public async Task ListAdminAddresses_OmitsThoseWhoCannotSignInAsAdministrators()
+    {
+        var ada = await JoinAsync("ada");
+        var bob = await JoinAsync("bob");
+        Assert.True(await Accounts.TryDeactivateAsync(bob.Id, allowLastAdmin: true, Cancellation));
+        Assert.True(await Accounts.TryInviteAsync(CreateAccount("invited"), CreateLink(), Cancellation));
+
+        Assert.Equal([ada.Email], await Accounts.ListAdminAddressesAsync(Cancellation));
+    }
+
     private static StaffAccount CreateAccount(string name) =>
         new(
             StaffAccount.CreateId(),

@@ -1,0 +1,158 @@
+using System.Text.RegularExpressions;
+
+namespace Actors.Storage;
+
+/// <summary>The folder of the backups that Actors makes itself. It leaves files with other names alone.</summary>
+/// <remarks>It needs no database, so that it can name a backup when the database is damaged.</remarks>
+public sealed partial class BackupFolder(BackupOptions options, DataOptions data, TimeProvider time)
+{
+    public const int KeptDays = 14;
+
+    private const string TimeFormat = "yyyyMMdd-HHmmss";
+
+    private readonly Lock _erasuresLock = new();
+
+    public string FullPath { get; } =
+        string.IsNullOrWhiteSpace(options.Folder)
+            ? Path.Combine(data.FullPath, "backups")
+            : Path.GetFullPath(options.Folder);
+
+    [GeneratedRegex(
+        @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<reason>nightly|manual|upgrade)\.backup\z",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 10_000
+    )]
+    private static partial Regex NameRegex { get; }
+
+    /// <summary>
+    /// Returns the backups, newest first, or none if the folder cannot be read. Those that are dated in the future come
+    /// last, because the clock has been corrected since.
+    /// </summary>
+    public IReadOnlyList<StoredBackup> List()
+    {
+        var now = time.GetUtcNow();
+        try
+        {
+            var files = new DirectoryInfo(FullPath).EnumerateFiles("actors-*.backup");
+            return
+            [
+                .. files
+                    .Select(Parse)
+                    .OfType<StoredBackup>()
+                    .OrderBy(backup => backup.MadeAt.IsMisdated(now))
+                    .ThenByDescending(backup => backup.MadeAt),
+            ];
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
+    public StoredBackup? FindNewest() => List() is [var newest, ..] ? newest : null;
+
+    public string GetPath(StoredBackup backup) => Path.Combine(FullPath, backup.Name);
+
+    /// <summary>Returns the command line that replaces the database with a backup.</summary>
+    public string GetRestoreCommand(StoredBackup backup)
+    {
+        var path = GetPath(backup);
+        return $"actors restore {(path.Contains(' ', StringComparison.Ordinal) ? $"\"{path}\"" : path)} --replace";
+    }
+
+    /// <summary>Returns whether the backups are on the file system of the database, and would be lost with it.</summary>
+    /// <remarks>It compares sizes, because links and a service's sandbox give one file system several mount points.</remarks>
+    public bool IsOnDataDisk()
+    {
+        const long MaxChangeBetweenReads = 64 << 20;
+        if (!Directory.Exists(FullPath))
+        {
+            return string.IsNullOrWhiteSpace(options.Folder);
+        }
+
+        var backups = new DriveInfo(FullPath);
+        var database = new DriveInfo(data.FullPath);
+        return backups.TotalSize == database.TotalSize
+            && Math.Abs(backups.TotalFreeSpace - database.TotalFreeSpace) < MaxChangeBetweenReads;
+    }
+
+    /// <summary>Adds the data folder's list of erasures to the one beside the backups, if the folder exists.</summary>
+    /// <returns>The current list.</returns>
+    /// <exception cref="IOException">The list could not be written.</exception>
+    public IReadOnlyList<KnownErasure> UpdateErasures()
+    {
+        lock (_erasuresLock)
+        {
+            var beside = new ErasureFile(Path.Combine(FullPath, ErasureFile.DefaultName));
+            var current = new ErasureFile(Path.Combine(data.FullPath, ErasureFile.DefaultName)).ReadOrDiscard();
+            var known = beside.ReadOrDiscard();
+            var merged = KnownErasure.Merge(current.Concat(known));
+            if (Directory.Exists(FullPath) && (!beside.Exists || !merged.SequenceEqual(known)))
+            {
+                beside.Write(merged);
+            }
+
+            return merged;
+        }
+    }
+
+    internal static string GetName(DateTimeOffset madeAt, BackupReason reason) =>
+        $"actors-{madeAt.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}-"
+        + $"{reason.ToString().ToLowerInvariant()}.backup";
+
+    /// <summary>Deletes the partial files that a killed process has left. No backup may be running.</summary>
+    internal void DeleteUnfinished()
+    {
+        foreach (var file in Directory.GetFiles(FullPath, "actors-*.backup.*.part"))
+        {
+            if (NameRegex.IsMatch(Path.GetFileNameWithoutExtension(Path.GetFileNameWithoutExtension(file))))
+            {
+                File.Delete(file);
+            }
+        }
+    }
+
+    /// <summary>Deletes the expired backups. Call it only after a new one is verified, and if the date is trusted.</summary>
+    internal void DeleteExpired()
+    {
+        var now = time.GetUtcNow();
+        foreach (var backup in List())
+        {
+            var file = GetPath(backup);
+            var keptSince = backup.MadeAt;
+            if (keptSince.IsMisdated(now))
+            {
+                // Its true age is unknown, so count from the day on which that is noticed.
+                if (File.GetLastWriteTimeUtc(file) > now.UtcDateTime)
+                {
+                    File.SetLastWriteTimeUtc(file, now.UtcDateTime);
+                }
+
+                keptSince = new DateTimeOffset(File.GetLastWriteTimeUtc(file));
+            }
+
+            // The hour keeps a backup from lasting another day because tonight's started a little earlier.
+            if (now - keptSince > TimeSpan.FromDays(KeptDays) - TimeSpan.FromHours(1))
+            {
+                File.Delete(file);
+            }
+        }
+    }
+
+    private static StoredBackup? Parse(FileInfo file) =>
+        NameRegex.Match(file.Name) is { Success: true } match
+        && DateTimeOffset.TryParseExact(
+            match.Groups["time"].ValueSpan,
+            TimeFormat,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var madeAt
+        )
+            ? new(
+                file.Name,
+                madeAt,
+                Enum.Parse<BackupReason>(match.Groups["reason"].Value, ignoreCase: true),
+                file.Length
+            )
+            : null;
+}

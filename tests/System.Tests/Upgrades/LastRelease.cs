@@ -1,0 +1,30 @@
+namespace Actors.SystemTests.Upgrades;
+
+/// <summary>Provides the programs of version 2.0.0, from the repository's history.</summary>
+internal static class LastRelease
+{
+    private const string Commit = "80697d3ce5fbfae80f6049b15f739ab897e924a0";
+
+    /// <summary>Builds the API and the silo without web pages, analyzers and other platforms, once per clone.</summary>
+    /// <returns>A folder for <see cref="Programs.GetAssemblyPath"/>.</returns>
+    public static async Task<string> BuildAsync()
+    {
+        var programs = Repository.PathOf($"artifacts/releases/{Commit}");
+        await new Shell().RunAsync(
+            $$"""
+            [ ! -e '{{programs}}/Actors.Silo/release' ] || exit 0
+            source=$(mktemp -d)
+            trap 'rm -rf "$source"' EXIT
+            git archive {{Commit}} | tar -xC "$source"
+            dotnet build "$source/api" -v q --disable-build-servers -p:BuildWeb=false -p:NuGetAudit=false \
+                -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:EnableRuntimePackDownload=false
+            rm -rf '{{programs}}'
+            mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
+            mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
+            ln -s Actors.Api '{{programs}}/Actors.Silo'
+            """,
+            CancellationToken.None
+        );
+        return programs;
+    }
+}
