@@ -57,6 +57,7 @@ public static class ApiHost
 
         app.UseLingeringClose();
         app.UseRequestLog();
+        app.UseFailureCounting();
         app.UseSecurityHeaders();
         app.UseProblems();
         app.UseDotSegmentRejection();

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Operations;
 
 /// <summary>The result of a health check or a connection test.</summary>
@@ -11,4 +13,9 @@ public sealed record Finding(
     TranslatedText Message,
     TranslatedText? Remedy = null,
     string? Detail = null
-);
+)
+{
+    /// <summary>The English message without its values. It stays the same while a time or a count in it changes.</summary>
+    [Id(0), JsonIgnore]
+    public string Kind { get; init; } = "";
+}

@@ -15,6 +15,7 @@ public enum Prerequisite
     Network,
     PostgreSql,
     Redis,
+    FakeTime,
     Shell,
     Gpg,
     Poppler,

@@ -82,6 +82,16 @@ public abstract class ConsoleComponent : ComponentBase, IHandleEvent, IDisposabl
     /// <summary>Formats a number with at most one decimal place.</summary>
     protected string FormatDecimal(double number) => number.ToString("0.#", Language.Culture);
 
+    /// <summary>Formats a size in megabytes or gigabytes, or returns a dash for null.</summary>
+    protected string FormatBytes(long? bytes) =>
+        bytes switch
+        {
+            null => "–",
+            >= 1_000_000_000 => L("{size} GB", FormatDecimal(bytes.Value / 1e9)).Replace(' ', '\u00a0'),
+            > 0 and < 100_000 => L("{size} MB", FormatDecimal(0.1)).Replace(' ', '\u00a0'),
+            _ => L("{size} MB", FormatDecimal(bytes.Value / 1e6)).Replace(' ', '\u00a0'),
+        };
+
     /// <summary>Formats a date, or returns a dash for null.</summary>
     protected string FormatDate(DateOnly? day)
     {

@@ -53,6 +53,7 @@ internal static class ConsoleExtensions
         app.MapSignIn();
         app.MapAccountPages();
         app.MapProxyCheck();
+        app.MapBackupDownload();
         var modules = app.Services.GetRequiredService<ConsoleModules>();
         app.MapRazorComponents<App>()
             .AddAdditionalAssemblies(modules.AdditionalAssemblies)

@@ -28,7 +28,15 @@ internal sealed class ConsoleMenu(IEnumerable<MenuEntry> moduleEntries)
             ]
         ),
         new(Translatable("Audit log"), Icons.Named("shield"), module: null, "audit", Scopes.AuditRead),
-        new(Translatable("System status"), Icons.Named("activity"), module: null, "status", Scopes.ConsoleRead),
+        new(
+            Translatable("System status"),
+            Icons.Named("activity"),
+            Module: null,
+            [
+                new("status", Scopes.ConsoleRead, Translatable("Overview")),
+                new("backups", Scopes.Admin, Translatable("Backups")),
+            ]
+        ),
         new(Translatable("Settings"), Icons.Named("settings"), module: null, "settings", Scopes.Admin),
     ];
 

@@ -18,6 +18,7 @@ public sealed partial class ConsoleState(
     AuditTrail audit,
     SecretMasker masker,
     OrganisationProvider organisations,
+    RequestFailures failures,
     TimeProvider time,
     ILogger<ConsoleState> logger
 ) : CircuitHandler
@@ -119,7 +120,7 @@ public sealed partial class ConsoleState(
     public void RecordActivity()
     {
         var now = time.GetUtcNow();
-        if (now - _activityRecordedAt >= sessions.ActivityReportInterval && SessionId is { } session)
+        if ((now - _activityRecordedAt).Duration() >= sessions.ActivityReportInterval && SessionId is { } session)
         {
             _activityRecordedAt = now;
             _ = sessions.RecordActivityAsync(session);
@@ -213,9 +214,11 @@ public sealed partial class ConsoleState(
     /// <summary>Runs an action. Returns null on success, or an error message in the user's language.</summary>
     public async Task<string?> RunAndGetErrorAsync(Func<Task> action)
     {
+        const string Operation = "/console";
         try
         {
             await action();
+            failures.Record(Operation, hasFailed: false);
             return null;
         }
         catch (ProblemException exception)
@@ -225,10 +228,12 @@ public sealed partial class ConsoleState(
         }
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
+            failures.Record(Operation, hasFailed: exception is not OperationCanceledException);
             return L("The service is not responding. Try again in a moment.");
         }
         catch (Exception exception)
         {
+            failures.Record(Operation, hasFailed: true);
             var reference = TokenSecret.CreateId();
             LogFailure(exception, Caller.MethodAndPath, reference);
             return L(

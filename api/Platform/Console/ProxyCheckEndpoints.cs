@@ -38,9 +38,16 @@ internal static class ProxyCheckEndpoints
         HttpContext http,
         Caller caller,
         ProxyCheckService service,
+        DeviceClocks clocks,
         ProxyCheckRequest observed
     )
     {
+        if (observed.Now is { } seconds)
+        {
+            var user = new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(caller.Id)).AsSpan(0, 16));
+            clocks.Report(user, DateTimeOffset.FromUnixTimeSeconds(seconds));
+        }
+
         var findings = await service.CheckAsync(caller, http.Request, observed, http.RequestAborted);
         var language = http.GetLanguage(ConsoleState.GeneralArea);
         return Results.Ok(

@@ -10,6 +10,8 @@ namespace Actors.Api.Hosting;
 /// </remarks>
 internal static class HealthEndpoints
 {
+    public const string ReadinessPath = "/readyz";
+
     private const string StorageCheck = "storage";
     private const string GrainsCheck = "grains";
 
@@ -29,7 +31,7 @@ internal static class HealthEndpoints
             .WithSummary("Liveness probe. Always succeeds while the process is running.")
             .Produces<LivenessResponse>();
         app.MapGet(
-                "/readyz",
+                ReadinessPath,
                 async (
                     HealthCheckService checks,
                     [FromServices] IEnumerable<IReadinessDetail> details,

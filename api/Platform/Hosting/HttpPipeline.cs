@@ -198,6 +198,39 @@ public static partial class HttpPipeline
         );
     }
 
+    /// <summary>Counts the requests that fail through no fault of the caller, for the status page.</summary>
+    public static void UseFailureCounting(this WebApplication app)
+    {
+        var failures = app.Services.GetRequiredService<RequestFailures>();
+        app.Use(
+            async (context, next) =>
+            {
+                await next(context);
+                var handled = context.Features.Get<IExceptionHandlerFeature>();
+                if (
+                    (handled?.Endpoint ?? context.GetEndpoint())
+                        is not RouteEndpoint { RoutePattern.RawText: { } route } endpoint
+                    || route is HealthEndpoints.ReadinessPath
+                    || context.RequestAborted.IsCancellationRequested
+                )
+                {
+                    return;
+                }
+
+                // Some protocols report an error with status 200. A rejected request says nothing about the service.
+                var status = handled is null
+                    ? context.Response.StatusCode
+                    : ProblemServices.GetStatusCode(handled.Error);
+                if (status is < StatusCodes.Status400BadRequest or >= StatusCodes.Status500InternalServerError)
+                {
+                    var method = endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods;
+                    var operation = method is [var only] ? $"{only} {route}" : route;
+                    failures.Record(operation, hasFailed: status >= StatusCodes.Status500InternalServerError);
+                }
+            }
+        );
+    }
+
     /// <summary>
     /// Returns the route template, because the values in a path can be credentials or identify a person. Without a
     /// route, only the first segment is kept.

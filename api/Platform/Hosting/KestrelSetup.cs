@@ -70,6 +70,8 @@ public static class KestrelSetup
     public static void AddKestrel(this WebApplicationBuilder builder)
     {
         builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.Services.AddSingleton<CertificateFiles>();
+        builder.Services.AddHostedService(provider => provider.GetRequiredService<CertificateFiles>());
 
         // Abort unfinished requests well before a process manager kills the process, typically after 10 to 30 seconds.
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
@@ -92,6 +94,13 @@ public static class KestrelSetup
                         var certificate = kestrel.ApplicationServices.GetRequiredService<LocalCertificate>();
                         kestrel.ConfigureHttpsDefaults(defaults =>
                             defaults.ServerCertificateSelector = (_, _) => certificate.Current
+                        );
+                    }
+                    else
+                    {
+                        var files = kestrel.ApplicationServices.GetRequiredService<CertificateFiles>();
+                        kestrel.ConfigureHttpsDefaults(defaults =>
+                            defaults.OnAuthenticate = (_, handshake) => files.Apply(handshake)
                         );
                     }
                 }

@@ -5,7 +5,8 @@ namespace Actors.Api.Hubs;
 /// unexpected exceptions as errors. A <see cref="ProblemException"/> is not logged.
 /// </summary>
 /// <remarks>This replaces SignalR's own logging of failed calls, which would log all of them as errors.</remarks>
-internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> logger) : IHubFilter
+internal sealed partial class HubExceptionFilter(RequestFailures failures, ILogger<HubExceptionFilter> logger)
+    : IHubFilter
 {
     public async ValueTask<object?> InvokeMethodAsync(
         HubInvocationContext invocationContext,
@@ -14,7 +15,9 @@ internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> log
     {
         try
         {
-            return await next(invocationContext);
+            var result = await next(invocationContext);
+            failures.Record(invocationContext.HubMethodName, hasFailed: false);
+            return result;
         }
         catch (ProblemException exception)
         {
@@ -22,11 +25,13 @@ internal sealed partial class HubExceptionFilter(ILogger<HubExceptionFilter> log
         }
         catch (Exception exception) when (Outages.IsOutage(exception))
         {
+            failures.Record(invocationContext.HubMethodName, hasFailed: true);
             LogOutage(exception, invocationContext.HubMethodName);
             throw HubProblems.CreateException(Problem.Unavailable);
         }
         catch (Exception exception) when (exception is not (HubException or OperationCanceledException))
         {
+            failures.Record(invocationContext.HubMethodName, hasFailed: true);
             LogBug(exception, invocationContext.HubMethodName);
             throw HubProblems.CreateException(Problem.Internal);
         }

@@ -9,6 +9,9 @@ public static class OperationsEndpoints
     {
         services.AddSingleton<StatusService>().AddSingleton<StatusActions>().AddSingleton<FindingLinks>();
         services.AddSingleton<StatusCheck, StorageStatusCheck>();
+        services.AddSingleton<StatusCheck, ClockStatusCheck>().AddSingleton<DeviceClocks>();
+        services.AddSingleton<StatusCheck, RequestStatusCheck>();
+        services.AddSingleton<StatusCheck, CertificateStatusCheck>();
         services.AddSingleton<StatusCheck, EpochStatusCheck>();
         services.AddSingleton<StatusCheck, RedisStatusCheck>();
         services.AddSingleton<StatusCheck, ProcessStatusCheck>();
@@ -18,6 +21,9 @@ public static class OperationsEndpoints
         services.AddSingleton<StatusCheck, JobStatusCheck>();
         services.AddSingleton<StatusCheck, ErasureStatusCheck>();
         services.AddSingleton<StatusCheck, ProxyStatusCheck>();
+        services.AddSingleton<StatusPoller>().AddHostedService(provider => provider.GetRequiredService<StatusPoller>());
+        services.AddSingleton<ErrorMailer>().AddHostedService<ErrorAlerts>();
+        services.AddSingleton<BackupActions>();
         services.AddSingleton<SettingsService>().AddSingleton<SiloTester>();
         services.AddSingleton<ProxyInspector>().AddSingleton<ProxyCheckStore>().AddSingleton<ProxyCheckService>();
         ProcessHeartbeat.Register(
@@ -41,6 +47,13 @@ public static class OperationsEndpoints
             .RequireScope(Scopes.Admin)
             .WithName("recordBackup")
             .WithSummary("Records that a backup has just completed. This does not create a backup.");
+        status
+            .MapPost("confirm-date", ConfirmDateAsync)
+            .RequireScope(Scopes.Admin)
+            .WithExample("""{"date":"2027-01-01"}""")
+            .WithName("confirmDate")
+            .WithSummary("Confirms the server's date after it has jumped by more than a week, which resumes retention.")
+            .Produces(StatusCodes.Status204NoContent);
         status
             .MapDelete("processes/{name}", ForgetAsync)
             .RequireScope(Scopes.Admin)
@@ -102,6 +115,17 @@ public static class OperationsEndpoints
             ? [await mailServers.TestMailServerAsync(caller, test.To, server)]
             : await settings.TestMailAsync(caller, test.To);
         return new(findings, findings.Length);
+    }
+
+    private static async Task<IResult> ConfirmDateAsync(
+        Caller caller,
+        StatusActions service,
+        ConfirmDateRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        await service.ConfirmDateAsync(caller, request.Date, cancellationToken);
+        return Results.NoContent();
     }
 
     private static async Task<IResult> ForgetAsync(

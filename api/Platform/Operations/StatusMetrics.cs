@@ -2,20 +2,10 @@ using System.Diagnostics.Metrics;
 
 namespace Actors.Api.Operations;
 
-/// <summary>
-/// Publishes the system status as gauges. The status is polled in the background, so that a scrape never waits for the
-/// database. A gauge whose value is unknown reports no measurement.
-/// </summary>
-internal sealed class StatusMetrics(
-    StatusService service,
-    IMeterFactory meters,
-    TimeProvider time,
-    ILogger<StatusMetrics> logger
-) : PeriodicService(TimeSpan.FromSeconds(15), time, logger, initialDelay: TimeSpan.FromSeconds(5))
+/// <summary>Publishes the system status as gauges. A gauge whose value is unknown reports no measurement.</summary>
+internal sealed class StatusMetrics(StatusService service, StatusPoller poller, IMeterFactory meters) : IHostedService
 {
-    private volatile StatusReport? _status;
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken cancellationToken)
     {
         AddGauge("actors.database.up", null, "1 if this process can read from and write to the database.", status =>
             [new(status is { Stored: not null, WriteProblem: null } ? 1 : 0)]
@@ -50,11 +40,10 @@ internal sealed class StatusMetrics(
         AddQueueGauge("actors.queue.waiting", "Items that have not been sent yet.", queue => queue.Waiting);
         AddQueueGauge("actors.queue.retrying", "Items that have failed and will be retried.", queue => queue.Retrying);
         AddQueueGauge("actors.queue.overdue", "Items that were due more than 15 minutes ago.", queue => queue.Overdue);
-        return base.StartAsync(cancellationToken);
+        return Task.CompletedTask;
     }
 
-    protected override async Task RunOnceAsync(CancellationToken cancellationToken) =>
-        _status = await service.ReadStatusAsync(cancellationToken);
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     private static Measurement<long> CreateMeasurement(long value, string label, string text) =>
         new(value, new KeyValuePair<string, object?>(label, text));
@@ -93,5 +82,5 @@ internal sealed class StatusMetrics(
     ) =>
         meters
             .Create("Actors.Status")
-            .CreateObservableGauge(name, () => _status is { } status ? read(status) : [], unit, description);
+            .CreateObservableGauge(name, () => poller.Latest is { } status ? read(status) : [], unit, description);
 }

@@ -22,8 +22,8 @@ public sealed record StatusReport(
 
     /// <summary>
     /// The detected problems, most severe first. Empty if the system is healthy. A finding's subject is
-    /// <c>processes</c>, <c>storage</c>, <c>queues</c>, <c>backup</c>, <c>proxy</c>, <c>privacy</c>, or one that a
-    /// module adds.
+    /// <c>processes</c>, <c>storage</c>, <c>requests</c>, <c>clock</c>, <c>https</c>, <c>queues</c>, <c>backup</c>,
+    /// <c>proxy</c>, <c>privacy</c>, or one that a module adds.
     /// </summary>
     public IReadOnlyList<Finding> Findings =>
         [.. Checks.Where(Shows).SelectMany(check => check.Evaluate(this)).OrderByDescending(finding => finding.Level)];
@@ -33,6 +33,18 @@ public sealed record StatusReport(
 
     /// <summary>The proxy's mistakes in the API request for this report. Only its caller sees them.</summary>
     internal ProxyCheck RequestProxyCheck { get; init; } = new();
+
+    /// <summary>Null unless the embedded database is damaged.</summary>
+    internal DatabaseDamage? Damage { get; init; }
+
+    /// <summary>Why the last backup that this process attempted failed, or null.</summary>
+    internal string? BackupProblem { get; init; }
+
+    /// <summary>Null unless most browsers and phones disagree with the clock of this process.</summary>
+    internal DeviceTime? DeviceTime { get; init; }
+
+    /// <summary>The TLS certificates that this process serves from files.</summary>
+    internal IReadOnlyList<Https.CertificateState> Certificates { get; init; } = [];
 
     /// <summary>The checks that made this report, in their order.</summary>
     [JsonIgnore]

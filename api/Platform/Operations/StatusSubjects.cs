@@ -5,6 +5,9 @@ public static class StatusSubjects
 {
     public const string Processes = "processes";
     public const string Storage = "storage";
+    public const string Requests = "requests";
+    public const string Clock = "clock";
+    public const string Https = "https";
     public const string Queues = "queues";
     public const string Backup = "backup";
     public const string PersonalData = "privacy";

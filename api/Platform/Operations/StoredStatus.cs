@@ -20,6 +20,17 @@ public sealed record StoredStatus(long DatabaseBytes, QueueInfo Mail, QueueInfo 
     /// <summary>The last failover or restore, or null if there has been none.</summary>
     public EpochStatus? Epoch { get; init; }
 
+    /// <summary>Whether retention is paused until an administrator confirms the date.</summary>
+    public bool IsDateInDoubt => ExpectedTime is not null;
+
+    /// <summary>Whether Actors keeps its backups on the database's disk, and no other recent one is recorded.</summary>
+    public bool BackupsShareTheDisk { get; init; }
+
+    /// <summary>The time that was expected instead of the clock's, or null if the date is plausible.</summary>
+    internal DateTimeOffset? ExpectedTime { get; init; }
+
+    internal ClockSetBack? ClockSetBack { get; init; }
+
     /// <summary>The problems with a reverse proxy that administrators' consoles have found.</summary>
     internal IReadOnlyList<ProxyCheck> ProxyChecks { get; init; } = [];
 }

@@ -12,6 +12,12 @@ public sealed record ErasureReport(IReadOnlyList<RecordErasure> Records)
     /// while the recordings of any erasure are being deleted, because a completed erasure no longer knows its meeting.
     /// </summary>
     public bool RecordingsPending { get; init; }
+
+    /// <summary>
+    /// For how many days the automatic backups still hold the erased data, or null if there are no automatic backups.
+    /// Downloads and other copies hold it until they are deleted.
+    /// </summary>
+    public int? KeptInBackupsDays { get; init; }
 }
 
 /// <summary>The progress of one record's erasure.</summary>

@@ -11,6 +11,7 @@ internal sealed partial class PrivacyService(
     ErasureStore erasures,
     IEnumerable<IRemoteErasures> remotes,
     TeamService team,
+    Operations.BackupActions backups,
     AuditTrail audit,
     ActionLimiter limiter,
     ExportFileWriter files,
@@ -352,7 +353,7 @@ internal sealed partial class PrivacyService(
             entries.Exists(entry => entry.State is not ErasureState.Unknown && remote.Concerns(entry.Kind))
         );
         var pending = await FilterPendingAsync(concerned, cancellationToken);
-        return new(entries) { RecordingsPending = pending.Count > 0 };
+        return new(entries) { RecordingsPending = pending.Count > 0, KeptInBackupsDays = backups.KeptDays };
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Personal data of the kind {Kind} could not be read.")]

@@ -104,6 +104,8 @@ internal sealed partial class IppPrinter(
             status = Status.Busy;
         }
 
+        http.RequestServices.GetRequiredService<RequestFailures>().Record("IPP", hasFailed: status == Status.Busy);
+
         List<IppAttributeValues> head =
         [
             new(IppTag.Charset, "attributes-charset", "utf-8"),

@@ -12,6 +12,12 @@ internal static class TallyingOperations
         services.AddSingleton<StatusCheck, CampaignStatusCheck>();
         services.AddSingleton<StatusCheck, ShopStatusCheck>();
         services.AddSingleton<StatusCheck, WalletStatusCheck>();
+        services.AddSingleton(
+            new FailingRequestText(
+                TallySync.ScansOperation,
+                Translatable("Scans at the doors are not being confirmed.")
+            )
+        );
         services.AddResponsePart<EpochStatus, RecoveryStatus>();
         services.AddResponsePart<StoredStatus, TicketMailQueueStatus>();
         services.AddResponsePart<StoredStatus, CampaignWarnings>();

@@ -1,3 +1,4 @@
+using Actors.Api.Operations;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Actors.Api.Tallying;
@@ -8,10 +9,15 @@ internal sealed class TallySync(
     ScanRouter router,
     BarcodeResolver barcodeResolver,
     ScanRecovery recovery,
+    RequestFailures failures,
+    DeviceClocks deviceClocks,
     IOptions<TallyingOptions> options,
     TimeProvider time
 ) : IDisposable
 {
+    /// <summary>The name under which <see cref="RequestFailures"/> counts scans. Unconfirmed ones have status 200.</summary>
+    public const string ScansOperation = "scans";
+
     private const int MaxScansPerCall = 1_000;
 
     /// <summary>
@@ -30,7 +36,9 @@ internal sealed class TallySync(
     };
 
     /// <summary>The campaign of each reader that was recently allowed to record scans.</summary>
-    private readonly MemoryCache _authorizedReaders = new(new MemoryCacheOptions { SizeLimit = 100_000 });
+    private readonly MemoryCache _authorizedReaders = new(
+        new MemoryCacheOptions { SizeLimit = 100_000, Clock = SteadyClock.Instance }
+    );
 
     /// <summary>The deadline while an attendee waits: one attempt and time to retry. By default, under 3 seconds.</summary>
     private TimeSpan DoorTimeout => options.Value.CallTimeout + TimeSpan.FromSeconds(1.25);
@@ -83,6 +91,11 @@ internal sealed class TallySync(
             { Barcodes: null } => await SendAsync(readerId, request, startedAt, cancellationToken),
             _ => await SendWithBarcodesAsync(readerId, request, http, startedAt, cancellationToken),
         };
+        if (outcome.Status == ReaderStatus.Usable)
+        {
+            ReportHealth(readerId, request, outcome);
+        }
+
         ThrowIfUnconfirmedForNumericCursor(request, outcome.Results);
         return new SyncReply(
             outcome,
@@ -120,6 +133,20 @@ internal sealed class TallySync(
         }
 
         return scans[..length];
+    }
+
+    private void ReportHealth(Guid readerId, SyncRequest request, SyncOutcome outcome)
+    {
+        if (!outcome.Results.IsEmpty)
+        {
+            // A backlog that is stored in part is making progress.
+            failures.Record(ScansOperation, hasFailed: !outcome.Results.Any(static result => result.IsConfirmed));
+        }
+
+        if (request is { IsRelayed: false, ReaderNow: { } readerNow })
+        {
+            deviceClocks.Report(readerId, readerNow);
+        }
     }
 
     private static bool IsDoorWaiting(SyncRequest request) =>

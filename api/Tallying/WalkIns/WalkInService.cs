@@ -9,11 +9,14 @@ internal sealed partial class WalkInService(
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     AuditTrail audit,
+    RequestFailures failures,
     TimeProvider time,
     IOptions<TallyingOptions> options,
     ILogger<WalkInService> logger
 )
 {
+    private const string Operation = "walk-ins";
+
     /// <summary>Each walk-in takes several writes, which must leave database connections free for scans.</summary>
     private const int MaxConcurrentWalkIns = 8;
 
@@ -84,10 +87,12 @@ internal sealed partial class WalkInService(
                 await audit.AddAccessAsync(caller, reader.Campaign, subject);
             }
 
+            failures.Record(Operation, hasFailed: false);
             return WalkInOutcome.FromStatus(status, item.Warning);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
+            failures.Record(Operation, hasFailed: true);
             LogUnconfirmed(exception, new MaskedUuid(id));
             return WalkInOutcome.Unconfirmed;
         }

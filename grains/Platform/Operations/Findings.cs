@@ -12,7 +12,11 @@ public static class Findings
         LocalizableText message,
         LocalizableText? remedy = null,
         string? detail = null
-    ) => new(subject, level, TranslateAll(message), remedy is null ? null : TranslateAll(remedy), detail);
+    ) =>
+        new(subject, level, TranslateAll(message), remedy is null ? null : TranslateAll(remedy), detail)
+        {
+            Kind = message.English,
+        };
 
     /// <summary>Returns the text in the given language, or in English if it has no such translation.</summary>
     public static string GetText(this TranslatedText text, Language language) =>

@@ -134,6 +134,8 @@ public class ApiFactory : IAsyncDisposable
         SkipKeyStretching(services);
         // This service starts child processes, whose results few tests need.
         services.Remove(services.Single(service => service.ImplementationType == typeof(ReadinessDetailLoader)));
+        // Tests cause errors on purpose, and must not receive emails about them.
+        services.Remove(services.Single(service => service.ImplementationType == typeof(Api.Operations.ErrorAlerts)));
         foreach (var module in ModuleDefaults.All)
         {
             module.AddApiServices(services);
@@ -159,6 +161,7 @@ public class ApiFactory : IAsyncDisposable
             [HostDefaults.EnvironmentKey] = Environments.Production,
             ["Data:Path"] = DataPath,
             ["Admin:Token"] = AdminToken,
+            ["Backup:Automatic"] = "false",
             // Print only errors to the test output. Silence SignalR too, because it logs every rejected hub call as an
             // error.
             ["Logging:Console:LogLevel:Default"] = "Error",

@@ -71,6 +71,7 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         admin                     PUT    /api/staff/{accountId}/roles
         console.read              GET    /api/status/
         admin                     POST   /api/status/backup
+        admin                     POST   /api/status/confirm-date
         admin                     DELETE /api/status/processes/{name}
         admin                     GET    /api/tokens/
         admin                     POST   /api/tokens/
@@ -101,6 +102,8 @@ public sealed class AccessTests(AccessTests.ApiWithoutRateLimits api) : IClassFi
         account                   POST   /console/account/passkeys/challenge
         account                   POST   /console/account/password
         audit.read                GET    /console/audit
+        admin                     GET    /console/backups
+        admin                     GET    /console/backups/{name}
         anyone                    GET    /console/forgot-password
         anyone                    POST   /console/forgot-password
         anyone                    GET    /console/invitation

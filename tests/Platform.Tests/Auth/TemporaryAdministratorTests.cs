@@ -50,6 +50,7 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
         "POST /api/staff/{accountId}/reactivate",
         "PUT /api/staff/{accountId}/roles",
         "POST /api/status/backup",
+        "POST /api/status/confirm-date",
         "DELETE /api/status/processes/{name}",
         "POST /api/tokens/",
         "DELETE /api/tokens/{id}",

@@ -204,6 +204,18 @@ public sealed class AdministrationConsoleTests(ConsoleHost host)
         Assert.Equal("admin", page.GetDefinitionValue("By"));
     }
 
+    [Fact]
+    public async Task Backups_AfterMakingOne_ListsItAndWarnsAboutTheDisk()
+    {
+        await using var page = await host.OpenPageAsync("/console/backups");
+
+        await page.ClickAsync("Back up now");
+
+        page.ShouldHaveRow("On request");
+        page.ShouldShow("These backups are on the same disk as the database.");
+        page.ShouldShow("-manual.backup --replace");
+    }
+
     private async Task<List<string?>> ListTokenNamesAsync() =>
         [.. (await host.GetAsync("/api/tokens"))["items"]!.AsArray().Select(token => (string?)token!["name"])];
 }

@@ -13,7 +13,7 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
         /api/webhooks /console/account /console/audit /console/forgot-password /console/invitation /console/link
         /console/oidc /console/personal-data /console/reset /console/retention /console/settings /console/setup
         /console/sign-in /console/sign-out /console/status /console/team /console/tokens /console/webhooks
-        /console/proxy-check /hubs/proxy-check /api/liveness /api/readiness
+        /console/backups /console/proxy-check /hubs/proxy-check /api/liveness /api/readiness
         """;
 
     private static readonly string[] s_routeOfEachModule =

@@ -107,6 +107,23 @@ public sealed class OperationsTests
             ("events are late", healthy with { Stored = stored with { Webhooks = new(1, 0, 1, null) } }),
             ("2 erasures keep failing", healthy with { Stored = stored with { FailingErasures = 2 } }),
             ("not encrypted", healthy with { Stored = stored with { SecretsAreUnencrypted = true } }),
+            ("database is damaged", healthy with { Stored = null, Damage = new(s_now, "actors restore") }),
+            ("requests keep failing", healthy with { Processes = [s_process with { FailingRequests = ["GET /"] }] }),
+            ("Scans at the doors", healthy with { Processes = [s_process with { FailingRequests = ["scans"] }] }),
+            ("date has jumped", healthy with { Stored = stored with { ExpectedTime = s_now.AddYears(-5) } }),
+            ("was set back", healthy with { Stored = stored with { ClockSetBack = new(s_now.AddHours(1), s_now) } }),
+            ("most browsers", healthy with { DeviceTime = new(s_now.AddHours(1), DeviceCount: 2) }),
+            ("certificate expires", healthy with { Certificates = [Certificate(daysLeft: 20)] }),
+            ("certificate expired", healthy with { Certificates = [Certificate(daysLeft: -1)] }),
+            (
+                "cannot be loaded",
+                healthy with
+                {
+                    Certificates = [Certificate(daysLeft: 30) with { Problem = "No key" }],
+                }
+            ),
+            ("last backup failed", healthy with { BackupProblem = "full" }),
+            ("same disk", healthy with { Stored = stored with { BackupsShareTheDisk = true } }),
             ("No backup", healthy with { Stored = stored with { LastBackup = new(s_now.AddDays(-3), "ada") } }),
         ];
 
@@ -119,6 +136,9 @@ public sealed class OperationsTests
             )
         );
         Assert.All(cases, testCase => Assert.NotNull(testCase.Status.Findings[0].Remedy));
+
+        static Api.Https.CertificateState Certificate(int daysLeft) =>
+            new("cert.pem", s_now.AddDays(daysLeft - 90), s_now.AddDays(daysLeft), Problem: null);
     }
 
     [Fact]

@@ -92,6 +92,7 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
             api.Services.GetRequiredService<ErasureStore>(),
             api.Services.GetServices<IRemoteErasures>(),
             api.Services.GetRequiredService<TeamService>(),
+            api.Services.GetRequiredService<Actors.Api.Operations.BackupActions>(),
             api.Services.GetRequiredService<AuditTrail>(),
             api.Services.GetRequiredService<ActionLimiter>(),
             new ExportFileWriter(

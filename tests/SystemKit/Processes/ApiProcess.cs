@@ -105,10 +105,14 @@ public sealed class ApiProcess : IAsyncDisposable
     }
 
     /// <summary>Starts the API through a command that replaces itself with its arguments, such as <c>env</c>.</summary>
-    public static async Task<ApiProcess> StartWithLauncherAsync(string[] launcher, CancellationToken cancellationToken)
+    public static async Task<ApiProcess> StartWithLauncherAsync(
+        string[] launcher,
+        CancellationToken cancellationToken,
+        params string[] arguments
+    )
     {
         var api = new ApiProcess { _launcher = launcher };
-        await api.RestartAsync(cancellationToken);
+        await api.RestartAsync(cancellationToken, arguments);
         return api;
     }
 
@@ -200,7 +204,8 @@ public sealed class ApiProcess : IAsyncDisposable
         }
     }
 
-    private void StartProcess(string[] arguments)
+    /// <summary>Starts the process, which must not be running, without waiting until it is ready.</summary>
+    public void StartProcess(string[] arguments)
     {
         var start = new ProcessStartInfo(
             Environment.ProcessPath is { } path && Path.GetFileNameWithoutExtension(path) == "dotnet" ? path : "dotnet"

@@ -200,6 +200,16 @@ internal static class SettingTexts
                     Translatable("Older entries are deleted.")
                 ),
                 new(
+                    "Backup:Automatic",
+                    Translatable("Automatic backups"),
+                    Translatable("The embedded database is backed up every night and before an upgrade.")
+                ),
+                new(
+                    "Backup:Folder",
+                    Translatable("Backup folder"),
+                    Translatable("Choose another disk. By default, backups are kept in the data folder.")
+                ),
+                new(
                     "Backup:Passphrase",
                     Translatable("Backup passphrase"),
                     Translatable("Without it, backups are not encrypted.")

@@ -48,9 +48,9 @@ internal sealed class SetupChecklist(
         steps.Add(
             new SetupStep(
                 Translatable("Set up backups"),
-                Translatable("Do this before you enter real data. The status page says what is missing."),
-                Translatable("View status"),
-                "/console/status",
+                Translatable("Keep a copy on another disk or machine before you enter real data."),
+                Translatable("View backups"),
+                "/console/backups",
                 hasBackup
             )
         );

@@ -30,7 +30,7 @@ internal sealed class TodayService(
             }
         }
 
-        var hasBackup = report?.Stored?.LastBackup is not null;
+        var hasBackup = HasSafeBackup(report);
         return new Today(summaries, report, await checklist.ListAsync(caller, hasBackup, cancellationToken));
     }
 
@@ -39,8 +39,8 @@ internal sealed class TodayService(
     {
         IEnumerable<Finding> findings = today.Status?.Findings ?? [];
 
-        // Backups are the job of administrators. Until the first one, their checklist has a step for it.
-        if (!caller.HasScope(Scopes.Admin) || today is { SetupSteps.Count: > 0, Status.Stored.LastBackup: null })
+        // Backups are the job of administrators. Until the first safe one, their checklist has a step for it.
+        if (!caller.HasScope(Scopes.Admin) || (today.SetupSteps.Count > 0 && !HasSafeBackup(today.Status)))
         {
             findings = findings.Where(finding =>
                 finding is not { Subject: StatusSubjects.Backup, Level: FindingLevel.Warning }
@@ -54,6 +54,9 @@ internal sealed class TodayService(
 
         return findings;
     }
+
+    private static bool HasSafeBackup(StatusReport? status) =>
+        status?.Stored is { LastBackup: not null, BackupsShareTheDisk: false };
 
     /// <summary>
     /// The status counts every queue, so open consoles share it. The scopes are the key, because they determine which

@@ -2,30 +2,65 @@ using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Operations;
 
-/// <summary>Checks that there is a recent backup, and that the secrets in it are encrypted.</summary>
-internal sealed class BackupStatusCheck(StatusStore store, SecretCipher cipher) : StatusCheck(order: 700)
+/// <summary>Checks that there is a recent backup on another disk, and that the secrets in it are encrypted.</summary>
+/// <param name="folder">Null on PostgreSQL.</param>
+/// <param name="maker">Null on PostgreSQL.</param>
+internal sealed class BackupStatusCheck(
+    StatusStore store,
+    SecretCipher cipher,
+    TimeProvider time,
+    BackupFolder? folder = null,
+    BackupMaker? maker = null
+) : StatusCheck(order: 700)
 {
     private static readonly TimeSpan s_maxBackupAge = TimeSpan.FromDays(2);
 
-    public override async Task<StoredStatus> ReadStoredAsync(
-        StoredStatus stored,
-        CancellationToken cancellationToken
-    ) =>
-        stored with
+    public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var recorded = await store.ReadLastBackupAsync(cancellationToken);
+        var own = folder?.FindNewest();
+        var isOwnNewer =
+            own is not null && (recorded is null || recorded.At.IsMisdated(now) || own.MadeAt > recorded.At);
+        return stored with
         {
-            LastBackup = await store.ReadLastBackupAsync(cancellationToken),
+            LastBackup = isOwnNewer ? new BackupInfo(own!.MadeAt, "Actors") : recorded,
+            BackupsShareTheDisk = own is not null && !IsRecent(recorded, now) && folder!.IsOnDataDisk(),
             SecretsAreUnencrypted = !cipher.IsEncrypting,
         };
+    }
+
+    public override StatusReport ReadLocal(StatusReport status) => status with { BackupProblem = maker?.Problem };
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
-        if (stored.LastBackup is null || status.At - stored.LastBackup.At > s_maxBackupAge)
+        if (status is { BackupProblem: { } problem, Damage: null })
+        {
+            yield return Findings.Create(
+                StatusSubjects.Backup,
+                Error,
+                Translatable("The last backup failed."),
+                Translatable("Fix the cause, then make a backup in System status › Backups."),
+                problem
+            );
+        }
+
+        if (!IsRecent(stored.LastBackup, status.At))
         {
             yield return Findings.Create(
                 StatusSubjects.Backup,
                 Warning,
                 Translatable("No backup was recorded in the last two days."),
-                Translatable("Make a backup now and schedule one every night. See “How to back up”.")
+                Translatable("Make a backup now, and have one made every night. See System status › Backups.")
+            );
+        }
+        else if (stored.BackupsShareTheDisk)
+        {
+            yield return Findings.Create(
+                StatusSubjects.Backup,
+                Warning,
+                Translatable("All recent backups are on the same disk as the database, and would be lost with it."),
+                Translatable("Set Backup:Folder to a folder on another disk, or download a backup every day or two.")
             );
         }
 
@@ -41,4 +76,7 @@ internal sealed class BackupStatusCheck(StatusStore store, SecretCipher cipher) 
             );
         }
     }
+
+    private static bool IsRecent(BackupInfo? backup, DateTimeOffset now) =>
+        backup is not null && (now - backup.At).Duration() <= s_maxBackupAge;
 }

@@ -6,6 +6,8 @@ namespace Actors.Api.Operations;
 internal sealed class MailStatusCheck(StatusStore store, MailThrottle throttle)
     : QueueStatusCheck("mail", Translatable("Emails"), order: 500)
 {
+    public override bool IsEmailed => false;
+
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,
         CancellationToken cancellationToken

@@ -7,9 +7,11 @@ namespace Actors.Api.Operations;
 /// <param name="RefusedUploadBytes">
 /// The size of the test upload that was answered with 413, zero if all were accepted, or null if that is unknown.
 /// </param>
+/// <param name="Now">The browser's clock, in Unix seconds.</param>
 internal sealed record ProxyCheckRequest(
     string Origin,
     bool IsConsoleSocketBlocked = false,
     bool IsHubSocketBlocked = false,
-    long? RefusedUploadBytes = null
+    long? RefusedUploadBytes = null,
+    uint? Now = null
 );

@@ -19,7 +19,10 @@ public static class PlatformErasureCaveats
                     + "chats and logs."
             )
         ),
-        new(Order: 50, Translatable("Backups made before the erasure keep the data until you delete them.")),
+        new(
+            Order: 50,
+            Translatable("Backups made before the erasure keep the data until they expire or you delete them.")
+        ),
         new(
             Order: 60,
             Translatable(
