@@ -22,6 +22,10 @@ internal static class BackupCommands
     {
         Description = "Accept an unencrypted backup even though Backup:Passphrase is set.",
     };
+    private static readonly Option<bool> s_plannedMoveOption = new("--planned-move")
+    {
+        Description = "The backup was made after Actors was stopped. Nothing is lost, so sign-up is not paused.",
+    };
 
     public static Command Backup { get; } =
         new(
@@ -38,6 +42,7 @@ internal static class BackupCommands
             s_fileArgument,
             s_replaceOption,
             s_allowUnencryptedOption,
+            s_plannedMoveOption,
             ErasureCommands.ErasuresOption,
         };
 
@@ -85,6 +90,7 @@ internal static class BackupCommands
             FolderOfBackup = hasOwnList || !File.Exists(file) ? null : Path.GetDirectoryName(Path.GetFullPath(file)),
             UsesErasuresInBackup = !hasOwnList,
             DefaultPeriods = GetDefaultPeriods(),
+            IsPlannedMove = parsed.GetValue(s_plannedMoveOption),
         };
         var isBackup = parsed.CommandResult.Command == Backup;
         if (ValidateFile(file, isBackup) is { } problem)
@@ -136,9 +142,9 @@ internal static class BackupCommands
             );
         }
 
-        if (contents.Erasures is { } erasures)
+        if (contents is { Erasures: { } erasures, Loss: { } loss })
         {
-            var lines = ErasureCommands.DescribeRestore(erasures).Prepend(DescribeSafeguards(contents.Safeguards));
+            var lines = RestoreTexts.Describe(loss, schemas).Concat(ErasureCommands.DescribeRestore(erasures));
             await output.WriteLineAsync(string.Join('\n', lines));
         }
 
@@ -192,21 +198,11 @@ internal static class BackupCommands
             .ToDictionary(rule => rule.Name, rule => rule.Default, StringComparer.Ordinal);
     }
 
-    private static string DescribeSafeguards(KeptSafeguards? kept) =>
-        kept is null
-            ? "Tokens and accounts that were revoked or deactivated after the backup work again. End them again.\n"
-                + "The backup's retention periods apply from the start. If you had lengthened one, repeat that at once."
-            : $"Kept from the replaced data: token revocations ({kept.RevokedTokens:N0}), account deactivations "
-                + $"({kept.DeactivatedAccounts:N0}) and longer retention periods ({kept.LongerPeriods:N0}). "
-                + "If you had shortened a period, repeat that.";
-
     private static string FormatResult(string summary, bool isBackup, bool isEncrypted)
     {
         if (!isBackup)
         {
-            return $"Restored and compared: {summary}.\n"
-                + "Passwords, passkeys, roles and secrets are those of the backup. "
-                + "Repeat later changes, and send open staff invitations again.";
+            return $"Restored and compared: {summary}.";
         }
 
         if (isEncrypted)

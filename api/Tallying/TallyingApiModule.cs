@@ -113,6 +113,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<SignUpMailHealth>();
         services.AddSingleton<SignUpSettingsService>();
         services.AddSingleton<SignUpListService>();
+        services.AddSingleton<LostTicketService>();
         services.AddSingleton<DeskAttendeeReader>();
         services.AddSingleton<DeskService>();
         services.AddSingleton<PassService>();
@@ -170,6 +171,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapBookings();
         app.MapDesk();
         app.MapSignUpsForStaff();
+        app.MapLostTickets();
         app.MapPasses();
         app.MapStatistics();
         app.MapCampaignCertificates();

@@ -9,7 +9,12 @@ public sealed class MeetingsGrainModule : IGrainModule
 {
     public static ProductModule Product { get; } = new("meetings");
 
-    public ModuleSchema Schema { get; } = new("meetings", typeof(MeetingsGrainModule).Assembly);
+    public ModuleSchema Schema { get; } =
+        new("meetings", typeof(MeetingsGrainModule).Assembly)
+        {
+            Withdrawals = MeetingsRestoreKinds.Withdrawals,
+            Losses = MeetingsRestoreKinds.Losses,
+        };
 
     ProductModule IGrainModule.Product => Product;
 

@@ -9,7 +9,12 @@ public sealed class NotificationsGrainModule : IGrainModule
 {
     public static ProductModule Product { get; } = new("notifications");
 
-    public ModuleSchema Schema { get; } = new("notifications", typeof(NotificationsGrainModule).Assembly);
+    public ModuleSchema Schema { get; } =
+        new("notifications", typeof(NotificationsGrainModule).Assembly)
+        {
+            Withdrawals = NotificationsRestoreKinds.Withdrawals,
+            Losses = NotificationsRestoreKinds.Losses,
+        };
 
     ProductModule IGrainModule.Product => Product;
 

@@ -9,7 +9,12 @@ public sealed class PermitsGrainModule : IGrainModule
 {
     public static ProductModule Product { get; } = new("permits");
 
-    public ModuleSchema Schema { get; } = new("permits", typeof(PermitsGrainModule).Assembly);
+    public ModuleSchema Schema { get; } =
+        new("permits", typeof(PermitsGrainModule).Assembly)
+        {
+            Withdrawals = PermitsRestoreKinds.Withdrawals,
+            Losses = PermitsRestoreKinds.Losses,
+        };
 
     ProductModule IGrainModule.Product => Product;
 

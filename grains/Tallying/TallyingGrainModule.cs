@@ -8,7 +8,12 @@ public sealed class TallyingGrainModule : IGrainModule
 {
     public static ProductModule Product { get; } = new("events");
 
-    public ModuleSchema Schema { get; } = new("tallying", typeof(TallyingGrainModule).Assembly);
+    public ModuleSchema Schema { get; } =
+        new("tallying", typeof(TallyingGrainModule).Assembly)
+        {
+            Withdrawals = TallyingRestoreKinds.Withdrawals,
+            Losses = TallyingRestoreKinds.Losses,
+        };
 
     ProductModule IGrainModule.Product => Product;
 
@@ -141,6 +146,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpRecordStore>()
             .AddSingleton<SignUpDataHandler>()
             .AddSingleton<IPersonalDataHandler>(provider => provider.GetRequiredService<SignUpDataHandler>())
+            .AddSingleton<LostTicketStore>()
+            .AddSingleton<IPersonalDataHandler, LostTicketDataHandler>()
             .AddSingleton<ICopyEraser, MailboxQuotaEraser>()
             .AddSingleton<IMailHistory, FormerAddresses>()
             .AddSingleton<CampaignLifecycleStore>()

@@ -32,6 +32,10 @@ public static class LocalizableTexts
     public static LocalizableText JoinSentences(IEnumerable<LocalizableText> sentences) =>
         sentences.Aggregate((first, second) => new LocalizableText("{first} {second}", [first, second]));
 
+    /// <summary>Joins one or more items of a list.</summary>
+    public static LocalizableText JoinWithCommas(IEnumerable<LocalizableText> items) =>
+        items.Aggregate((first, second) => new LocalizableText("{first}, {second}", [first, second]));
+
     /// <summary>Wraps a text that has no translation, such as a name or a message from another system.</summary>
     public static LocalizableText Verbatim(string text) => new("{text}", [text]);
 }

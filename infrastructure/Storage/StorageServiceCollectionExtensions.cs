@@ -148,6 +148,7 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<SettingStore>()
             .AddSingleton<EpochStore>()
             .AddSingleton<DateGuard>()
+            .AddSingleton<DataLossTexts>()
             .AddSecretStores()
             .AddOrganisationStore()
             .AddSingleton<ProcessStore>()

@@ -6,6 +6,9 @@ namespace Actors.Api.Operations;
 /// <param name="Reason"><c>failover</c>, <c>restore</c> or <c>missingWrite</c>.</param>
 public sealed record EpochStatus(DateTimeOffset StartedAt, EpochReason Reason) : ExtensibleResponse
 {
+    /// <summary>What was lost. It is that of an earlier epoch as long as that one is unconfirmed.</summary>
+    public DataLoss? Loss { get; init; }
+
     /// <summary>The epoch if it began in the last 24 hours, or null.</summary>
     [JsonIgnore]
     public DatabaseEpoch? Recent { get; init; }

@@ -8,6 +8,7 @@ public static class OperationsEndpoints
     public static void AddOperationsServices(this IServiceCollection services)
     {
         services.AddSingleton<StatusService>().AddSingleton<StatusActions>().AddSingleton<FindingLinks>();
+        services.AddSingleton<DataLossService>();
         services.AddSingleton<StatusCheck, StorageStatusCheck>();
         services.AddSingleton<StatusCheck, ClockStatusCheck>().AddSingleton<DeviceClocks>();
         services.AddSingleton<StatusCheck, RequestStatusCheck>();
@@ -53,6 +54,13 @@ public static class OperationsEndpoints
             .WithExample("""{"date":"2027-01-01"}""")
             .WithName("confirmDate")
             .WithSummary("Confirms the server's date after it has jumped by more than a week, which resumes retention.")
+            .Produces(StatusCodes.Status204NoContent);
+        status
+            .MapPost("losses/{id}/confirm", ConfirmLossAsync)
+            .RequireScope(Scopes.Admin)
+            .WithName("confirmLoss")
+            .WithSummary("Confirms the loss of data after a restore or a failover, and so resumes sign-up.")
+            .WithDescription("The ID is `stored.epoch.loss.id` in `GET /api/status`.")
             .Produces(StatusCodes.Status204NoContent);
         status
             .MapDelete("processes/{name}", ForgetAsync)
@@ -125,6 +133,18 @@ public static class OperationsEndpoints
     )
     {
         await service.ConfirmDateAsync(caller, request.Date, cancellationToken);
+        return Results.NoContent();
+    }
+
+    private static async Task<IResult> ConfirmLossAsync(
+        Caller caller,
+        DataLossService losses,
+        string id,
+        CancellationToken cancellationToken
+    )
+    {
+        var uuid = Guid.TryParse(id, out var parsed) ? parsed : throw new ProblemException(Problem.NotFound);
+        await losses.ConfirmLossAsync(caller, uuid, cancellationToken);
         return Results.NoContent();
     }
 

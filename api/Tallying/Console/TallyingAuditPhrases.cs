@@ -22,6 +22,13 @@ internal static class TallyingAuditPhrases
         new(Translatable("Unpublished a sign-up page"), "UnpublishSignUp"),
         new(Translatable("Switched certificates of attendance on or off"), "AllowAttendanceCertificates"),
         new(Translatable("Viewed sign-ups"), "ListSignUps", "GET /api/campaigns/*/sign-ups"),
+        new(
+            Translatable("Viewed lost tickets"),
+            "ListLostTickets",
+            "ExportLostTickets",
+            "GET /api/lost-tickets",
+            "GET /api/lost-tickets.csv"
+        ),
         new(Translatable("Removed a sign-up"), "RemoveSignUp", "DELETE /api/campaigns/*/sign-ups/*"),
         new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
         new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),

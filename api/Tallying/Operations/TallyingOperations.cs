@@ -8,6 +8,7 @@ internal static class TallyingOperations
     public static void AddTallyingOperations(this IServiceCollection services)
     {
         services.AddSingleton<StatusCheck, RecoveryStatusCheck>();
+        services.AddSingleton<StatusCheck, DataLossStatusCheck>();
         services.AddSingleton<StatusCheck, TicketMailStatusCheck>();
         services.AddSingleton<StatusCheck, CampaignStatusCheck>();
         services.AddSingleton<StatusCheck, ShopStatusCheck>();
@@ -19,10 +20,12 @@ internal static class TallyingOperations
             )
         );
         services.AddResponsePart<EpochStatus, RecoveryStatus>();
+        services.AddResponsePart<EpochStatus, DataLossStatus>();
         services.AddResponsePart<StoredStatus, TicketMailQueueStatus>();
         services.AddResponsePart<StoredStatus, CampaignWarnings>();
         services.AddResponsePart<StatusReport, WalletStatus>();
         services.AddSingleton(new FindingLink(TallyingSubjects.Readers, Translatable("View event")));
+        services.AddSingleton(new FindingLink(TallyingSubjects.LostTickets, Translatable("View the lost tickets")));
         services.AddSingleton(new FindingLink(TallyingSubjects.Campaigns, Translatable("View event")));
     }
 }

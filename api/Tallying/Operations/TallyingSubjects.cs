@@ -5,4 +5,5 @@ internal static class TallyingSubjects
 {
     public const string Readers = "readers";
     public const string Campaigns = "campaigns";
+    public const string LostTickets = "lost-tickets";
 }

@@ -38,7 +38,7 @@ internal sealed class SignUpChangeTexts(
                 );
             }
         }
-        else if (after.Phase != before.Phase && after.Phase != SignUpPhase.Open)
+        else if (after.Phase != before.Phase && after.Phase is not (SignUpPhase.Open or SignUpPhase.Paused))
         {
             yield return language.L("With these times, the page accepts no sign-ups at present.");
         }

@@ -20,4 +20,7 @@ public enum ConfirmSignUpStatus
 
     /// <summary>The address has a ticket from another source, such as an import.</summary>
     HasTicket,
+
+    /// <summary>Tickets may have been lost in a restore or a failover, and that is not confirmed yet.</summary>
+    Paused,
 }

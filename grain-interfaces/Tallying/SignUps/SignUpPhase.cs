@@ -12,4 +12,7 @@ public enum SignUpPhase
     /// <summary>The closing time has passed, or all offered types were deleted. Offers continue.</summary>
     Closed,
     EventOver,
+
+    /// <summary>Tickets may have been lost in a restore or a failover, and that is not confirmed yet.</summary>
+    Paused,
 }

@@ -16,4 +16,7 @@ public enum SubmitSignUpStatus
 
     /// <summary>The caller or the event has had too many sign-ups in the last hour.</summary>
     TooMany,
+
+    /// <summary>Tickets may have been lost in a restore or a failover, and that is not confirmed yet.</summary>
+    Paused,
 }

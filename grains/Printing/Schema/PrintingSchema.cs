@@ -27,6 +27,8 @@ internal static class PrintingSchema
                 GetUploadFolder
             ),
             AfterRestoredErasuresSql = RetireMemberIdsSql,
+            Withdrawals = PrintingRestoreKinds.Withdrawals,
+            Losses = PrintingRestoreKinds.Losses,
         };
 
     private static string? GetUploadFolder(IServiceProvider provider)

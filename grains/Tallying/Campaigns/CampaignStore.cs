@@ -6,6 +6,13 @@ namespace Actors.Tallying;
 /// </summary>
 public sealed class CampaignStore(Tables tables)
 {
+    internal const string PutReaderSql = """
+        INSERT INTO tally_reader_list (reader, campaign, version, settings)
+        VALUES (@id, @campaign, @version, @settings)
+        ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
+        WHERE tally_reader_list.version < excluded.version
+        """;
+
     private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
 
     private static readonly JsonStateSerializer s_serializer = new();
@@ -99,23 +106,18 @@ public sealed class CampaignStore(Tables tables)
             return;
         }
 
-        await tables.WriteAsync(
-            """
-            INSERT INTO tally_reader_list (reader, campaign, version, settings)
-            VALUES (@id, @campaign, @version, @settings)
-            ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
-            WHERE tally_reader_list.version < excluded.version
-            """,
-            new
-            {
-                id = reader.Id,
-                campaign = reader.Campaign,
-                version,
-                settings = s_serializer.Serialize(reader).ToString(),
-            },
-            cancellationToken
-        );
+        await tables.WriteAsync(PutReaderSql, ToReaderParameters(reader, version), cancellationToken);
     }
+
+    /// <summary>Returns the parameters of <see cref="PutReaderSql"/>.</summary>
+    internal static object ToReaderParameters(ReaderInfo reader, long version) =>
+        new
+        {
+            id = reader.Id,
+            campaign = reader.Campaign,
+            version,
+            settings = s_serializer.Serialize(reader).ToString(),
+        };
 
     /// <summary>Stores when each reader was last online, unless a later time is already stored.</summary>
     internal async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>

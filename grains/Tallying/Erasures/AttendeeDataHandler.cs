@@ -14,6 +14,7 @@ internal sealed class AttendeeDataHandler(
     CertificateEraser eraser,
     BuyerDataHandler buyers,
     SignUpDataHandler signUps,
+    LostTicketStore lostTickets,
     CertificateSecrets secrets,
     IGrainFactory grains
 ) : IPersonalDataHandler
@@ -101,6 +102,7 @@ internal sealed class AttendeeDataHandler(
             return true;
         }
 
+        await lostTickets.EraseAsync(chain.Select(ticket => ticket.Certificate), cancellationToken);
         await signUps.EraseForAttendeeAsync(chain, cancellationToken);
         if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), cancellationToken))
         {

@@ -26,6 +26,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_shop_ticket", "certificate", IsKeyUnique: true),
         new("tally_shop_scan", "event_id"),
         new("tally_sign_up", "id", IsKeyUnique: true),
+        new("tally_lost_ticket", "certificate", IsKeyUnique: true),
         new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),
         new("tally_import_journal", "campaign"),
         new("tally_import_batch", "number", IsKeyUnique: true),

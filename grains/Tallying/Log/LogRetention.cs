@@ -10,6 +10,7 @@ internal sealed partial class LogRetention(
     EntryRulesCache rules,
     CampaignRetention campaigns,
     SignUpRetention signUps,
+    LostTicketStore lostTickets,
     ErasureRepeater erasureRepeater,
     ImportJournalStore importJournal,
     ShopScanStore shopScans,
@@ -25,11 +26,18 @@ internal sealed partial class LogRetention(
                 () => erasureRepeater.RepeatAsync(cancellationToken),
                 () => campaigns.ApplyAsync(cancellationToken),
                 () => signUps.ApplyAsync(cancellationToken),
+                () => DeleteLostTicketsAsync(cancellationToken),
                 () => importJournal.DeleteObsoleteAsync(cancellationToken),
                 () => DeleteScansAsync(cancellationToken),
             ],
             cancellationToken
         );
+
+    private async Task DeleteLostTicketsAsync(CancellationToken cancellationToken)
+    {
+        var cutoff = await periods.GetCutoffAsync(TallyingRetention.Campaigns, cancellationToken);
+        await lostTickets.DeleteObsoleteAsync(cutoff, cancellationToken);
+    }
 
     private async Task DeleteScansAsync(CancellationToken cancellationToken)
     {

@@ -243,7 +243,7 @@ internal sealed class TallyLog : ITallyLog, IDisposable
         );
     }
 
-    private static object?[] ToColumnValues(TallyRow row)
+    internal static object?[] ToColumnValues(TallyRow row)
     {
         var scan = row.Scan;
         var state = row.State is null ? null : s_stateJson.GetValue(row.State, ColumnTypes.ToJson);

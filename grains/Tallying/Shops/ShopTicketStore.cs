@@ -3,6 +3,11 @@ namespace Actors.Tallying;
 /// <summary>Stores which certificate stands for each of a shop's tickets, and the orders that have a problem.</summary>
 internal sealed class ShopTicketStore(Tables tables)
 {
+    public const string UnsubscribeSql = """
+        DELETE FROM tally_shop WHERE campaign = @campaign;
+        DELETE FROM tally_shop_problem WHERE campaign = @campaign
+        """;
+
     private const string Columns = "ticket_id, certificate, is_adopted, baseline, person";
     private const int RemovalBatchSize = 250;
 
@@ -19,14 +24,7 @@ internal sealed class ShopTicketStore(Tables tables)
         );
 
     public async Task UnsubscribeAsync(string campaign, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            """
-            DELETE FROM tally_shop WHERE campaign = @campaign;
-            DELETE FROM tally_shop_problem WHERE campaign = @campaign
-            """,
-            new { campaign },
-            cancellationToken
-        );
+        await tables.WriteAsync(UnsubscribeSql, new { campaign }, cancellationToken);
 
     public ValueTask<ImmutableArray<ShopTicketRow>> ListAsync(
         ShopLink link,

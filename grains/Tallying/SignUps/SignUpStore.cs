@@ -40,6 +40,18 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the events whose page is published, including past ones.</summary>
+    public async Task<IReadOnlyList<SignUpEvent>> ListPublicAsync(CancellationToken cancellationToken)
+    {
+        var pages = await tables.ListAsync(
+            SelectEventSql,
+            parameters: null,
+            (EventRow row) => row.ToEvent(),
+            cancellationToken
+        );
+        return pages.RemoveAll(page => !page.IsPublic);
+    }
+
     public ValueTask<SignUp?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE s.campaign = @campaign AND s.id = @id",

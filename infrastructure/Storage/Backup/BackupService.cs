@@ -49,6 +49,9 @@ public sealed class BackupService(
     public IReadOnlyDictionary<string, TimeSpan> DefaultPeriods { get; init; } =
         ImmutableDictionary<string, TimeSpan>.Empty;
 
+    /// <summary>Whether nothing was written after the backup that is restored, so that no loss is assumed.</summary>
+    public bool IsPlannedMove { get; init; }
+
     /// <summary>The passphrase of the stored secrets. A restore needs it if they are encrypted in the backup.</summary>
     public SecretsOptions Secrets { get; init; } = new();
 
@@ -59,6 +62,8 @@ public sealed class BackupService(
     internal int KeyDerivationCost { get; init; } = 0xff;
 
     private BackupSecrets WorkSecrets => new(Secrets, _workFolder, Path.Combine(_workFolder, HttpsFolderName));
+
+    private string WorkExtractFile => Path.Combine(_workFolder, ReplacedExtract.FileName);
 
     private string WorkUploadFolder => Path.Combine(_workFolder, FolderFileStore.DefaultFolderName);
 
@@ -123,7 +128,10 @@ public sealed class BackupService(
         );
 
     /// <summary>Restores a backup atomically and verifies the result. All other processes must be stopped.</summary>
-    /// <remarks>Known erasures that the backup lacks are pending in the restored data.</remarks>
+    /// <remarks>
+    /// Known erasures that the backup lacks are pending in the restored data. Withdrawals that the replaced database
+    /// shows are in force.
+    /// </remarks>
     /// <param name="replace">
     /// Whether to replace existing data. SQLite files are moved to a <c>replaced-…</c> subfolder of the data folder.
     /// </param>
@@ -155,8 +163,7 @@ public sealed class BackupService(
                 await ConvertUploadsAsync(tables, cancellationToken);
             }
 
-            var safeguards = new SafeguardRestorer(DefaultPeriods);
-            var erasures = new ErasureRestorer(AdditionalErasures, modules, safeguards);
+            var erasures = new ErasureRestorer(AdditionalErasures, modules);
             erasures.AddFromFile(Path.Combine(dataPath, ErasureFile.DefaultName));
             if (FolderOfBackup is not null)
             {
@@ -168,12 +175,13 @@ public sealed class BackupService(
                 erasures.AddFromFile(Path.Combine(_workFolder, ErasureFile.DefaultName));
             }
 
+            var savedExtract = Path.Combine(dataPath, ReplacedExtract.FileName);
             BackupSummary contents;
+            DataLoss loss;
             using (var copy = OpenWorkDatabase())
             {
                 erasures.ThrowIfGivenListIsForeign(copy);
                 contents = CountContents(copy, manifest.MadeAt);
-                EpochStore.BeginInRestoredCopy(copy, time.GetUtcNow());
                 if (_uploadFolder is not null)
                 {
                     // Move the uploads before the database, because this step fails if their disk is full. If a later
@@ -186,10 +194,17 @@ public sealed class BackupService(
                     erasures.AddFromFile(marker);
                     erasures.AddFromSqlite(Path.Combine(dataPath, SqliteDatabase.TablesFileName));
                     erasures.ApplyTo(copy);
+                    if (File.Exists(marker) && File.Exists(savedExtract))
+                    {
+                        File.Copy(savedExtract, WorkExtractFile);
+                    }
+
+                    using var replaced = new ReplacedDatabase(dataPath);
+                    loss = await KeepWithdrawalsAsync(copy, replaced, manifest.MadeAt, cancellationToken);
                 }
                 else
                 {
-                    RestorePostgres(copy, replace, erasures, cancellationToken);
+                    loss = await RestorePostgresAsync(copy, replace, erasures, manifest.MadeAt, cancellationToken);
                 }
             }
 
@@ -197,9 +212,10 @@ public sealed class BackupService(
             if (connectionString is null)
             {
                 // The two database files cannot be replaced in one atomic step. Write a marker file, which prevents
-                // Actors from starting until both are in place. The marker holds the erasures, because a second attempt
-                // would no longer find the replaced database.
+                // Actors from starting until both are in place. The marker holds the erasures and the extract the
+                // withdrawals, because a second attempt would no longer find the replaced database.
                 new ErasureFile(marker).Write(erasures.Known);
+                await MoveAsync(_workFolder, dataPath, [ReplacedExtract.FileName]);
                 if (erasures.HasForeignErasures)
                 {
                     // A later restore could no longer tell whose entries they are. Actors writes a new list.
@@ -217,12 +233,13 @@ public sealed class BackupService(
                 keys
             );
             await MoveAsync(Path.Combine(_workFolder, HttpsFolderName), Path.Combine(dataPath, HttpsFolderName), keys);
+            File.Delete(savedExtract);
             File.Delete(marker);
             FileFlush.FlushFolder(dataPath);
             return contents with
             {
                 Erasures = erasures.Summary,
-                Safeguards = safeguards.Summary,
+                Loss = loss,
                 ReplacedFolder = Directory.Exists(replacedFolder) ? replacedFolder : null,
             };
         });
@@ -473,10 +490,23 @@ public sealed class BackupService(
         new TableCopier(copy, postgres).CopyToSqlite(cancellationToken);
     }
 
-    private void RestorePostgres(
+    private Task<DataLoss> KeepWithdrawalsAsync(
+        SqliteConnection copy,
+        ReplacedDatabase replaced,
+        DateTimeOffset backupTime,
+        CancellationToken cancellationToken
+    )
+    {
+        var comparison = new RestoreComparison(copy, Secrets, time.GetUtcNow()) { DefaultPeriods = DefaultPeriods };
+        var restorer = new WithdrawalRestorer(copy, comparison, modules, backupTime) { IsPlannedMove = IsPlannedMove };
+        return restorer.ApplyAsync(replaced, WorkExtractFile, cancellationToken);
+    }
+
+    private async Task<DataLoss> RestorePostgresAsync(
         SqliteConnection copy,
         bool replace,
         ErasureRestorer erasures,
+        DateTimeOffset backupTime,
         CancellationToken cancellationToken
     )
     {
@@ -485,7 +515,7 @@ public sealed class BackupService(
         var settings = PostgresSetup.Parse(connectionString!)!;
         var applicationName = settings.ApplicationName ?? PostgresSetup.ApplicationName;
         settings.ApplicationName = $"restore by {applicationName}";
-        using var source = PostgresSetup.Open(
+        await using var source = PostgresSetup.Open(
             new PostgresOptions
             {
                 ConnectionString = settings.ConnectionString,
@@ -494,11 +524,13 @@ public sealed class BackupService(
                 CommandTimeoutSeconds = StatementTimeoutSeconds,
             }
         );
-        using var postgres = source.OpenConnection();
-        postgres.Execute("SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan");
-        using var transaction = postgres.BeginTransaction();
-        postgres.Execute("LOCK storage_generation");
-        var others = postgres.ExecuteScalar<long>(
+        await using var postgres = await source.OpenConnectionAsync(cancellationToken);
+        await postgres.ExecuteAsync(
+            "SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; RESET enable_seqscan"
+        );
+        await using var transaction = await postgres.BeginTransactionAsync(cancellationToken);
+        await postgres.ExecuteAsync("LOCK storage_generation");
+        var others = await postgres.ExecuteScalarAsync<long>(
             "SELECT count(*) FROM pg_stat_activity "
                 + "WHERE datname = current_database() AND application_name = @applicationName",
             new { applicationName }
@@ -516,13 +548,16 @@ public sealed class BackupService(
             throw new InvalidDataException($"The database {NotEmptyMessage}");
         }
 
-        erasures.AddFromPostgres(postgres, transaction);
+        erasures.AddFromPostgres(source);
         erasures.ApplyTo(copy);
+        using var replaced = new ReplacedDatabase(source);
+        var loss = await KeepWithdrawalsAsync(copy, replaced, backupTime, cancellationToken);
         tables.CopyToPostgres(cancellationToken);
         // Give the database a new id. If a process is still running with data from before the restore, it sees the new
         // id when it reconnects, and shuts down (see DatabaseRestoreDetector).
-        postgres.Execute("UPDATE storage_generation SET id = gen_random_uuid()");
-        transaction.Commit();
+        await postgres.ExecuteAsync("UPDATE storage_generation SET id = gen_random_uuid()");
+        await transaction.CommitAsync(CancellationToken.None);
+        return loss;
     }
 
     /// <summary>

@@ -16,8 +16,8 @@ public sealed record BackupSummary(DateTimeOffset MadeAt, long RowCount, long Up
     /// <summary>What a restore did about erasures. Null for a backup.</summary>
     public RestoredErasures? Erasures { get; init; }
 
-    /// <summary>What a restore kept, or null if it replaced no readable database of the same installation.</summary>
-    public KeptSafeguards? Safeguards { get; init; }
+    /// <summary>What a restore lost, and which withdrawals it kept. Null for a backup.</summary>
+    public DataLoss? Loss { get; init; }
 
     /// <summary>The folder to which a restore moved the files that it replaced, or null.</summary>
     public string? ReplacedFolder { get; init; }

@@ -8,14 +8,8 @@ namespace Actors.Storage;
 
 /// <summary>Collects the known erasures during a restore, and makes them pending in the restored data.</summary>
 /// <remarks>An unreadable list causes only a warning, because damaged data is the usual reason for a restore.</remarks>
-/// <param name="safeguards">Takes over more from the replaced database, if it is of the same installation.</param>
-internal sealed class ErasureRestorer(
-    IReadOnlyList<KnownErasure> given,
-    IReadOnlyList<ModuleSchema> modules,
-    SafeguardRestorer safeguards
-)
+internal sealed class ErasureRestorer(IReadOnlyList<KnownErasure> given, IReadOnlyList<ModuleSchema> modules)
 {
-    private const string Savepoint = "erasures";
     private const string UnreadableDatabaseWarning =
         "The replaced database is damaged, so its list of erasures could not be read.";
 
@@ -78,9 +72,10 @@ internal sealed class ErasureRestorer(
     }
 
     /// <summary>Reads the erasures from a database whose schema has been migrated.</summary>
-    public void AddFromPostgres(NpgsqlConnection connection, NpgsqlTransaction transaction)
+    /// <remarks>It uses a connection of its own, because Npgsql closes one that meets damage.</remarks>
+    public void AddFromPostgres(NpgsqlDataSource source)
     {
-        transaction.Save(Savepoint);
+        using var connection = source.OpenConnection();
         try
         {
             AddFromTable(connection);
@@ -88,7 +83,6 @@ internal sealed class ErasureRestorer(
         catch (PostgresException exception)
             when (exception.SqlState is PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted)
         {
-            transaction.Rollback(Savepoint);
             _warnings.Add(UnreadableDatabaseWarning);
         }
     }
@@ -101,11 +95,6 @@ internal sealed class ErasureRestorer(
     public void ApplyTo(SqliteConnection copy)
     {
         var tokens = ReadTokens(copy);
-        if (_replacedTokens.Intersect(tokens).Any())
-        {
-            safeguards.ApplyTo(copy);
-        }
-
         var listed = given.Where(erasure => !IsForeign(erasure, tokens)).ToList();
         if (listed.Count < given.Count)
         {
@@ -178,7 +167,6 @@ internal sealed class ErasureRestorer(
         );
         _inDatabase = [.. rows.Select(row => row.ToErasure())];
         _replacedTokens = ReadTokens(connection);
-        safeguards.ReadFrom(connection);
     }
 
     private sealed record TokenRow(string Id, long CreatedAt);

@@ -14,10 +14,16 @@ namespace Actors.Storage;
 /// <param name="onReplaced">Called each time a replacement is detected.</param>
 internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>? onReplaced = null)
 {
+    /// <summary>The time of the last log position or heartbeat that survived. Positions count microseconds.</summary>
+    private const string LastWriteSql =
+        "nullif(greatest((SELECT max(place) * 10 FROM log_head), (SELECT max(seen_at) FROM cluster_process)), 0)";
+
     // Of several processes that see the same change, only the first finds the old location and inserts the epoch.
     private const string BeginEpochSql = $"""
         WITH moved AS (UPDATE storage_generation SET location = @Location WHERE location = @StoredLocation RETURNING 1)
-        {EpochStore.InsertSql} SELECT {EpochStore.NextNumberSql}, gen_random_uuid(), @now, @reason FROM moved
+        {EpochStore.InsertSql} SELECT {EpochStore.NextNumberSql}, gen_random_uuid(), @now, @reason,
+          CASE WHEN @mayHaveLost THEN {LastWriteSql} END, @mayHaveLost, NULL
+        FROM moved
         """;
 
     private PostgresState? _lastState;
@@ -38,7 +44,7 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
                 new { state.Location }
             );
         }
-        else if (CreateBeginEpochCommand(state) is { } command)
+        else if (CreateBeginEpochCommand(state, mayHaveLost: true) is { } command)
         {
             connection.Execute(command);
         }
@@ -81,7 +87,10 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
     /// <summary>Starts a new epoch if the last check found a failover that this process can survive.</summary>
     public async Task RecordFailoverAsync(NpgsqlConnection connection)
     {
-        if (Volatile.Read(ref _lastState) is { } state && CreateBeginEpochCommand(state) is { } command)
+        if (
+            Volatile.Read(ref _lastState) is { } state
+            && CreateBeginEpochCommand(state, mayHaveLost: false) is { } command
+        )
         {
             await connection.ExecuteAsync(command);
         }
@@ -102,7 +111,7 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
         }
     }
 
-    private static CommandDefinition? CreateBeginEpochCommand(PostgresState state)
+    private static CommandDefinition? CreateBeginEpochCommand(PostgresState state, bool mayHaveLost)
     {
         if (state.FindNewEpochReason() is not { } reason)
         {
@@ -115,6 +124,7 @@ internal sealed class DatabaseRestoreDetector(Action<DatabaseRestoredException>?
             state.StoredLocation,
             now = ColumnTypes.ToTicks(TimeProvider.System.GetUtcNow()),
             reason = (int)reason,
+            mayHaveLost,
         };
         return new CommandDefinition(BeginEpochSql, parameters);
     }

@@ -15,4 +15,10 @@ public sealed record ModuleSchema(string Name, Assembly Assembly)
     /// the table <c>erasure</c>.
     /// </summary>
     public string? AfterRestoredErasuresSql { get; init; }
+
+    /// <summary>The withdrawals that a restore keeps from the database that it replaces.</summary>
+    public IReadOnlyList<RestoreKind> Withdrawals { get; init; } = [];
+
+    /// <summary>The records whose loss a restore reports. They are counted after the withdrawals were applied.</summary>
+    public IReadOnlyList<RestoreKind> Losses { get; init; } = [];
 }

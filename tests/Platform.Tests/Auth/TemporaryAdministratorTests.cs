@@ -51,6 +51,7 @@ public sealed partial class TemporaryAdministratorTests(AdjustableClockApi api)
         "PUT /api/staff/{accountId}/roles",
         "POST /api/status/backup",
         "POST /api/status/confirm-date",
+        "POST /api/status/losses/{id}/confirm",
         "DELETE /api/status/processes/{name}",
         "POST /api/tokens/",
         "DELETE /api/tokens/{id}",

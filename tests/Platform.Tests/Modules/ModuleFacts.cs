@@ -60,6 +60,12 @@ internal abstract class ModuleFacts
     /// <summary>The settings whose label needs no explanation.</summary>
     public virtual string[] SelfExplanatorySettings => [];
 
+    /// <summary>
+    /// The tables and grain states (<c>state:name</c>) that no withdrawal of a restore reads, separated by white space.
+    /// If staff or users can take something back in one of them, say so under "Not kept" in docs/operate/backup.md.
+    /// </summary>
+    public virtual string StorageWithoutWithdrawals => "";
+
     /// <summary>The types in JSON columns, each with the class that holds its serializer options.</summary>
     public virtual (string Name, Type Type, Type Writer)[] JsonColumns => [];
 }

@@ -9,6 +9,7 @@ public sealed class FailoverTests
     [Fact]
     public async Task Failover_ToAReplicaThatLacksAScan_RestartsTheProcessesAndRecoversTheScan()
     {
+        var startedAt = TimeProvider.System.GetUtcNow();
         await using var primary = await PostgresServer.StartAsync();
         var database = await primary.CreateDatabaseAsync();
         string[] endpoint = ["--Cluster:Endpoint", $"127.0.0.1:{LoopbackPorts.Allocate()}"];
@@ -34,6 +35,10 @@ public sealed class FailoverTests
         Assert.NotEqual(Guid.Empty, (Guid)(await north.SyncAsync())["epoch"]!);
         await north.ResendAsync();
         await north.AssertRecoveredWithConflictAsync();
+        var status = await client.GetFromJsonAsync<JsonNode>("/api/status".ToUri(), Cancellation);
+        var loss = status!["stored"]!["epoch"]!["loss"]!;
+        Assert.True((bool)loss["isUnconfirmed"]!);
+        Assert.InRange((DateTimeOffset)loss["survivedUntil"]!, startedAt, (DateTimeOffset)loss["startedAt"]!);
     }
 
     [Fact]
@@ -59,6 +64,7 @@ public sealed class FailoverTests
         await Poll.UntilAsync(IsCheckedAsync, Cancellation);
         var epoch = await services.GetRequiredService<EpochStore>().RefreshAsync(Cancellation);
         Assert.Equal(EpochReason.Failover, epoch.Reason);
+        Assert.False((await services.GetRequiredService<EpochStore>().FindLossAsync(Cancellation))!.IsUnconfirmed);
 
         async Task<bool> IsCheckedAsync()
         {

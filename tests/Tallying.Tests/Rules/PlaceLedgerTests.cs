@@ -250,6 +250,27 @@ public sealed class PlaceLedgerTests
         Assert.Equal(SignUpState.Waiting, Find(Join(SignUpForms.Create())).State);
     }
 
+    [Fact]
+    public void Pause_AfterALoss_GivesNoPlaceAwayAndKeepsTheWaitingList()
+    {
+        FillWithTickets(1);
+        var waiting = Join(SignUpForms.Create());
+        var unconfirmed = SignUpForms.Create();
+        _ledger.Submit(unconfirmed, s_secret);
+        _tickets.Add(type: null, -1);
+
+        Reload(SignUpLimits.CallerWindow, isPaused: true);
+
+        Assert.Equal(SignUpPhase.Paused, _ledger.GetPlaces().Phase);
+        Assert.Equal(SubmitSignUpStatus.Paused, _ledger.Submit(SignUpForms.Create(), s_secret));
+        Assert.Equal(ConfirmSignUpStatus.Paused, _ledger.Confirm(unconfirmed.Id));
+        _ledger.Withdraw(unconfirmed.Id);
+        Assert.Equal(SignUpState.Waiting, Find(waiting).State);
+        Assert.True(_ledger.NeedsReminder);
+        Reload(TimeSpan.Zero);
+        Assert.Equal(SignUpState.Offered, Find(waiting).State);
+    }
+
     private void Publish(int limit) => _ledger.Configure(new(IsPublished: true, Limit: limit), site: "");
 
     private void FillWithTickets(int count)
@@ -259,11 +280,12 @@ public sealed class PlaceLedgerTests
         Reload(TimeSpan.Zero);
     }
 
-    private void Reload(TimeSpan after, EntryRules? rules = null)
+    private void Reload(TimeSpan after, EntryRules? rules = null, bool isPaused = false)
     {
         _now += after;
         var stored = new PlaceSnapshot(Guid.Empty, _ledger.Setup)
         {
+            IsPaused = isPaused,
             Claims = [.. _ledger.Claims],
             Tickets = new(_tickets, Change: null),
         };

@@ -79,6 +79,7 @@ internal static class AuditPhrases
         new(Translatable("Downloaded a backup"), "GET /console/backups/*"),
         new(Translatable("Confirmed the date"), "ConfirmDate", "POST /api/status/confirm-date"),
         new(Translatable("Restored a backup"), "restore"),
+        new(Translatable("Confirmed a loss of data"), "ConfirmLoss", "POST /api/status/losses/*/confirm"),
         new(Translatable("Removed a stopped process"), "ForgetProcess", "DELETE /api/status/processes/*"),
         new(Translatable("Hid the setup checklist"), "HideSetupChecklist"),
         new(Translatable("Added a webhook"), "Create /console/webhooks", "POST /api/webhooks"),

@@ -2,8 +2,9 @@ using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Operations;
 
-/// <summary>Reports a recent failover or restore of the database.</summary>
-internal sealed class EpochStatusCheck(EpochStore epochs, TimeProvider time) : StatusCheck(order: 200)
+/// <summary>Reports a failover or restore of the database for a day, or until its loss is confirmed.</summary>
+internal sealed class EpochStatusCheck(EpochStore epochs, DataLossTexts texts, TimeProvider time)
+    : StatusCheck(order: 200)
 {
     private static readonly TimeSpan s_reportPeriod = TimeSpan.FromDays(1);
 
@@ -16,40 +17,36 @@ internal sealed class EpochStatusCheck(EpochStore epochs, TimeProvider time) : S
         }
 
         var isRecent = time.GetUtcNow() - epoch.StartedAt < s_reportPeriod;
-        return stored with { Epoch = new(epoch.StartedAt, epoch.Reason) { Recent = isRecent ? epoch : null } };
+        var status = new EpochStatus(epoch.StartedAt, epoch.Reason)
+        {
+            Recent = isRecent ? epoch : null,
+            Loss = await epochs.FindLossAsync(cancellationToken),
+        };
+        return stored with { Epoch = status };
     }
 
     protected override IEnumerable<Finding> EvaluateStored(StatusReport status, StoredStatus stored)
     {
-        if (stored.Epoch is { Recent: not null } epoch)
+        if (stored.Epoch is not { Loss: { } loss } epoch || (epoch.Recent is null && !loss.IsUnconfirmed))
         {
-            yield return Findings.Create(
-                StatusSubjects.Storage,
-                Warning,
-                DescribeEpoch(epoch),
-                epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations.")
-            );
+            yield break;
         }
-    }
 
-    private static LocalizableText DescribeEpoch(EpochStatus epoch)
-    {
-        var time = FormatUtc(epoch.StartedAt);
-        return epoch.Reason switch
+        List<LocalizableText> remedy =
+        [
+            .. loss.Report is { } report ? texts.DescribeWithdrawals(report) : [],
+            epoch.Remedy ?? Translatable("Repeat the changes that were lost, especially erasures and revocations."),
+        ];
+        if (loss.IsUnconfirmed)
         {
-            EpochReason.Failover => Translatable(
-                "A database failover or recovery was detected at {time}. The last changes before it may be lost.",
-                time
-            ),
-            EpochReason.Restore => Translatable(
-                "The database was restored at {time}. Changes made after the backup are lost.",
-                time
-            ),
-            _ => Translatable(
-                "At {time}, a scanner showed that the database has lost scans. "
-                    + "It was probably replaced by an older copy.",
-                time
-            ),
-        };
+            remedy.Add(Translatable("An administrator must then confirm the loss on the status page."));
+        }
+
+        yield return Findings.Create(
+            StatusSubjects.Storage,
+            Warning,
+            JoinSentences(texts.DescribeLoss(loss, FormatUtc)),
+            JoinSentences(remedy)
+        );
     }
 }

@@ -54,6 +54,10 @@ internal sealed class EventFrontPage(EventVisit visit, SignUpPlaces places, bool
                 Language.L("Sign-up is not open yet"),
                 Language.L("Come back to this page on {time}.", visit.FormatTime(opensAt))
             ),
+            SignUpPhase.Paused => (
+                Language.L("Sign-up is paused"),
+                Language.L("After a technical problem, the organiser is checking the places. Please try again later.")
+            ),
             not SignUpPhase.Open => (
                 Language.L("Sign-up is closed"),
                 Language.L("If you would still like to come, contact the organiser.")

@@ -47,6 +47,7 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
         outcome switch
         {
             SubmitSignUpStatus.Closed => (StatusCodes.Status409Conflict, language.L("Sign-up is closed")),
+            SubmitSignUpStatus.Paused => (StatusCodes.Status409Conflict, language.L("Sign-up is paused")),
             SubmitSignUpStatus.Full => (
                 StatusCodes.Status409Conflict,
                 language.L("There are not enough places left. Ask for fewer, or come back later.")

@@ -104,6 +104,10 @@ internal sealed class SignUpLinkPages(EventVisit visit)
                 Language.L("This event is full"),
                 Language.L("Places can become free again, so come back later.")
             ),
+            ConfirmSignUpStatus.Paused => (
+                Language.L("Sign-up is paused"),
+                Language.L("After a technical problem, the organiser is checking the places. Please try again later.")
+            ),
             ConfirmSignUpStatus.Closed => (
                 Language.L("Sign-up is closed"),
                 Language.L("If you would still like to come, contact the organiser.")

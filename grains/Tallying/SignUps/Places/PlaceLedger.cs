@@ -41,14 +41,19 @@ internal sealed class PlaceLedger
 
     /// <summary>Whether something can become due without a command.</summary>
     public bool NeedsReminder =>
-        Claims.Any(claim => IsServing || claim is not { State: SignUpState.Waiting, Caller: "" });
+        Claims.Any(claim => IsRunning || claim is not { State: SignUpState.Waiting, Caller: "" });
 
     private SignUpSettings Settings => Setup.Settings;
 
-    private SignUpPhase Phase =>
+    private SignUpPhase ScheduledPhase =>
         _stored.IsActive ? SignUpRules.GetPhase(Settings, _rules, _now) : SignUpPhase.Unpublished;
 
-    private bool IsServing => Phase is not (SignUpPhase.Unpublished or SignUpPhase.EventOver);
+    private SignUpPhase Phase =>
+        _stored.IsPaused && ScheduledPhase == SignUpPhase.Open ? SignUpPhase.Paused : ScheduledPhase;
+
+    private bool IsRunning => ScheduledPhase is not (SignUpPhase.Unpublished or SignUpPhase.EventOver);
+
+    private bool IsServing => IsRunning && !_stored.IsPaused;
 
     public void Configure(SignUpSettings settings, string site)
     {
@@ -67,7 +72,7 @@ internal sealed class PlaceLedger
 
         if (Phase != SignUpPhase.Open)
         {
-            return SubmitSignUpStatus.Closed;
+            return Phase == SignUpPhase.Paused ? SubmitSignUpStatus.Paused : SubmitSignUpStatus.Closed;
         }
 
         if (!SignUpRules.IsValid(form, Settings, _rules))
@@ -105,7 +110,8 @@ internal sealed class PlaceLedger
         {
             null => ConfirmSignUpStatus.Expired,
             { State: >= SignUpState.Issuing } => ConfirmSignUpStatus.Booked,
-            _ when !IsServing => ConfirmSignUpStatus.Closed,
+            _ when !IsRunning => ConfirmSignUpStatus.Closed,
+            _ when _stored.IsPaused => ConfirmSignUpStatus.Paused,
             var claim when hasTicket => RefuseSecondTicket(claim),
             { State: SignUpState.Waiting } => ConfirmSignUpStatus.Waiting,
             { State: SignUpState.Offered } offer => Book(offer),
@@ -230,7 +236,7 @@ internal sealed class PlaceLedger
         {
             SignUpState.Held when isDue => claim.MoveTo(SignUpState.Unconfirmed),
 
-            // The offer could not be accepted while the page was off, so the party keeps its position.
+            // The offer could not be accepted while the page was off or paused, so the party keeps its position.
             SignUpState.Offered when isDue => claim.MoveTo(SignUpState.Waiting) with { IsMailDue = false },
 
             // The event was brought forward. The new deadline is emailed like a new offer.

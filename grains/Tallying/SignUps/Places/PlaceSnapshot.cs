@@ -4,6 +4,9 @@ namespace Actors.Tallying;
 /// <param name="Version">The version of the page's row, or null if there is no row.</param>
 internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsActive = true)
 {
+    /// <summary>Whether a loss of data is unconfirmed, so that free places may belong to lost tickets.</summary>
+    public bool IsPaused { get; init; }
+
     /// <summary>The unfinished sign-ups, and the booked ones that still count against their caller.</summary>
     public ImmutableArray<PlaceClaim> Claims { get; init; } = [];
 

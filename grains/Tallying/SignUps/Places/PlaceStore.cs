@@ -39,6 +39,7 @@ internal sealed class PlaceStore(Tables tables)
         var page = await tables.FindAsync<PageRow>(
             $"""
             SELECT p.version, p.settings, p.site, p.event_start, {SignUpStore.IsActiveSql} AS is_active,
+              {EpochStore.HasUnconfirmedLossSql} AS is_paused,
               (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign) AS change,
               (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS last_event
             FROM tally_sign_up_page p WHERE p.campaign = @campaign
@@ -71,6 +72,7 @@ internal sealed class PlaceStore(Tables tables)
 
         return new(page?.Version, page?.ToSetup() ?? new(new SignUpSettings()), page?.IsActive ?? true)
         {
+            IsPaused = page?.IsPaused ?? false,
             Claims = claims,
             BookedMailboxes = await ListBookedMailboxesAsync(campaign, cancellationToken),
             Tickets = known with { LastEvent = lastEvent },
@@ -267,6 +269,7 @@ internal sealed class PlaceStore(Tables tables)
         string Site,
         DateTimeOffset? EventStart,
         bool IsActive,
+        bool IsPaused,
         long Change,
         long LastEvent
     )

@@ -418,10 +418,10 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
     private static string GetEmailKey(string email) =>
         email.Replace("\0", "", StringComparison.Ordinal).ToLowerInvariant();
 
-    private static bool HasPermanentAdminRole(IEnumerable<RoleAssignment> roles) =>
+    internal static bool HasPermanentAdminRole(IEnumerable<RoleAssignment> roles) =>
         roles.Any(role => role is { Role: StaffAccount.AdminRole, ExpiresAt: null });
 
-    private static DateTimeOffset GetAdminRoleEnd(IEnumerable<RoleAssignment> roles) =>
+    internal static DateTimeOffset GetAdminRoleEnd(IEnumerable<RoleAssignment> roles) =>
         roles
             .Where(role => role.Role is StaffAccount.AdminRole)
             .Select(role => role.ExpiresAt ?? DateTimeOffset.MaxValue)

@@ -114,4 +114,9 @@ internal sealed class MeetingsFacts : ModuleFacts
             ("conference", typeof(MeetingEndedPayload), typeof(ColumnTypes)),
             ("bbb-server", typeof(BbbServerOptions), typeof(ColumnTypes)),
         ];
+
+    public override string StorageWithoutWithdrawals =>
+        """
+            meeting meeting_record meeting_recording_deletion webhook_conference
+            """;
 }

@@ -99,4 +99,9 @@ internal sealed class NotificationsFacts : ModuleFacts
             ("notification", typeof(NotificationContent), typeof(NotificationContentCodec)),
             ("notified-device", typeof(NotifiedDevice), typeof(ColumnTypes)),
         ];
+
+    public override string StorageWithoutWithdrawals =>
+        """
+            notification push_delivery push_message_users push_subscriber push_user state:push-statistics
+            """;
 }

@@ -108,4 +108,10 @@ internal sealed class PermitsFacts : ModuleFacts
             ("alert", typeof(PermitAlert), typeof(DossierCodec)),
             ("report", typeof(MonthlyReport), typeof(DossierCodec)),
         ];
+
+    public override string StorageWithoutWithdrawals =>
+        """
+            permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
+            permit_source_cursor state:schedule
+            """;
 }

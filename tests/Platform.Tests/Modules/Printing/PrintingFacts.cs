@@ -121,4 +121,12 @@ internal sealed class PrintingFacts : ModuleFacts
 
     public override (string Name, Type Type, Type Writer)[] JsonColumns =>
         [("document-settings", typeof(DocumentSettings), typeof(ColumnTypes))];
+
+    public override string StorageWithoutWithdrawals =>
+        """
+            print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
+            print_general_limit print_grant print_guest_file print_kept print_mail_code print_printer_job
+            print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
+            state:qr-token
+            """;
 }

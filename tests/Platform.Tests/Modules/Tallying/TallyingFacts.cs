@@ -51,6 +51,9 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.desk                POST   /api/campaigns/{slug}/desk/search
             tally.desk                GET    /api/campaigns/{slug}/desk
             tally.desk@any            GET    /api/desks
+            tally.read@any            GET    /api/lost-tickets
+            tally.read@any            GET    /api/lost-tickets.csv
+            tally.read@any            GET    /console/lost-tickets
             tally.read                GET    /api/campaigns/{slug}/events
             tally.write               GET    /api/campaigns/{slug}/import
             tally.write               POST   /api/campaigns/{slug}/import
@@ -273,4 +276,15 @@ internal sealed class TallyingFacts : ModuleFacts
             ("past-terms", typeof(PastTicketTerms), typeof(ColumnTypes)),
             ("text", typeof(TextPair), typeof(ColumnTypes)),
         ];
+
+    public override string StorageWithoutWithdrawals =>
+        """
+            state:attendee-intent state:bulk-scan-intent state:campaign-copy-intent state:campaign-zone-counts
+            state:entry-rules state:event-move-intent tally_attendee tally_attendee_cursor tally_barcode
+            tally_campaign_details tally_campaign_list tally_code_mail tally_contact tally_data_generation tally_entry
+            tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
+            tally_mailbox_quota tally_message tally_message_mail tally_open_conflict tally_reader tally_reader_list
+            tally_recovery tally_replacement tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
+            tally_speed_warning tally_stay tally_walk_in
+            """;
 }

@@ -282,7 +282,8 @@ public abstract class BackupConformance : IDisposable
 
         var summary = await installation.RestoreAsync(backup, replace: true);
 
-        Assert.Equal(new KeptSafeguards(1, 1, 2), summary.Safeguards);
+        var kept = summary.Loss!.Report!.Kept;
+        Assert.Equal((1, 1, 2), (kept["revoked-tokens"], kept["deactivated-accounts"], kept["longer-periods"]));
         await using var restored = installation.OpenStorageServices();
         Assert.Equal(0, await restored.GetRequiredService<TokenStore>().CountActiveAsync("admin", Cancellation));
         var ada = await restored.GetRequiredService<StaffAccountStore>().FindAsync(account.Id, Cancellation);
@@ -309,7 +310,7 @@ public abstract class BackupConformance : IDisposable
 
         Assert.Contains("another installation", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(1, mixed.Erasures!.RepeatedCount);
-        Assert.Null(mixed.Safeguards);
+        Assert.Equal(ReplacedData.None, mixed.Loss!.Report!.Replaced);
     }
 
     /// <summary>Returns an empty installation on the database under test.</summary>

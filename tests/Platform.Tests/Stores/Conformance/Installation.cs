@@ -14,6 +14,10 @@ public sealed record Installation(string Folder, string? Database)
 
     public IReadOnlyList<KnownErasure> Erasures { get; init; } = [];
 
+    public bool IsPlannedMove { get; init; }
+
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     public Dictionary<string, TimeSpan> DefaultPeriods { get; } = new(StringComparer.Ordinal);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -90,11 +94,12 @@ public sealed record Installation(string Folder, string? Database)
         CreateBackupService(passphrase).RestoreAsync(new MemoryStream(backup), replace, Cancellation);
 
     private BackupService CreateBackupService(string? passphrase) =>
-        new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null, passphrase, TimeProvider.System)
+        new(SiloModules.All.GetSchemas(), Folder, Database, uploadFolder: null, passphrase, Time)
         {
             Secrets = Secrets,
             AdditionalErasures = Erasures,
             DefaultPeriods = DefaultPeriods,
+            IsPlannedMove = IsPlannedMove,
             KeyDerivationCost = KeyDerivationCost,
         };
 }

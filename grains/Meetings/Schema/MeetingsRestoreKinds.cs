@@ -1,0 +1,112 @@
+namespace Actors.Meetings;
+
+/// <summary>What a restore keeps and counts of meetings.</summary>
+internal static class MeetingsRestoreKinds
+{
+    private static readonly ComparedTable s_meetings = ComparedTable.ForState(MeetingState.Name);
+
+    public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
+    [
+        new("closed-meetings", Translatable("closed or cancelled meetings"), [s_meetings], KeepClosingsAsync),
+        new(
+            "withdrawn-meeting-links",
+            Translatable("meetings with revoked or used links"),
+            [s_meetings],
+            KeepWithdrawnLinksAsync
+        ),
+        RestoreKind.FromDeletions(
+            "removed-bbb-servers",
+            Translatable("removed BigBlueButton servers"),
+            new("bbb_server", "name")
+        ),
+    ];
+
+    public static IReadOnlyList<RestoreKind> Losses { get; } =
+    [RestoreKind.FromAdditions("meetings", Translatable("meetings"), new("meeting", "id"))];
+
+    private static async Task<int> KeepClosingsAsync(RestoreComparison comparison)
+    {
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<MeetingState>(s_meetings))
+        {
+            // The erasure job finishes an erased meeting only after the start.
+            var closedAt = pair.Replaced?.Meeting?.Closed ?? pair.Replaced?.ErasedAt;
+            if (pair.Restored is { Meeting: { Closed: null } meeting } state && closedAt is not null)
+            {
+                var isCancelled = pair.Replaced?.Meeting is { IsCancelled: true };
+                var closed = meeting with { Closed = closedAt, IsCancelled = isCancelled };
+                await comparison.WriteStateAsync(s_meetings, pair.Key, state with { Meeting = closed });
+                await comparison.ExecuteAsync(
+                    "UPDATE meeting SET closed = @closed, cancelled = @isCancelled WHERE id = @Id",
+                    new
+                    {
+                        pair.Id,
+                        closed = closedAt.Value,
+                        isCancelled,
+                    }
+                );
+                count++;
+            }
+        }
+
+        return count;
+    }
+
+    private static async Task<int> KeepWithdrawnLinksAsync(RestoreComparison comparison)
+    {
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<MeetingState>(s_meetings))
+        {
+            if (pair is not { Restored: { } state, Replaced: { } later })
+            {
+                continue;
+            }
+
+            var links = state.Links.ConvertAll(link => Withdraw(link, later, comparison.Now));
+            var isInvitationOnly = state.IsInvitationOnly || later.IsInvitationOnly;
+            if (!links.SequenceEqual(state.Links) || isInvitationOnly != state.IsInvitationOnly)
+            {
+                var next = state with { Links = links, IsInvitationOnly = isInvitationOnly };
+                await comparison.WriteStateAsync(s_meetings, pair.Key, next);
+                count++;
+            }
+        }
+
+        return count;
+    }
+
+    /// <summary>Revokes silently, because the holder has already got the cancellation.</summary>
+    private static StoredLink Withdraw(StoredLink link, MeetingState later, DateTimeOffset now)
+    {
+        if (link.Revoked is not null)
+        {
+            return link;
+        }
+
+        if (later.Links.Find(other => other.Number == link.Number && other.Created == link.Created) is not { } current)
+        {
+            // Only an erased or a revoked link leaves the list.
+            return later.LastLink >= link.Number ? link.RevokeSilently(now) : link;
+        }
+
+        if (current.Revoked is { } revokedAt)
+        {
+            return link.RevokeSilently(revokedAt);
+        }
+
+        var isSpentSince = current.Renewals == link.Renewals && current.IsSpent() && !link.IsSpent();
+        if (!isSpentSince && current.Renewals <= link.Renewals)
+        {
+            return link;
+        }
+
+        // All keys so far count as used, including one issued after the backup. Inviting again gives a new one.
+        return link with
+        {
+            Renewals = current.Renewals,
+            FirstUsed = current.FirstUsed ?? now,
+            RenewalUsed = current.Renewals == 0 ? null : current.RenewalUsed ?? now,
+            UsedBy = isSpentSince ? current.UsedBy : null,
+        };
+    }
+}

@@ -1,0 +1,91 @@
+namespace Actors.Permits;
+
+/// <summary>What a restore keeps and counts of permits and dossiers.</summary>
+internal static class PermitsRestoreKinds
+{
+    private static readonly ComparedTable s_dossiers = new("permit_case", "key", "withdrawn");
+    private static readonly ComparedTable s_permits = new("permit", "key");
+
+    public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
+    [
+        new("withdrawn-permits", Translatable("withdrawn permits"), [s_dossiers], comparison =>
+            WithdrawAsync(comparison, "key IN (SELECT key FROM replaced.permit_case WHERE withdrawn)")
+        ),
+        // The dossier itself stays, because its deletion may be the reason for the restore. A permit also loses its row
+        // once it has ended.
+        new(
+            "deleted-permits",
+            Translatable("deleted or refused permits, which are now withdrawn"),
+            [s_permits],
+            comparison =>
+                WithdrawAsync(
+                    comparison,
+                    """
+                    key IN (SELECT key FROM main.permit WHERE coalesce(ends, @today) >= @today)
+                    AND key NOT IN (SELECT key FROM replaced.permit)
+                    """
+                )
+        )
+        {
+            IsInferred = true,
+        },
+        RestoreKind.FromSql(
+            "removed-dossier-sources",
+            Translatable("removed sources of dossiers"),
+            new("permit_source", "name", "procedure_number"),
+            """
+            UPDATE permit_source SET address = NULL, procedure_number = NULL, token = NULL
+            WHERE address IS NOT NULL
+              AND name IN (SELECT name FROM replaced.permit_source WHERE procedure_number IS NULL)
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
+    ];
+
+    public static IReadOnlyList<RestoreKind> Losses { get; } =
+    [RestoreKind.FromAdditions("dossiers", Translatable("permits and dossiers"), s_dossiers)];
+
+    /// <summary>
+    /// Does what <see cref="DossierGrain.SetWithdrawnAsync"/> does. The dossier becomes due, so that its grain revokes
+    /// a certificate that is still valid.
+    /// </summary>
+    private static async Task<int> WithdrawAsync(RestoreComparison comparison, string condition)
+    {
+        var now = comparison.Now;
+        var rows = await comparison.ListAsync<DossierRow>(
+            $"SELECT key, record FROM main.permit_case WHERE NOT withdrawn AND {condition}",
+            new { today = DateOnly.FromDateTime(now.UtcDateTime).DayNumber }
+        );
+        foreach (var (key, record) in rows)
+        {
+            var document = DossierCodec.Decode<DossierStore.Document>(record);
+            var stale = document.Certificate is { } certificate ? certificate with { IsStale = true } : null;
+            var permits = await comparison.ListAsync<byte[]>(
+                "SELECT record FROM main.permit WHERE key = @key",
+                new { key }
+            );
+            var permit = permits is [var stored] ? DossierCodec.Decode<Permit>(stored) : null;
+            await comparison.ExecuteAsync(
+                """
+                UPDATE permit_case SET withdrawn = TRUE, record = @document, version = version + 1, saved_at = @now,
+                  next_look = @now
+                WHERE key = @key;
+                UPDATE permit SET record = @permit WHERE key = @key
+                """,
+                new
+                {
+                    key,
+                    now,
+                    document = DossierCodec.Encode(document with { WithdrawnAt = now, Certificate = stale }),
+                    permit = permit is null ? null : DossierCodec.Encode(permit with { IsWithdrawn = true }),
+                }
+            );
+        }
+
+        return rows.Length;
+    }
+
+    private sealed record DossierRow(string Key, byte[] Record);
+}

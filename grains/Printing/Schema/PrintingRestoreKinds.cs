@@ -1,0 +1,162 @@
+namespace Actors.Printing;
+
+/// <summary>What a restore keeps and counts of members, files and terminals.</summary>
+internal static class PrintingRestoreKinds
+{
+    private const string IsRemovedMemberSql = "id NOT IN (SELECT id FROM replaced.print_member)";
+
+    private static readonly ComparedTable s_members = new("print_member", "id");
+    private static readonly ComparedTable s_printers = new("print_printer", "id", "surname, mail");
+    private static readonly ComparedTable s_terminals = ComparedTable.ForState(TerminalState.Name);
+    private static readonly ComparedTable s_files = ComparedTable.ForState(PrintFileState.Name);
+
+    public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
+    [
+        new("removed-terminals", Translatable("removed print terminals"), [s_terminals], KeepRemovedTerminalsAsync),
+        new("removed-members", Translatable("removed members"), [s_members], KeepRemovedMembersAsync)
+        {
+            IsInferred = true,
+        },
+        // A member without a row has the general limit, which only a limit of 0 is sure not to exceed.
+        RestoreKind.FromSql(
+            "lowered-limits",
+            Translatable("members who are blocked or have a lower limit"),
+            new("print_limit", "member", "sheets"),
+            """
+            INSERT OR REPLACE INTO print_limit (member, sheets)
+            SELECT member, other.sheets FROM replaced.print_limit other LEFT JOIN main.print_limit own USING (member)
+            WHERE member IN (SELECT id FROM main.print_member) AND CASE WHEN own.member IS NULL THEN other.sheets = 0
+              ELSE other.sheets < coalesce(own.sheets, other.sheets + 1) END
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
+        // The row is the only link to the printer's notifications, so the hourly job must erase it, as an unused one.
+        // Until then, the link is refused because its surname is not the member's.
+        RestoreKind.FromSql(
+            "revoked-printers",
+            Translatable("revoked printer links"),
+            s_printers,
+            """
+            UPDATE print_printer SET surname = 'REVOKED LINK', used_at = 0
+            WHERE (id, surname) NOT IN (SELECT id, surname FROM replaced.print_printer)
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
+        RestoreKind.FromSql(
+            "removed-printer-addresses",
+            Translatable("addresses that may no longer print by email"),
+            s_printers,
+            """
+            UPDATE print_printer AS own SET mail = NULL FROM replaced.print_printer other
+            WHERE other.id = own.id AND own.mail <> coalesce(other.mail, '')
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
+        new("deleted-files", Translatable("deleted print files"), [s_files], KeepDeletedFilesAsync)
+        {
+            IsInferred = true,
+        },
+        RestoreKind.FromSql(
+            "disabled-guest-printing",
+            Translatable("guest printing that was switched off"),
+            new("print_guest_setting", "id", "is_enabled"),
+            """
+            UPDATE print_guest_setting SET is_enabled = FALSE
+            WHERE is_enabled AND id IN (SELECT id FROM replaced.print_guest_setting WHERE NOT is_enabled)
+            """
+        ),
+        RestoreKind.FromDeletions(
+            "ended-badge-pairings",
+            Translatable("scanners that no longer print badges"),
+            new("print_badge_pairing", "reader")
+        ),
+    ];
+
+    public static IReadOnlyList<RestoreKind> Losses { get; } =
+    [
+        RestoreKind.FromAdditions("print-members", Translatable("members"), s_members),
+        RestoreKind.FromAdditions("print-files", Translatable("print files"), new("print_file", "id")),
+    ];
+
+    private static async Task<int> KeepRemovedTerminalsAsync(RestoreComparison comparison)
+    {
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<TerminalState>(s_terminals))
+        {
+            if (pair is { Restored: { IsRemoved: false } terminal, Replaced.IsRemoved: true })
+            {
+                var removed = terminal.WithInitializedArrays() with { IsRemoved = true };
+                await comparison.WriteStateAsync(s_terminals, pair.Key, removed);
+                await comparison.ExecuteAsync(
+                    "DELETE FROM print_terminal_printer WHERE terminal = @Id",
+                    new { pair.Id }
+                );
+                count++;
+            }
+        }
+
+        return count;
+    }
+
+    /// <summary>Does what <see cref="MemberDirectory.DeleteAsync"/> does, ahead of the erasure job.</summary>
+    private static async Task<int> KeepRemovedMembersAsync(RestoreComparison comparison)
+    {
+        // A member whom an import has merged into another leaves the list without an erasure.
+        await comparison.ExecuteAsync(
+            $"""
+            INSERT OR IGNORE INTO print_deleted_member (id, surname, union_number, student_number)
+            SELECT id, surname, union_number, student_number FROM main.print_member
+            WHERE {IsRemovedMemberSql}
+              AND id IN (SELECT CAST(record_id AS integer) FROM erasure WHERE kind = '{MemberDataHandler.KindName}')
+            """
+        );
+        return await comparison.ExecuteAsync($"DELETE FROM print_member WHERE {IsRemovedMemberSql}");
+    }
+
+    /// <summary>Lets the files expire. Their PINs stop working at once, and the hourly job deletes the rest.</summary>
+    private static async Task<int> KeepDeletedFilesAsync(RestoreComparison comparison)
+    {
+        var now = comparison.Now;
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<PrintFileState>(s_files))
+        {
+            var later = pair.Replaced?.File;
+            if (pair.Restored?.File is not { } file || file.ExpiresAt <= now)
+            {
+                continue;
+            }
+
+            if (later?.Id == file.Id && later.ExpiresAt > now)
+            {
+                continue;
+            }
+
+            await comparison.WriteStateAsync(
+                s_files,
+                pair.Key,
+                new PrintFileState { File = file with { ExpiresAt = now } }
+            );
+            await comparison.ExecuteAsync(
+                """
+                DELETE FROM print_file WHERE id = @Id;
+                UPDATE OR REPLACE print_file_expiry SET expires_at = @now WHERE pin = @pin AND expires_at > @now
+                """,
+                new
+                {
+                    file.Id,
+                    pin = pair.Id,
+                    now,
+                }
+            );
+            count++;
+        }
+
+        return count;
+    }
+}

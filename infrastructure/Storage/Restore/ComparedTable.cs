@@ -1,0 +1,45 @@
+namespace Actors.Storage;
+
+/// <summary>
+/// A table that a restore extracts from the database that it replaces. SQL finds the extract as <c>replaced.name</c>,
+/// and the backup's table under its plain name. Declare each table once, and share it between kinds.
+/// </summary>
+/// <remarks>
+/// An unreadable row has the backup's values in the extract, so a missing row has really been deleted. A column that
+/// an older version lacks is NULL.
+/// </remarks>
+/// <param name="Key">The columns of a unique index, separated by commas.</param>
+/// <param name="Columns">The other columns to extract.</param>
+public sealed record ComparedTable(string Name, string Key, string Columns = "")
+{
+    internal const string StateTableName = "grain_state";
+
+    /// <summary>
+    /// The SQL condition for the rows to extract. It may use <c>@backupPosition</c>, the log position of the backup's
+    /// time.
+    /// </summary>
+    public string Filter { get; init; } = "1 = 1";
+
+    /// <summary>Whether the last release lacks the table, so that a failure to read it is not reported.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>The name of the grain state, or null for a table.</summary>
+    public string? StateName { get; private init; }
+
+    internal string Source => StateName is null ? Name : StateTableName;
+
+    internal string[] KeyNames => SplitNames(Key);
+
+    internal string[] ColumnNames => SplitNames($"{Key},{Columns}");
+
+    /// <summary>Declares a grain state, for <see cref="RestoreComparison.ReadStatesAsync{T}"/>.</summary>
+    public static ComparedTable ForState(string name) =>
+        new($"state_{name.Replace('-', '_')}", "key", "payload")
+        {
+            StateName = name,
+            Filter = $"service = '{OrleansDatabase.ServiceId}' AND grain_type = '{name}' AND key_0 = 0 AND key_1 = 0",
+        };
+
+    private static string[] SplitNames(string names) =>
+        names.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+}

@@ -1,0 +1,45 @@
+namespace Actors.Platform.Tests.Stores;
+
+/// <summary>Makes the author of a table or a grain state decide what a restore must keep of it.</summary>
+public sealed class RestoreCatalogTests
+{
+    private const string PlatformStorageWithoutWithdrawals = """
+        audit_event cluster cluster_process console_session erasure grain_state job_run lease log_head mail
+        membership_copy orleansquery probe reminder retention_setting schemaversions setting silo staff_challenge
+        staff_link storage_epoch storage_generation used_login used_nonce webhook_cursor webhook_delivery
+        """;
+
+    private static readonly IReadOnlyList<ModuleSchema> s_schemas = SiloModules.All.GetSchemas();
+
+    [Fact]
+    public void Storage_OfEveryModule_IsComparedOrDeclaredFreeOfWithdrawals()
+    {
+        var compared = PlatformRestoreKinds
+            .ListWithdrawals(s_schemas)
+            .SelectMany(kind => kind.Tables)
+            .Select(table => table.StateName is { } state ? $"state:{state}" : table.Name);
+        var declared = ModuleFacts
+            .All.Select(facts => facts.StorageWithoutWithdrawals)
+            .Append(PlatformStorageWithoutWithdrawals)
+            .SelectMany(names => names.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries));
+        var existing = PersonalDataCatalog
+            .Tables.Select(table => table.Name)
+            .Concat(PersonalDataCatalog.GrainStates.Select(state => $"state:{state.Name}"));
+
+        Assert.Empty(
+            existing
+                .Except(compared.Concat(declared))
+                .Select(name => $"Add {name} to ModuleSchema.Withdrawals, or to StorageWithoutWithdrawals.")
+        );
+        Assert.Empty(declared.Except(existing.Except(compared)));
+    }
+
+    [Fact]
+    public void Kinds_OfAllModules_HaveUniqueNamesAndShareTheirTables()
+    {
+        var kinds = PlatformRestoreKinds.ListWithdrawals(s_schemas).Concat(PlatformRestoreKinds.ListLosses(s_schemas));
+
+        Assert.Distinct(kinds.Select(kind => kind.Name));
+        Assert.Distinct(kinds.SelectMany(kind => kind.Tables).Distinct().Select(table => table.Name));
+    }
+}

@@ -1,0 +1,190 @@
+using Dapper;
+using static Actors.Platform.Tests.Stores.WithdrawalSample;
+
+namespace Actors.Platform.Tests.Stores;
+
+public sealed class SqliteWithdrawalTests : WithdrawalConformance
+{
+    private const int RowCount = 120;
+
+    [Fact]
+    public async Task Restore_OverADamagedPageOfTickets_KeepsTheRevocationsOnOtherPages()
+    {
+        var installation = CreateSqliteInstallation();
+        var tickets = Enumerable.Range(0, RowCount).Select(_ => CreateTicket(Guid.NewGuid())).ToList();
+        await ChangeAsync(installation, sample => sample.InstallAsync());
+        await ChangeAsync(installation, sample => Task.WhenAll(tickets.Select(sample.SaveAsync)));
+        var backup = await installation.BackUpAsync();
+        await ChangeAsync(installation, sample =>
+            sample.ExecuteAsync("UPDATE tally_certificate SET revoked = TRUE; UPDATE api_token SET revoked_at = 1")
+        );
+        var damagedRows = await ZeroFirstLeafAsync(installation, SqliteDatabase.TablesFileName, "tally_certificate");
+
+        var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
+
+        Assert.InRange(damagedRows, 1, RowCount - 1);
+        Assert.Equal((RowCount - damagedRows, 1), (report.Kept["revoked-tickets"], report.Kept["revoked-tokens"]));
+        Assert.Contains("revoked-tickets", report.Incomplete);
+        Assert.DoesNotContain("ended-readers", report.Incomplete);
+    }
+
+    [Fact]
+    public async Task Restore_OverADamagedPageOfGrainStates_EndsOnlyTheReadersThatWereEnded()
+    {
+        var installation = CreateSqliteInstallation();
+        var readers = Enumerable.Range(0, RowCount).Select(_ => Guid.NewGuid()).OrderBy(id => $"{id:N}").ToList();
+        await ChangeAsync(installation, sample => sample.InstallAsync());
+        await ChangeAsync(installation, async sample =>
+        {
+            foreach (var id in readers)
+            {
+                await sample.WriteReaderAsync(id, end: null);
+            }
+        });
+        var backup = await installation.BackUpAsync();
+        await ChangeAsync(installation, sample => sample.WriteReaderAsync(readers[^1], BackupSample.Now));
+        await ZeroFirstLeafAsync(installation, SqliteDatabase.StateFileName, "grain_state");
+
+        var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
+
+        Assert.Equal(new("ended-readers", 1), Assert.Single(report.Kept));
+        Assert.Contains("ended-readers", report.Incomplete);
+    }
+
+    [Theory]
+    [InlineData("api_token", "revoked-tokens")]
+    [InlineData("staff_account", "removed-roles")]
+    [InlineData("permit", "deleted-permits")]
+    public async Task Restore_OverAnUnreadableTable_NamesItsKindAndKeepsTheOthers(string table, string kind)
+    {
+        var (installation, backup) = await CreateWithdrawnAsync();
+        await ZeroFirstLeafAsync(installation, SqliteDatabase.TablesFileName, table);
+
+        var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
+
+        Assert.Contains(kind, report.Incomplete);
+        Assert.Contains("revoked-tickets", report.Kept.Keys);
+        Assert.Contains("ended-readers", report.Kept.Keys);
+        Assert.Equal(1, report.Kept["withdrawn-permits"]);
+    }
+
+    [Fact]
+    public async Task Restore_OverADamagedScanLog_KeepsEveryWithdrawal()
+    {
+        var (installation, backup) = await CreateWithdrawnAsync();
+        await ZeroFirstLeafAsync(installation, SqliteDatabase.TablesFileName, "tally_event");
+
+        await installation.RestoreAsync(backup, replace: true);
+
+        await AssertWithdrawnAsync(installation);
+    }
+
+    [Fact]
+    public async Task Restore_WithoutTheStateFile_DeletesNothingThatItHeld()
+    {
+        var installation = CreateSqliteInstallation();
+        await ChangeAsync(installation, sample => sample.GrantAsync());
+        var backup = await installation.BackUpAsync();
+        File.Delete(Path.Combine(installation.Folder, SqliteDatabase.StateFileName));
+
+        var loss = (await installation.RestoreAsync(backup, replace: true)).Loss!;
+
+        Assert.True(loss.IsUnconfirmed);
+        Assert.Empty(loss.Report!.Kept);
+        Assert.Contains("deleted-files", loss.Report.Incomplete);
+    }
+
+    [Fact]
+    public async Task Restore_InterruptedAfterTheDatabaseWasMovedAway_KeepsTheWithdrawalsWhenRepeated()
+    {
+        var (installation, backup) = await CreateWithdrawnAsync();
+        // The restore fails after it has moved actors.db away, because a folder is where state.db must go.
+        var clock = new FakeTimeProvider(TimeProvider.System.GetUtcNow());
+        var replaced = ReplacedFolders.GetPath(installation.Folder, clock.GetUtcNow(), holdsDatabase: true);
+        Directory.CreateDirectory(Path.Combine(replaced, SqliteDatabase.StateFileName));
+        await Assert.ThrowsAsync(
+            OperatingSystem.IsWindows() ? typeof(UnauthorizedAccessException) : typeof(IOException),
+            () => (installation with { Time = clock }).RestoreAsync(backup, replace: true)
+        );
+        Assert.False(File.Exists(Path.Combine(installation.Folder, SqliteDatabase.TablesFileName)));
+
+        var report = (await installation.RestoreAsync(backup)).Loss!.Report!;
+
+        Assert.Empty(report.Incomplete);
+        Assert.False(File.Exists(Path.Combine(installation.Folder, ReplacedExtract.FileName)));
+        await AssertWithdrawnAsync(installation);
+    }
+
+    [Fact]
+    public async Task Restore_OverTheSchemaOfTheLastRelease_KeepsEveryWithdrawal()
+    {
+        var (installation, backup) = await CreateWithdrawnAsync();
+        await RemoveLossScriptsAsync(installation);
+
+        var report = (await installation.RestoreAsync(backup, replace: true)).Loss!.Report!;
+
+        Assert.Empty(report.Incomplete);
+        await AssertWithdrawnAsync(installation);
+    }
+
+    [Fact]
+    public async Task Upgrade_WithAnEarlierEpoch_NeedsNoConfirmation()
+    {
+        var installation = CreateSqliteInstallation();
+        await installation.RestoreAsync(await BackupSample.CreateBackupAsync());
+        await RemoveLossScriptsAsync(installation);
+
+        await using var upgraded = installation.OpenStorageServices();
+
+        Assert.False((await upgraded.GetRequiredService<EpochStore>().FindLossAsync(Cancellation))!.IsUnconfirmed);
+    }
+
+    protected override Task<Installation> CreateInstallationAsync() => Task.FromResult(CreateSqliteInstallation());
+
+    private static async Task RemoveLossScriptsAsync(Installation installation)
+    {
+        await using var database = installation.ConnectToSqlite();
+        await database.ExecuteAsync(
+            """
+            DROP TABLE tally_lost_ticket;
+            ALTER TABLE storage_epoch DROP COLUMN survived_until;
+            ALTER TABLE storage_epoch DROP COLUMN is_unconfirmed;
+            ALTER TABLE storage_epoch DROP COLUMN report;
+            DELETE FROM main.schemaversions WHERE scriptname LIKE '%-losses%' OR scriptname LIKE '%-lost-tickets%'
+            """
+        );
+    }
+
+    /// <summary>Overwrites the first page with a table's rows, and returns how many it had.</summary>
+    private static async Task<int> ZeroFirstLeafAsync(Installation installation, string fileName, string table)
+    {
+        var path = Path.Combine(installation.Folder, fileName);
+        int pageSize;
+        int page;
+        await using (var database = SqliteDatabase.Connect(path))
+        {
+            await database.ExecuteAsync("PRAGMA wal_checkpoint(TRUNCATE)");
+            pageSize = await database.ExecuteScalarAsync<int>("PRAGMA page_size");
+            page = await database.ExecuteScalarAsync<int>(
+                "SELECT rootpage FROM sqlite_schema WHERE name = @table",
+                new { table }
+            );
+        }
+
+        // The layout of pages is in https://sqlite.org/fileformat.html#b_tree_pages. Types 2 and 5 have children.
+        var bytes = await File.ReadAllBytesAsync(path, Cancellation);
+        while (bytes[(page - 1) * pageSize] is 2 or 5)
+        {
+            var firstCell = ReadNumber(offset: 12, length: 2);
+            page = ReadNumber(firstCell, length: 4);
+        }
+
+        var rowCount = ReadNumber(offset: 3, length: 2);
+        Array.Clear(bytes, (page - 1) * pageSize, pageSize);
+        await File.WriteAllBytesAsync(path, bytes, Cancellation);
+        return rowCount;
+
+        int ReadNumber(int offset, int length) =>
+            bytes.Skip((page - 1) * pageSize + offset).Take(length).Aggregate(0, (sum, next) => sum * 256 + next);
+    }
+}

@@ -1,0 +1,42 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+/// <summary>These tests have a console of their own, because a loss of data concerns the whole installation.</summary>
+public sealed class DataLossConsoleTests(ConsoleHost host) : IClassFixture<ConsoleHost>
+{
+    private const string Confirm = "Confirm the loss and resume";
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task EventPage_AfterALoss_ExplainsItUntilAnAdministratorConfirms()
+    {
+        await host.PutAsync("/api/campaigns/fair", new { name = "Fair" });
+        var services = host.Factory.Services;
+        var lostAt = TimeProvider.System.GetUtcNow().AddMinutes(1);
+        await services.GetRequiredService<EpochStore>().ReportMissingWriteAsync(lostAt, Cancellation);
+        await services
+            .GetRequiredService<Tables>()
+            .WriteAsync(
+                $"""
+                INSERT INTO tally_lost_ticket (certificate, {LostTicketStore.ValueColumns})
+                VALUES (@id, 'fair', 'Ada', 'ada', 'ada@example.org', NULL, @id, FALSE, @lostAt)
+                """,
+                new { id = Guid.NewGuid(), lostAt },
+                Cancellation
+            );
+        var organiser = await host.SignInWithScopesAsync("console.read", "tally.read");
+        await using var staffPage = await host.OpenPageAsync("/console/campaigns/fair/readers", user: organiser);
+        staffPage.ShouldShow("The data up to");
+        Assert.False(staffPage.ShowsText(Confirm));
+        await staffPage.ClickAsync("View the lost tickets");
+        staffPage.ShouldHaveRow("Ada", "Fair", "The old ticket stays revoked");
+
+        await using var status = await host.OpenPageAsync("/console/status");
+        status.ShouldShow("The data up to");
+        await status.ClickAsync(Confirm);
+
+        await using var eventPage = await host.OpenPageAsync("/console/campaigns/fair/readers");
+        Assert.False(eventPage.ShowsText("are paused"));
+        eventPage.ShouldShow("View the lost tickets");
+    }
+}
