@@ -60,7 +60,7 @@ RUN --mount=type=cache,target=/root/.nuget/packages \
         -p:BuildWeb=false -p:RestoreLockedMode=true -p:RunAnalyzers=false \
     && rm -rf artifacts \
     && install LICENSE deploy/healthcheck /out \
-    && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
+    && ln -s Actors.Api /out/actors && ln -s Actors.Api /out/api && ln -s Actors.Silo /out/silo \
     && chmod -R a+rX /out
 
 # Both images share the same layers, so a machine pulls and stores them only once.

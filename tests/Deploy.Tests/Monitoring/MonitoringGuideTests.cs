@@ -18,7 +18,7 @@ public sealed class MonitoringGuideTests
         await guide.RunToEndAsync(TestContext.Current.CancellationToken);
 
         var second = await guide.RunCommandsAsync(
-            "timeout 60 api --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails",
+            "timeout 60 actors --Data:Path other --Prometheus:Listen 127.0.0.1:9464 # fails",
             TestContext.Current.CancellationToken
         );
         Assert.EndsWith("address already in use: choose another Prometheus:Listen.", second, StringComparison.Ordinal);

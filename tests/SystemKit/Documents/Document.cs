@@ -3,12 +3,12 @@ using System.Diagnostics;
 namespace Actors.SystemKit;
 
 /// <summary>
-/// Runs the <c>sh</c> code blocks of a Markdown document in one bash session. In that session, <c>api</c> and
-/// <c>silo</c> run the built programs.
+/// Runs the <c>sh</c> code blocks of a Markdown document in one bash session. In that session, <c>actors</c> (with
+/// its alias <c>api</c>) and <c>silo</c> run the built programs.
 /// </summary>
 /// <remarks>
 /// The test fails if a command fails, curl gets an HTTP error or a variable is unset. A command marked <c># fails</c>
-/// is expected to fail. Without a subcommand, <c>api</c> and <c>silo</c> start a server in the background. A
+/// is expected to fail. Without a subcommand, <c>actors</c> and <c>silo</c> start a server in the background. A
 /// <c>text</c> or <c>json</c> block directly after the commands is their expected output (see
 /// <see cref="CommandBlock.FindMissingOutput"/>). The methods that run commands return both standard output and
 /// standard error.
@@ -35,7 +35,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
 
     /// <summary>
     /// The command that starts the bash session, such as <c>podman exec -i box bash</c>. If the session runs in a
-    /// container, <c>api</c> and <c>silo</c> refer to the programs installed in that container.
+    /// container, <c>actors</c> and <c>silo</c> refer to the programs installed in that container.
     /// </summary>
     public string BashCommand { get; init; } = "bash";
 
@@ -59,7 +59,7 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
         RunAsync(GetRemainingBlocks(section)[..1], cancellationToken);
 
     /// <summary>
-    /// Stops the background <c>api</c> and <c>silo</c> processes with SIGTERM, newest first, and waits for them to
+    /// Stops the background <c>actors</c> and <c>silo</c> processes with SIGTERM, newest first, and waits for them to
     /// exit.
     /// </summary>
     public Task StopServersAsync(CancellationToken cancellationToken) => RunCommandsAsync("_stop", cancellationToken);
@@ -174,8 +174,9 @@ public sealed class Document(string name, string? folder = null) : IAsyncDisposa
             Repository.PathOf("tests/SystemKit/Documents/session.sh"),
             cancellationToken
         );
-        var programs =
-            $"_program api {QuoteForShell(Programs.GetAssemblyPath(Programs.Api))}; _program silo {QuoteForShell(Programs.GetAssemblyPath(Programs.Silo))}";
+        var api = QuoteForShell(Programs.GetAssemblyPath(Programs.Api));
+        var silo = QuoteForShell(Programs.GetAssemblyPath(Programs.Silo));
+        var programs = $"_program actors {api}; _program api {api}; _program silo {silo}";
         var bash = Process.Start(
             new ProcessStartInfo("bash", ["-c", $"exec {BashCommand} 2>&1"])
             {
