@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds a release in artifacts/release: for each platform, an archive and its CycloneDX bill of
-# materials, then SHA256SUMS and NOTES.md.
+# materials; for Linux, also a Debian package; then SHA256SUMS and NOTES.md.
 #   deploy/release.sh              all platforms
 #   deploy/release.sh linux-x64    only this one
 # An archive holds both programs, Actors.Api and Actors.Silo, and the third-party notices. It needs no .NET.
@@ -15,6 +15,10 @@ platforms=$(sed -n 's|.*<RuntimeIdentifiers>\(.*\)</RuntimeIdentifiers>.*|\1|p' 
 for platform; do
     [[ " $platforms " == *" $platform "* ]] || fail "there is no platform '$platform'. Choose from: $platforms"
 done
+
+if [[ $* == *linux-* ]] && ! hash dpkg-deb readelf; then
+    fail "the Debian packages need dpkg-deb and readelf. Install dpkg and binutils."
+fi
 
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
 section=$version
@@ -39,7 +43,12 @@ for platform; do
     cp "$out/$name/sbom.cdx.json" "$out/$name.cdx.json"
     cp -r LICENSE SECURITY.md README.md CHANGELOG.md docs "$out/$name"
     cp -r --parents deploy/README.md deploy/systemd deploy/nginx deploy/kiosk "$out/$name"
-    if [[ $platform != linux-* ]]; then
+    if [[ $platform == linux-* ]]; then
+        # A silo's unit differs from the API's only in its names.
+        sed '/^ExecStart/s/Api/Silo/; /^ExecStart/!s/actors/actors-silo/g; s/^Description=.*/Description=Actors silo/' \
+            deploy/systemd/actors.service >"$out/$name/deploy/systemd/actors-silo.service"
+        deploy/debian/build.sh "$out/$name" "$version" "$platform" "$out"
+    else
         echo "This archive was built on Linux and has never been run on $platform. See deploy/README.md." \
             >"$out/$name/UNTESTED.txt"
     fi
@@ -49,4 +58,5 @@ done
 
 echo "$notes" >"$out/NOTES.md"
 cd "$out"
-sha256sum -- *.tar.gz *.cdx.json | tee SHA256SUMS
+shopt -s nullglob
+sha256sum -- *.tar.gz *.deb *.cdx.json | tee SHA256SUMS

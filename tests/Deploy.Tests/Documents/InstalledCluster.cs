@@ -3,8 +3,9 @@ namespace Actors.Deploy.Tests.Documents;
 /// <summary>An <see cref="InstalledMachine"/> that also runs Debian's PostgreSQL and a silo.</summary>
 public sealed class InstalledCluster : InstalledMachine
 {
-    protected override async Task ConfigureAsync()
+    protected override async Task InstallAsync()
     {
+        await base.InstallAsync();
         await using var guide = OpenGuide("deploy/README.md");
         await guide.RunCommandsAsync(
             """

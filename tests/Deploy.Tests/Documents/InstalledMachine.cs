@@ -3,8 +3,9 @@ using System.Diagnostics;
 namespace Actors.Deploy.Tests.Documents;
 
 /// <summary>
-/// A temporary systemd container, started by machine.sh, in which Actors is installed by following deploy/README.md.
+/// A temporary systemd container, started by machine.sh, in which the Debian package is installed.
 /// </summary>
+/// <remarks>The release is built once, unless ACTORS_RELEASE names a folder that already has one.</remarks>
 public class InstalledMachine : IAsyncLifetime
 {
     public const string WaitUntilReadyCommand =
@@ -44,13 +45,19 @@ public class InstalledMachine : IAsyncLifetime
             return;
         }
 
-        s_releaseBuild ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancellation);
-        await s_releaseBuild;
+        var release = Environment.GetEnvironmentVariable("ACTORS_RELEASE");
+        if (string.IsNullOrEmpty(release))
+        {
+            release = "artifacts/release";
+            s_releaseBuild ??= new Shell().RunAsync("deploy/release.sh linux-x64", Cancellation);
+            await s_releaseBuild;
+        }
+
         var boot =
             "exec unshare --mount tests/Deploy.Tests/Documents/machine.sh "
-            + "\"$0\" \"$PWD\" \"$(node -p process.execPath)\"";
+            + "\"$0\" \"$PWD\" \"$(node -p process.execPath)\" \"$1\"";
         _container = Process.Start(
-            new ProcessStartInfo("bash", ["-c", boot, _folder.FullName])
+            new ProcessStartInfo("bash", ["-c", boot, _folder.FullName, Path.GetFullPath(release, Repository.Root)])
             {
                 WorkingDirectory = Repository.Root,
                 UseShellExecute = false,
@@ -64,11 +71,7 @@ public class InstalledMachine : IAsyncLifetime
                 $"The container did not boot:\n{await _container.StandardError.ReadToEndAsync(Cancellation)}"
             );
 
-        await using var guide = OpenGuide("deploy/README.md");
-        await guide.RunSectionAsync("Install", Cancellation);
-        await guide.RunCommandsAsync(BuildRetryCommand("[ -f /var/lib/actors/admin-token ]"), Cancellation);
-        await CreateAdminTokenAsync(guide);
-        await ConfigureAsync();
+        await InstallAsync();
     }
 
     /// <summary>
@@ -99,18 +102,23 @@ public class InstalledMachine : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Runs once, after the release is installed.</summary>
-    protected virtual Task ConfigureAsync() => Task.CompletedTask;
+    /// <summary>Runs once, after the container has booted.</summary>
+    protected virtual async Task InstallAsync()
+    {
+        await using var guide = OpenGuide("deploy/README.md");
+        await guide.RunCommandsAsync("apt-get install -y ./actors_*_amd64.deb", Cancellation);
+        await CreateAdminTokenAsync(guide);
+    }
 
     protected async Task CreateAdminTokenAsync(Document guide) =>
-        _adminToken = await guide.RunCommandsAsync("api token create --name tests --scope admin", Cancellation);
+        _adminToken = await guide.RunCommandsAsync("actors token create --name tests --scope admin", Cancellation);
 
     // The shell runs without CAP_SYS_TIME. Otherwise a command in the container could change the host's clock.
     private string GetContainerShellCommand(string namespaces)
     {
         Prerequisites.Require(s_prerequisites);
         return $"nsenter --target {_initProcessId} {namespaces} setpriv --bounding-set -sys_time "
-            + "env -i -C /mnt/artifacts/release HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "
+            + "env -i -C /release HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive "
             + "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin bash";
     }
 }

@@ -11,7 +11,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task SettingsAndData_SurviveAnUpgrade()
+    public async Task Settings_InBothFiles_ApplyAndAllowPort443()
     {
         await using var guide = machine.OpenGuide("deploy/README.md");
         await guide.RunCommandsAsync(
@@ -20,7 +20,6 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         );
 
         await guide.RunSectionAsync("Settings", Cancellation);
-        await guide.RunSectionAsync("Upgrade", Cancellation);
 
         await guide.RunCommandsAsync(WaitUntilReadyCommand, Cancellation);
         var settings = await guide.RunCommandsAsync(
@@ -28,6 +27,48 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             Cancellation
         );
         Assert.Contains("counter.example.org", settings, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task BackupFolder_OnAnotherDisk_IsWritableForTheService()
+    {
+        await using var guide = machine.OpenGuide("deploy/README.md");
+        await guide.RunCommandsAsync("mkdir /media/usb && mount -t tmpfs -o mode=755 usb /media/usb", Cancellation);
+
+        await guide.RunSectionAsync("Backups on another disk", Cancellation);
+
+        await guide.RunCommandsAsync(
+            $$"""
+            {{WaitUntilReadyCommand}}
+            as_service() { nsenter --target $(systemctl show actors -P MainPID) --mount runuser -u actors -- "$@"; }
+            as_service touch /media/usb/actors/written
+            as_service touch /media/usb/written # fails
+            rm /media/usb/actors/written
+            sed -i /^Backup__Folder/d /etc/actors/secrets.env && systemctl restart actors
+            {{WaitUntilReadyCommand}}
+            """,
+            Cancellation
+        );
+    }
+
+    [Fact]
+    public async Task Command_RunByRoot_ReachesRootsFilesAndLeavesTheDataToTheService()
+    {
+        await using var guide = machine.OpenGuide("deploy/README.md");
+
+        var foreignFiles = await guide.RunCommandsAsync(
+            """
+            install -d -m 700 /root/private
+            actors backup /root/private/now.backup >/dev/null
+            systemctl stop actors
+            api restore /root/private/now.backup --replace >/dev/null
+            find /var/lib/actors/ ! -user actors
+            """,
+            Cancellation
+        );
+        await guide.RunCommandsAsync($"systemctl start actors\n{WaitUntilReadyCommand}", Cancellation);
+
+        Assert.Empty(foreignFiles);
     }
 
     [Fact]
@@ -59,7 +100,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             curl localhost:5080/readyz | jq -e '.printing.missing == []'
             BOX=/proc/$(systemctl show actors-convert -P MainPID)
             ls $BOX/root/etc/passwd # fails
-            ls $BOX/root/var/lib/private # fails
+            ls $BOX/root/var/lib/actors # fails
             [ $(readlink $BOX/ns/net) != $(readlink /proc/1/ns/net) ]
             """,
             Cancellation
@@ -95,7 +136,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
             $"""
             systemctl stop actors
             mount -t tmpfs -o size=64m disk /srv
-            cp -a /var/lib/private /srv/ && mount --bind /srv/private /var/lib/private
+            cp -a /var/lib/actors /srv/ && mount --bind /srv/actors /var/lib/actors
             mkdir /srv/apt && mount --bind /srv/apt /var/cache/apt/archives
             systemctl start actors && ready
             BEFORE=$(systemctl show actors -p MainPID)
@@ -166,7 +207,7 @@ public sealed class InstalledServerTests(InstalledMachine machine) : IClassFixtu
         kiosk.Replacements["https://print.example.org"] = "http://localhost:5080";
         await kiosk.RunCommandsAsync(
             $"""
-            cd /opt/actors/deploy/kiosk
+            cd /usr/share/doc/actors/deploy/kiosk
             mkdir /tmp/paper && systemctl start avahi-daemon
             systemd-run ippeveprinter -p 8631 -2 -k -d /tmp/paper -c /bin/true -f application/pdf,image/pwg-raster Hall
             systemd-run Xvfb :0
