@@ -30,6 +30,8 @@ public enum Prerequisite
     PgBouncer,
     Tinyproxy,
     LemonLdap,
+    Lintian,
+    Actionlint,
     HaProxy,
     Prometheus,
     Nspawn,
