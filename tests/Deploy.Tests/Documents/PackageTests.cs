@@ -1,6 +1,6 @@
 namespace Actors.Deploy.Tests.Documents;
 
-/// <summary>Follows an installation of the Debian package through its life, with a door that scans over HTTPS.</summary>
+/// <summary>Follows the Debian package from installation to removal, with a door that scans over HTTPS.</summary>
 public sealed class PackageTests(HttpsMachine machine) : IClassFixture<HttpsMachine>
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
