@@ -105,6 +105,7 @@ internal static class TallyingRestoreKinds
         {
             IsInferred = true,
         },
+        // An erased sign-up is left to the erasure job, which needs its address to find the copies.
         RestoreKind.FromSql(
             "withdrawn-sign-ups",
             Translatable("withdrawn or expired sign-ups"),
@@ -112,6 +113,8 @@ internal static class TallyingRestoreKinds
             $"""
             DELETE FROM tally_sign_up
             WHERE state < {(int)SignUpState.Issuing} AND id NOT IN (SELECT id FROM replaced.tally_sign_up)
+              AND campaign || ':' || lower(hex(id)) NOT IN (
+                SELECT coalesce(record_id, '') FROM erasure WHERE kind = '{SignUpDataHandler.KindName}')
             """
         ) with
         {

@@ -11,7 +11,9 @@ internal sealed class SignUpDataHandler(
     TimeProvider time
 ) : IPersonalDataHandler
 {
-    public string Kind => "sign-up";
+    public const string KindName = "sign-up";
+
+    public string Kind => KindName;
 
     public LocalizableText Title => SignUpDataExport.Title;
 
