@@ -53,6 +53,12 @@ internal sealed partial class ScheduleGrain(
             // expression.
             await StoreAsync(state.State with { Cron = Cron, Next = GetNextOccurrence(now) });
         }
+        else if (state.State.Next > now && state.State.Next > GetNextOccurrence(now + ClockSkew.Tolerance))
+        {
+            // The clock was ahead when the next run was planned.
+            var lastSuccess = state.State.LastSuccess > now ? now : state.State.LastSuccess;
+            await StoreAsync(state.State with { Next = GetNextOccurrence(now), LastSuccess = lastSuccess });
+        }
 
         if (state.State.Next <= now)
         {

@@ -14,7 +14,7 @@ internal sealed class MetadataQuotaGrain(TimeProvider time, IOptions<TallyingOpt
     public Task<TimeSpan?> AcquireAsync(Guid certificate)
     {
         var now = time.GetUtcNow();
-        while (_reads.TryPeek(out var oldest) && oldest.ExpiresAt <= now)
+        while (_reads.TryPeek(out var oldest) && (oldest.ExpiresAt <= now || oldest.ExpiresAt > now + s_window))
         {
             _certificates.Remove(_reads.Dequeue().Certificate);
         }

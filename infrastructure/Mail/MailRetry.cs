@@ -6,6 +6,9 @@ internal static class MailRetry
     /// <summary>The maximum number of attempts to send an email. They span about three days.</summary>
     public const int MaxAttempts = 77;
 
+    /// <summary>Longer than any delay. A later time was set while the clock was ahead.</summary>
+    public static readonly TimeSpan Horizon = TimeSpan.FromHours(2);
+
     private static readonly TimeSpan s_initialDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_maxDelay = TimeSpan.FromHours(1);
 

@@ -42,6 +42,14 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             cancellationToken
         ) == 1;
 
+    /// <summary>Makes the emails due whose next attempt was planned while the clock was ahead.</summary>
+    public async Task WakeMisdatedAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE mail SET next_attempt_at = @now WHERE state = 1 AND next_attempt_at > @horizon",
+            new { now, horizon = now + MailRetry.Horizon },
+            cancellationToken
+        );
+
     /// <summary>
     /// Reserves a batch of due emails for sending, earliest first, and increments their attempt counts. If an email is
     /// not marked as sent or failed by <paramref name="until"/>, it becomes due again. Emails that expire go first,

@@ -38,11 +38,16 @@ public sealed class MailThrottle(SettingStore settings, MailStore mails, SignalB
             state =>
             {
                 var wait = state.Pause is null ? interval : interval + s_probeDuration;
-                return state.NextTurnAt > now || wait == TimeSpan.Zero ? state : state with { NextTurnAt = now + wait };
+                return state.IsWaitingAt(now, interval) || wait == TimeSpan.Zero
+                    ? state
+                    : state with
+                    {
+                        NextTurnAt = now + wait,
+                    };
             },
             cancellationToken
         );
-        return before.NextTurnAt > now ? null : before;
+        return before.IsWaitingAt(now, interval) ? null : before;
     }
 
     /// <param name="turn">The result of <see cref="TryTakeTurnAsync"/>.</param>

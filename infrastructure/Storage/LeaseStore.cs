@@ -20,7 +20,7 @@ public sealed class LeaseStore(Tables tables, TimeProvider time)
             """
             INSERT INTO lease (name, holder, until) VALUES (@name, @holder, @until)
             ON CONFLICT (name) DO UPDATE SET holder = excluded.holder, until = excluded.until
-            WHERE lease.holder = excluded.holder OR lease.until < @now
+            WHERE lease.holder = excluded.holder OR lease.until < @now OR lease.until > @misdated
             """,
             new
             {
@@ -28,6 +28,7 @@ public sealed class LeaseStore(Tables tables, TimeProvider time)
                 holder = _holder,
                 until = time.GetUtcNow() + duration,
                 now = time.GetUtcNow(),
+                misdated = time.GetUtcNow() + duration + ClockSkew.Tolerance,
             },
             cancellationToken
         );

@@ -29,6 +29,7 @@ internal sealed partial class SqliteScrubber(
         new(Path.Combine(dataPath, SqliteDatabase.TablesFileName), tables),
     ];
     private long? _pausedAt;
+    private volatile Append _lastAppend = new(Position: -1, SeenTimestamp: 0);
 
     /// <summary>The size of both files together up to which the database counts as small.</summary>
     public long MaxSmallBytes { get; init; } = 32 << 20;
@@ -130,8 +131,14 @@ internal sealed partial class SqliteScrubber(
             parameters: null,
             cancellationToken
         );
-        var distance = Math.Abs(LogPositionCounter.GetPositionAt(time.GetUtcNow()) - lastAppend);
-        return distance >= s_quietPeriod.TotalMicroseconds;
+        if (lastAppend != _lastAppend.Position)
+        {
+            _lastAppend = new(lastAppend, time.GetTimestamp());
+        }
+
+        // After a clock that was ahead, positions stay in the future, and only their changes show activity.
+        var age = time.GetUtcNow() - LogPositionCounter.GetTimeAt(lastAppend);
+        return age >= s_quietPeriod || time.GetElapsedTime(_lastAppend.SeenTimestamp) >= s_quietPeriod;
     }
 
     [LoggerMessage(
@@ -142,4 +149,6 @@ internal sealed partial class SqliteScrubber(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Data that a restore replaced could not be deleted. {Problem}")]
     private static partial void LogCopyNotDeleted(ILogger logger, string problem);
+
+    private sealed record Append(long Position, long SeenTimestamp);
 }

@@ -37,6 +37,21 @@ public sealed class ScheduleTests
     }
 
     [Fact]
+    public async Task Schedule_PlannedWhileTheClockWasAhead_IsPlannedAgain()
+    {
+        await using var world = await PermitWorld.StartAsync();
+        var schedule = world.GetScheduleGrain(PermitJobs.MailAlertsJob);
+        var now = world.Cluster.Clock.GetUtcNow();
+        world.Cluster.Clock.AdjustTime(now.AddYears(5));
+        await world.RunScheduleAsync(PermitJobs.MailAlertsJob);
+
+        world.Cluster.Clock.AdjustTime(now);
+        await schedule.WakeAsync();
+
+        Assert.Equal(new DateTimeOffset(2026, 1, 6, 5, 30, 0, TimeSpan.Zero), (await schedule.GetAsync()).Next);
+    }
+
+    [Fact]
     public async Task RunningJob_IsNotStartedTwice_ButIsRestartedAfterACrash()
     {
         await using var world = await PermitWorld.StartAsync();

@@ -39,6 +39,21 @@ public sealed class MailPauseTests
     }
 
     [Fact]
+    public async Task Pause_FromWhileTheClockWasAhead_HoldsNoEmailBack()
+    {
+        await using var server = await MailServer.StartAsync();
+        var now = _time.GetUtcNow();
+        _time.Advance(TimeSpan.FromDays(1));
+        await QueueAsync("ada");
+        await SendAsync(port: 9);
+
+        _time.AdjustTime(now);
+        await Outbox.Store.WakeMisdatedAsync(now, Cancellation);
+
+        Assert.Equal(1, await SendAsync(server.Port));
+    }
+
+    [Fact]
     public async Task Outage_BacksOffForTheWholeQueue()
     {
         await QueueAsync("ada", "bob", "cy", "dan", "eve");

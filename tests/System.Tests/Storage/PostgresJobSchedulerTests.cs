@@ -20,6 +20,19 @@ public sealed class PostgresJobSchedulerTests : JobSchedulerConformance<Postgres
     }
 
     [Fact]
+    public async Task Lease_TakenWhileTheClockWasAhead_IsFree()
+    {
+        var ahead = new FakeTimeProvider(Storage.Clock.GetUtcNow().AddYears(5));
+        await new LeaseStore(Storage.GetService<Tables>(), ahead).TryAcquireAsync(
+            "job",
+            TimeSpan.FromHours(1),
+            Cancellation
+        );
+
+        Assert.True(await Storage.GetService<LeaseStore>().TryAcquireAsync("job", TimeSpan.FromHours(1), Cancellation));
+    }
+
+    [Fact]
     public async Task JobLeader_ThatStopsRenewingItsLease_IsReplaced()
     {
         var one = new LeaseJobLeader(Storage.GetService<LeaseStore>(), Storage.Clock);

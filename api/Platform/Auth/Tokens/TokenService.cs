@@ -40,7 +40,7 @@ public sealed class TokenService(
         var hash = TokenSecret.Hash(secret);
         var key = Convert.ToHexString(hash.AsSpan());
         var now = time.GetUtcNow();
-        if (_cache.TryGetValue(key, out var cached) && cached.Until > now)
+        if (_cache.TryGetValue(key, out var cached) && cached.Until > now && cached.Until <= now + CacheDuration)
         {
             return cached.Caller;
         }

@@ -21,6 +21,7 @@ internal sealed class SharedDataCleanUp(
                     Tables.DeleteInBatchesAsync(limit =>
                         mails.DeleteExpiredAsync(Time.GetUtcNow(), limit, cancellationToken)
                     ),
+                () => mails.WakeMisdatedAsync(Time.GetUtcNow(), cancellationToken),
                 () => tokens.DeleteExpiredNoncesAsync(cancellationToken),
             ],
             cancellationToken

@@ -10,8 +10,12 @@ internal sealed class PretixRateLimiter(TimeProvider time)
     private static readonly TimeSpan s_burst = 50 * s_interval;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, DateTimeOffset> _refilledAt = [];
-    private readonly Dictionary<string, DateTimeOffset> _pausedUntil = [];
+    private readonly Dictionary<string, TimeSpan> _refilledAt = [];
+    private readonly Dictionary<string, TimeSpan> _pausedUntil = [];
+    private readonly long _startTimestamp = time.GetTimestamp();
+
+    /// <summary>Deadlines count from the start, so that a correction of the clock does not move them.</summary>
+    private TimeSpan Elapsed => time.GetElapsedTime(_startTimestamp);
 
     /// <summary>Counts a request, and returns how long it must wait.</summary>
     public TimeSpan Reserve(string device)
@@ -19,7 +23,7 @@ internal sealed class PretixRateLimiter(TimeProvider time)
         lock (_lock)
         {
             var used = GetRemaining(_refilledAt, device) + s_interval;
-            _refilledAt[device] = time.GetUtcNow() + used;
+            _refilledAt[device] = Elapsed + used;
             return used > s_burst ? used - s_burst : TimeSpan.Zero;
         }
     }
@@ -29,7 +33,7 @@ internal sealed class PretixRateLimiter(TimeProvider time)
     {
         lock (_lock)
         {
-            _pausedUntil[device] = time.GetUtcNow() + pause;
+            _pausedUntil[device] = Elapsed + pause;
         }
     }
 
@@ -46,9 +50,9 @@ internal sealed class PretixRateLimiter(TimeProvider time)
     }
 
     /// <summary>Also removes the deadlines that have passed, so that only busy devices take memory.</summary>
-    private TimeSpan GetRemaining(Dictionary<string, DateTimeOffset> deadlines, string device)
+    private TimeSpan GetRemaining(Dictionary<string, TimeSpan> deadlines, string device)
     {
-        var now = time.GetUtcNow();
+        var now = Elapsed;
         foreach (var passed in deadlines.Where(deadline => deadline.Value <= now))
         {
             deadlines.Remove(passed.Key);
