@@ -28,9 +28,9 @@ internal sealed partial class ClockMonitor(
         {
             // This precedes the first job. In a cluster, another process's clock may have stored the time.
             var trusted = await dates.ReadTrustedAsync(cancellationToken);
-            if (!tables.IsPostgres && trusted > _previous)
+            if (!tables.IsPostgres && trusted.Time > _previous)
             {
-                _previous = trusted;
+                _previous = trusted.Time;
             }
 
             await RunOnceAsync(cancellationToken);

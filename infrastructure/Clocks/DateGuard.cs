@@ -2,8 +2,8 @@ namespace Actors.Operations;
 
 /// <summary>Decides whether the date can be trusted enough to delete data by it (ADR 103).</summary>
 /// <remarks>
-/// The database holds the last trusted time. The date is in doubt if it is more than a week from that time plus the
-/// time that this process has seen pass. A long stop looks the same as a wrong clock, so a person must decide.
+/// The database holds the last trusted time. A running process knows how much time has passed since, and doubts a date
+/// that is a week off. A starting one cannot tell a stop from a wrong clock, and accepts the length of a summer closure.
 /// </remarks>
 public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider time) : IDisposable
 {
@@ -11,11 +11,11 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
     private const string SetBackSetting = "clock-set-back";
 
     private static readonly TimeSpan s_maxJump = TimeSpan.FromDays(7);
+    private static readonly TimeSpan s_maxStop = TimeSpan.FromDays(35);
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromMinutes(10);
 
     private readonly SemaphoreSlim _lock = new(1);
-    private DateTimeOffset _trusted;
-    private long _trustedTimestamp;
+    private Anchor? _anchor;
 
     /// <summary>Returns the time that was expected instead of the clock's, or null if the date is plausible.</summary>
     public async Task<DateTimeOffset?> FindDoubtAsync(CancellationToken cancellationToken)
@@ -26,22 +26,29 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
             var stored = await ReadTrustedAsync(cancellationToken);
             var timestamp = time.GetTimestamp();
             var now = time.GetUtcNow();
-            if (stored != _trusted)
+            if (stored.Time != _anchor?.Stored)
             {
-                _trusted = stored;
-                _trustedTimestamp = timestamp;
+                var isAfterStop =
+                    _anchor is null && !stored.HasJumped && now > stored.Time && now - stored.Time <= s_maxStop;
+                _anchor = new(stored.Time, isAfterStop ? now : stored.Time, timestamp);
             }
 
-            var expected = _trusted + time.GetElapsedTime(_trustedTimestamp, timestamp);
+            var expected = _anchor.Time + time.GetElapsedTime(_anchor.Timestamp, timestamp);
             if ((now - expected).Duration() > s_maxJump)
             {
+                if (!stored.HasJumped)
+                {
+                    // Otherwise a restart could pass the jump off as a stop.
+                    await TrySaveAsync(stored with { HasJumped = true }, cancellationToken);
+                }
+
                 return expected;
             }
 
-            if ((now - _trusted).Duration() >= s_saveInterval && await TrySaveAsync(now, cancellationToken))
+            var isSaveDue = stored.HasJumped || (now - stored.Time).Duration() >= s_saveInterval;
+            if (isSaveDue && await TrySaveAsync(new(now), cancellationToken))
             {
-                _trusted = now;
-                _trustedTimestamp = timestamp;
+                _anchor = new(now, now, timestamp);
             }
 
             return null;
@@ -56,7 +63,8 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
         await FindDoubtAsync(cancellationToken) is not null;
 
     /// <summary>Trusts the clock's current date, in all processes.</summary>
-    public Task ConfirmAsync(CancellationToken cancellationToken) => SaveAsync(time.GetUtcNow(), cancellationToken);
+    public Task ConfirmAsync(CancellationToken cancellationToken) =>
+        SaveAsync(new(time.GetUtcNow()), cancellationToken);
 
     /// <summary>Returns the last time that the clock was set back, or null.</summary>
     public async Task<ClockSetBack?> FindSetBackAsync(CancellationToken cancellationToken) =>
@@ -69,11 +77,11 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
     internal Task SaveSetBackAsync(ClockSetBack setBack, CancellationToken cancellationToken) =>
         settings.SaveAsync(SetBackSetting, JsonSerializer.SerializeToUtf8Bytes(setBack), cancellationToken);
 
-    internal async Task<DateTimeOffset> ReadTrustedAsync(CancellationToken cancellationToken)
+    internal async Task<TrustedTime> ReadTrustedAsync(CancellationToken cancellationToken)
     {
         if (await settings.ReadAsync(TrustedSetting, cancellationToken) is { } stored)
         {
-            return JsonSerializer.Deserialize<DateTimeOffset>(stored);
+            return JsonSerializer.Deserialize<TrustedTime>(stored)!;
         }
 
         // Version 2.0.0 stored no trusted time, but its jobs show when it last ran.
@@ -82,16 +90,16 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
             parameters: null,
             cancellationToken
         );
-        var first = lastRun ?? time.GetUtcNow();
+        var first = new TrustedTime(lastRun ?? time.GetUtcNow());
         await TrySaveAsync(first, cancellationToken);
         return first;
     }
 
-    private Task SaveAsync(DateTimeOffset trusted, CancellationToken cancellationToken) =>
+    private Task SaveAsync(TrustedTime trusted, CancellationToken cancellationToken) =>
         settings.SaveAsync(TrustedSetting, JsonSerializer.SerializeToUtf8Bytes(trusted), cancellationToken);
 
     /// <summary>A full disk must not stop the status page, or the deletions that could make room.</summary>
-    private async Task<bool> TrySaveAsync(DateTimeOffset trusted, CancellationToken cancellationToken)
+    private async Task<bool> TrySaveAsync(TrustedTime trusted, CancellationToken cancellationToken)
     {
         try
         {
@@ -103,6 +111,12 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
             return false;
         }
     }
+
+    /// <param name="HasJumped">Whether a process has doubted the date since.</param>
+    internal sealed record TrustedTime(DateTimeOffset Time, bool HasJumped = false);
+
+    /// <summary>The time at a monotonic timestamp, which holds until the stored time changes.</summary>
+    private sealed record Anchor(DateTimeOffset Stored, DateTimeOffset Time, long Timestamp);
 }
 
 /// <summary>A step of the clock into the past.</summary>

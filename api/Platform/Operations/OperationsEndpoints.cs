@@ -53,7 +53,7 @@ public static class OperationsEndpoints
             .RequireScope(Scopes.Admin)
             .WithExample("""{"date":"2027-01-01"}""")
             .WithName("confirmDate")
-            .WithSummary("Confirms the server's date after it has jumped by more than a week, which resumes retention.")
+            .WithSummary("Confirms the server's date after an implausible jump, which resumes retention.")
             .Produces(StatusCodes.Status204NoContent);
         status
             .MapPost("losses/{id}/confirm", ConfirmLossAsync)

@@ -1,3 +1,5 @@
+using Actors.Operations;
+
 namespace Actors.Permits;
 
 /// <summary>Periodically starts the permit jobs that are due, and raises alerts for overdue dossiers.</summary>
@@ -5,6 +7,7 @@ internal sealed class PermitScheduler(
     IGrainFactory grains,
     DossierStore dossiers,
     SignalBus signals,
+    DateGuard dates,
     JobScheduler scheduler,
     TimeProvider time,
     ILogger<PermitScheduler> logger
@@ -22,6 +25,12 @@ internal sealed class PermitScheduler(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
+        // With a wrong date, these jobs would delete valid permits and email false alerts.
+        if (await dates.IsInDoubtAsync(cancellationToken))
+        {
+            return;
+        }
+
         var dueTimes = new List<DateTimeOffset?>();
         await FanOut.RunStepsAsync(
             [() => WakeSchedulesAsync(dueTimes, cancellationToken), () => EvaluateDueDossiersAsync(cancellationToken)],

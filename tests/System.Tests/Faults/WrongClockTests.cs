@@ -51,12 +51,17 @@ public sealed class WrongClockTests : IDisposable
         await town.Admin.PutAsync("/api/sample-data", new { });
         await town.Api.StopAsync();
         var before = CountRows(town);
+        Assert.NotEmpty(town.Installation.Query("SELECT 'found' FROM permit WHERE ends IS NOT NULL"));
         await File.WriteAllTextAsync(OffsetFile, "+1826d", Cancellation);
 
         await town.StartAgainAsync();
 
         // The email follows the first run of every job.
-        Assert.Contains("so retention is paused", await town.WaitForAlertAsync(), StringComparison.Ordinal);
+        Assert.Contains(
+            "retention and scheduled tasks are paused",
+            await town.WaitForAlertAsync(),
+            StringComparison.Ordinal
+        );
         var after = CountRows(town);
         Assert.Empty(before.Where(table => after[table.Key] < table.Value).Select(table => table.Key));
         var today = TimeProvider.System.GetUtcNow();
@@ -69,7 +74,7 @@ public sealed class WrongClockTests : IDisposable
 
         await town.Admin.PostAsync("/api/status/confirm-date", new { date = $"{today.AddDays(1_826):yyyy-MM-dd}" });
 
-        Assert.Null(await town.FindFindingAsync("retention is paused"));
+        Assert.Null(await town.FindFindingAsync("are paused"));
         await Poll.UntilAsync(
             () => town.Installation.Query("SELECT what FROM audit_event WHERE what = 'POST /api/staff'").Count == 0,
             Cancellation

@@ -31,7 +31,7 @@ internal sealed class ClockStatusCheck(DateGuard dates, DeviceClocks devices) : 
                 StatusSubjects.Clock,
                 Error,
                 Translatable(
-                    "The server’s date has jumped from {from} to {to}, so retention is paused.",
+                    "The server’s date has jumped from {from} to {to}, so retention and scheduled tasks are paused.",
                     FormatUtc(expected),
                     FormatUtc(status.At)
                 ),

@@ -82,6 +82,19 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
         Assert.False(await running.IsInDoubtAsync(Cancellation));
     }
 
+    [Theory]
+    [InlineData(34, false)]
+    [InlineData(36, true)]
+    public async Task Date_AfterAStopOfDays_IsInDoubtOnlyBeyondASummerClosure(int days, bool isInDoubt)
+    {
+        using var before = CreateDateGuard(new OffsetClock());
+        await before.ConfirmAsync(Cancellation);
+
+        using var after = CreateDateGuard(new OffsetClock { Offset = TimeSpan.FromDays(days) });
+
+        Assert.Equal(isInDoubt, await after.IsInDoubtAsync(Cancellation));
+    }
+
     [Fact]
     public async Task Date_AtTheFirstStartAfterAnUpgrade_IsComparedWithTheLastJob()
     {
