@@ -100,7 +100,7 @@ internal static class CommandRunner
         {
             switch (cause)
             {
-                case not null when DatabaseDamagedException.IsDamage(cause):
+                case var _ when DatabaseDamagedException.IsDamage(cause):
                     return $"The database is damaged. {DescribeRestore(settings)} The error was: {text}";
                 case AddressInUseException or SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }:
                     return $"{text.TrimEnd('.')}: another program is using the port. Choose another one with --urls.";

@@ -88,7 +88,7 @@ internal static partial class BackupArchive
         int keyDerivationCost,
         CancellationToken cancellationToken
     ) =>
-        Open(input, passphrase, allowUnencrypted: true, (manifest, source) =>
+        Open(input, passphrase, allowUnencrypted: false, (manifest, source) =>
             Pack(output, passphrase, keyDerivationCost, manifest.MadeAt, tar =>
             {
                 manifest.Files[ErasureFile.DefaultName] = Convert.ToHexStringLower(SHA256.HashData(erasures));
@@ -111,7 +111,7 @@ internal static partial class BackupArchive
     /// <summary>Verifies every file of a backup against the manifest, without extracting it.</summary>
     /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
     public static void Verify(Stream input, string? passphrase, CancellationToken cancellationToken) =>
-        Open(input, passphrase, allowUnencrypted: true, (manifest, tar) =>
+        Open(input, passphrase, allowUnencrypted: false, (manifest, tar) =>
             CheckEntries(manifest, tar, entry => ComputeHash(entry.DataStream ?? Stream.Null), cancellationToken)
         );
 

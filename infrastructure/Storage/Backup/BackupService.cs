@@ -222,7 +222,7 @@ public sealed class BackupService(
                     await MoveAsync(dataPath, replacedFolder, [ErasureFile.DefaultName]);
                 }
 
-                await MoveAsync(dataPath, replacedFolder, SqliteDatabase.FileNames);
+                MoveAside(replacedFolder);
                 await MoveAsync(_workFolder, dataPath, SqliteDatabase.FileNames);
             }
 
@@ -414,6 +414,17 @@ public sealed class BackupService(
         finally
         {
             Directory.Delete(_workFolder, recursive: true);
+        }
+    }
+
+    /// <summary>Renames the database files without reading them, because a bad sector may be why they are replaced.</summary>
+    private void MoveAside(string replacedFolder)
+    {
+        foreach (var name in SqliteDatabase.FileNames.Where(name => File.Exists(Path.Combine(dataPath, name))))
+        {
+            var target = Path.Combine(OwnerOnlyFile.CreateFolder(replacedFolder), name);
+            File.Move(Path.Combine(dataPath, name), target, overwrite: true);
+            FileFlush.FlushFolder(replacedFolder);
         }
     }
 

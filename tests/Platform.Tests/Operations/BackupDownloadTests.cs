@@ -83,6 +83,19 @@ public sealed class BackupDownloadTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
     }
 
+    [Fact]
+    public async Task Download_OfAPlantedUnencryptedBackup_DoesNotEncryptItWithThePassphrase()
+    {
+        var forged = await new Installation(_api.DataPath, Database: null).BackUpAsync();
+        var file = _api.Services.GetRequiredService<BackupFolder>().GetPath(_backup);
+        await File.WriteAllBytesAsync(file, forged, Cancellation);
+        using var browser = await SignInAsync(ApiFactory.AdminToken);
+
+        using var response = await browser.GetAsync(DownloadPath, Cancellation);
+
+        Assert.Equal(HttpStatusCode.Conflict, response.StatusCode);
+    }
+
     private static async Task EraseAnAccountAsync(HttpClient admin)
     {
         var invitation = new InviteStaffRequest("ada@example.org", "Ada", [new("admin", [], ExpiresAt: null)]);

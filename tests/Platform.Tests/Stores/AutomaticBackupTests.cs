@@ -44,25 +44,37 @@ public sealed class AutomaticBackupTests : IDisposable
     }
 
     [Fact]
-    public async Task Nightly_AfterFourteenDays_DeletesOldBackupsOnlyOnceANewOneIsVerified()
+    public async Task Nightly_AfterFourteenDays_DeletesOldBackupsButNotThoseOfAnotherInstallation()
     {
         await RunAfterAsync(TimeSpan.Zero);
         await Maker.MakeAsync(BackupReason.Upgrade, Cancellation);
-        var foreign = Path.Combine(Folder.FullPath, "actors-2020-01-01-033000.backup");
+        var foreign = Path.Combine(Folder.FullPath, "actors-20200101-033000-0ff1ce-nightly.backup");
         await File.WriteAllTextAsync(foreign, "", Cancellation);
         await RunAfterAsync(TimeSpan.FromDays(13));
-        Assert.Equal(3, Folder.List().Count);
+        Assert.Equal(4, Folder.List().Count);
 
-        Maker.GetFreeBytes = _ => 50_000_000;
         await RunAfterAsync(TimeSpan.FromDays(2));
-        Assert.Equal(3, Folder.List().Count);
+        Assert.Equal([16, 14, 1], Folder.List().Select(backup => backup.MadeAt.Day));
+        Assert.True(File.Exists(foreign));
+    }
+
+    [Fact]
+    public async Task Nightly_WithoutRoom_GivesUpOnlyExpiredBackupsAndNeverTheLast()
+    {
+        await RunAfterAsync(TimeSpan.Zero);
+        await RunAfterAsync(TimeSpan.FromDays(1));
+        Maker.GetFreeBytes = _ => 50_000_000;
+
+        await RunAfterAsync(TimeSpan.FromDays(1));
+        Assert.Equal(2, Folder.List().Count);
         Assert.Matches("needs 1[0-9][0-9] MB of free space .* only 50 MB", Maker.Problem);
+        await RunAfterAsync(TimeSpan.FromDays(20));
+        Assert.Equal(2, Assert.Single(Folder.List()).MadeAt.Day);
 
         Maker.GetFreeBytes = _ => long.MaxValue;
-        await RunAfterAsync(TimeSpan.FromMinutes(1));
-        Assert.Equal([16, 14], Folder.List().Select(backup => backup.MadeAt.Day));
+        await RunAfterAsync(TimeSpan.FromHours(1));
+        Assert.Equal(23, Assert.Single(Folder.List()).MadeAt.Day);
         Assert.Null(Maker.Problem);
-        Assert.True(File.Exists(foreign));
     }
 
     [Fact]
@@ -84,7 +96,7 @@ public sealed class AutomaticBackupTests : IDisposable
     {
         var misdated = Path.Combine(
             Directory.CreateDirectory(Folder.FullPath).FullName,
-            "actors-20320101-020000-nightly.backup"
+            $"actors-20320101-020000-{Maker.ReadInstallation()}-nightly.backup"
         );
         await File.WriteAllTextAsync(misdated, "", Cancellation);
         File.SetLastWriteTimeUtc(misdated, new DateTime(2032, 1, 1, 2, 0, 0, DateTimeKind.Utc));
@@ -103,7 +115,7 @@ public sealed class AutomaticBackupTests : IDisposable
         _options.Folder = Path.Combine(_folder.Path, "other disk");
         var partial = Path.Combine(
             Directory.CreateDirectory(_options.Folder).FullName,
-            "actors-20261231-020000-nightly.backup.7.part"
+            "actors-20261231-020000-0ff1ce-nightly.backup.7.part"
         );
         await File.WriteAllTextAsync(partial, "", Cancellation);
 

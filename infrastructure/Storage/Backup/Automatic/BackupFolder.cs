@@ -18,7 +18,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
             : Path.GetFullPath(options.Folder);
 
     [GeneratedRegex(
-        @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<reason>nightly|manual|upgrade)\.backup\z",
+        @"^actors-(?<time>[0-9]{8}-[0-9]{6})-(?<installation>[0-9a-f]{6})-(?<reason>nightly|manual|upgrade)\.backup\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 10_000
     )]
@@ -96,9 +96,9 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
     }
 
-    internal static string GetName(DateTimeOffset madeAt, BackupReason reason) =>
+    internal static string GetName(DateTimeOffset madeAt, string installation, BackupReason reason) =>
         $"actors-{madeAt.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}-"
-        + $"{reason.ToString().ToLowerInvariant()}.backup";
+        + $"{installation}-{reason.ToString().ToLowerInvariant()}.backup";
 
     /// <summary>Deletes the partial files that a killed process has left. No backup may be running.</summary>
     internal void DeleteUnfinished()
@@ -112,11 +112,12 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         }
     }
 
-    /// <summary>Deletes the expired backups. Call it only after a new one is verified, and if the date is trusted.</summary>
-    internal void DeleteExpired()
+    /// <summary>Deletes the expired backups that have a newer one. Call it only if the date is trusted.</summary>
+    /// <param name="installation">A new installation must spare the backups of the one that it is about to restore.</param>
+    internal void DeleteExpired(string installation)
     {
         var now = time.GetUtcNow();
-        foreach (var backup in List())
+        foreach (var backup in List().Where(backup => backup.Installation == installation).Skip(1))
         {
             var file = GetPath(backup);
             var keptSince = backup.MadeAt;
@@ -151,6 +152,7 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
             ? new(
                 file.Name,
                 madeAt,
+                match.Groups["installation"].Value,
                 Enum.Parse<BackupReason>(match.Groups["reason"].Value, ignoreCase: true),
                 file.Length
             )

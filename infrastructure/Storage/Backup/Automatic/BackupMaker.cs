@@ -1,3 +1,6 @@
+using Dapper;
+using Microsoft.Data.Sqlite;
+
 namespace Actors.Storage;
 
 /// <summary>Writes backups into the <see cref="BackupFolder"/>, one at a time, if the disks have room.</summary>
@@ -60,44 +63,64 @@ public sealed partial class BackupMaker(
 
     public void Dispose() => _lock.Dispose();
 
+    /// <summary>An installation is identified by its first API token. Before an upgrade, no store can read that yet.</summary>
+    internal string ReadInstallation()
+    {
+        try
+        {
+            using var connection = SqliteDatabase.Connect(Path.Combine(data.FullPath, SqliteDatabase.TablesFileName));
+            var token = connection.ExecuteScalar<string>(
+                "SELECT id || created_at FROM api_token ORDER BY created_at, id LIMIT 1"
+            );
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token ?? "")), 0, 3);
+        }
+        catch (SqliteException exception)
+        {
+            throw SqliteFailure.ToIOException(exception);
+        }
+    }
+
+    /// <summary>Returns why the disks have no room for a backup, or null.</summary>
+    /// <remarks>The work folder holds the database twice, and later once beside an archive of at most its size.</remarks>
+    internal string? FindLackOfSpace()
+    {
+        var bytes = service.MeasureEmbeddedData();
+        return Check(data.FullPath, 2 * bytes)
+            ?? (Directory.Exists(folder.FullPath) ? Check(folder.FullPath, bytes) : null);
+
+        string? Check(string path, long needed)
+        {
+            var free = GetFreeBytes(path);
+            return free >= needed + SpareBytes
+                ? null
+                : $"A backup needs {Math.Ceiling((needed + SpareBytes) / 1e6):N0} MB of free space in {path}, "
+                    + $"but only {Math.Floor(free / 1e6):N0} MB are free.";
+        }
+    }
+
     private async Task<StoredBackup> WriteAsync(BackupReason reason, CancellationToken cancellationToken)
     {
         OwnerOnlyFile.CreateFolder(folder.FullPath);
         folder.DeleteUnfinished();
-        EnsureDiskSpace();
+        if (FindLackOfSpace() is { } lack)
+        {
+            throw new IOException(lack);
+        }
+
         folder.UpdateErasures();
+        var installation = ReadInstallation();
 
         // A name has the precision of a second, and an existing backup is never replaced.
         var madeAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
-        while (File.Exists(Path.Combine(folder.FullPath, BackupFolder.GetName(madeAt, reason))))
+        while (File.Exists(Path.Combine(folder.FullPath, BackupFolder.GetName(madeAt, installation, reason))))
         {
             madeAt = madeAt.AddSeconds(1);
         }
 
-        var name = BackupFolder.GetName(madeAt, reason);
+        var name = BackupFolder.GetName(madeAt, installation, reason);
         var file = Path.Combine(folder.FullPath, name);
         await service.WriteFileAsync(file, allowOlderSchema: reason is BackupReason.Upgrade, cancellationToken);
-        return new StoredBackup(name, madeAt, reason, new FileInfo(file).Length);
-    }
-
-    /// <summary>The work folder holds the database twice, and later once beside an archive of at most its size.</summary>
-    private void EnsureDiskSpace()
-    {
-        var bytes = service.MeasureEmbeddedData();
-        EnsureFree(data.FullPath, 2 * bytes);
-        EnsureFree(folder.FullPath, bytes);
-
-        void EnsureFree(string path, long needed)
-        {
-            var free = GetFreeBytes(path);
-            if (free < needed + SpareBytes)
-            {
-                throw new IOException(
-                    $"A backup needs {Math.Ceiling((needed + SpareBytes) / 1e6):N0} MB of free space in {path}, "
-                        + $"but only {Math.Floor(free / 1e6):N0} MB are free."
-                );
-            }
-        }
+        return new StoredBackup(name, madeAt, installation, reason, new FileInfo(file).Length);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The backup {Name} was written to {Folder} and verified.")]

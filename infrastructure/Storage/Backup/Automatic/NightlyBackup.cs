@@ -13,6 +13,7 @@ internal sealed partial class NightlyBackup(
     BackupFolder folder,
     StorageScrubber activity,
     SqliteIntegrityCheck integrity,
+    StorageHealth health,
     DateGuard dates,
     PublicOptions organisation,
     TimeProvider time,
@@ -36,7 +37,7 @@ internal sealed partial class NightlyBackup(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (!options.Automatic)
+        if (!options.Automatic || health.IsDamaged)
         {
             return;
         }
@@ -50,11 +51,21 @@ internal sealed partial class NightlyBackup(
             _hasExpiredToDelete = true;
         }
 
-        if (_hasExpiredToDelete && _coveredNight == night && !await dates.IsInDoubtAsync(cancellationToken))
+        if (_hasExpiredToDelete && _coveredNight == night)
         {
-            folder.DeleteExpired();
-            _hasExpiredToDelete = false;
+            _hasExpiredToDelete = !await TryDeleteExpiredAsync(cancellationToken);
         }
+    }
+
+    private async Task<bool> TryDeleteExpiredAsync(CancellationToken cancellationToken)
+    {
+        if (await dates.IsInDoubtAsync(cancellationToken))
+        {
+            return false;
+        }
+
+        folder.DeleteExpired(maker.ReadInstallation());
+        return true;
     }
 
     /// <summary>Returns whether the folder has a backup of this night, after making one if that is possible now.</summary>
@@ -64,7 +75,14 @@ internal sealed partial class NightlyBackup(
         CancellationToken cancellationToken
     )
     {
-        if (folder.List().Any(backup => backup.MadeAt >= night && !backup.MadeAt.IsMisdated(now)))
+        var installation = maker.ReadInstallation();
+        if (
+            folder
+                .List()
+                .Any(backup =>
+                    backup.Installation == installation && backup.MadeAt >= night && !backup.MadeAt.IsMisdated(now)
+                )
+        )
         {
             return true;
         }
@@ -77,6 +95,12 @@ internal sealed partial class NightlyBackup(
         )
         {
             return false;
+        }
+
+        if (maker.FindLackOfSpace() is not null)
+        {
+            // Otherwise the expired backups would keep the new one out for good.
+            await TryDeleteExpiredAsync(cancellationToken);
         }
 
         try
