@@ -87,7 +87,7 @@
     - name: Backup
       href: operate/backup.md
     - name: Upgrade
-      href: operate/upgrade-from-1.md
+      href: operate/upgrade.md
     - name: Privacy
       href: operate/privacy.md
     - name: Security
@@ -120,8 +120,6 @@
       href: reference/threats.md
     - name: Personal data
       href: reference/personal-data.md
-    - name: API changes since 1.0.0
-      href: reference/api-changes.md
     - name: Hubs for printing and notifications
       href: reference/module-hubs.md
     - name: Templates of permit emails

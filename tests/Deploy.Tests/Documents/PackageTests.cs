@@ -17,6 +17,9 @@ public sealed class PackageTests(HttpsMachine machine) : IClassFixture<HttpsMach
         await UpgradeAsync(guide);
         Assert.Equal("duplicate", await door.ScanAsync());
 
+        await DamageAndRestoreAsync(guide);
+        Assert.Equal("duplicate", await door.ScanAsync());
+
         await PurgeAndInstallAgainAsync(guide);
         Assert.Equal("duplicate", await door.ScanAsync());
     }
@@ -62,6 +65,37 @@ public sealed class PackageTests(HttpsMachine machine) : IClassFixture<HttpsMach
             apt-get install -y /release/actors_*_amd64.deb
             """,
             Cancellation
+        );
+    }
+
+    /// <summary>Waits for an automatic backup that has the check-in, and zeroes the first page of the scan log.</summary>
+    private async Task DamageAndRestoreAsync(Document installation)
+    {
+        await machine.InstallPackagesAsync("sqlite3");
+        await installation.RunCommandsAsync(
+            """
+            systemctl stop actors && rm -rf /var/lib/actors/backups && systemctl start actors
+            timeout 120 sh -c 'until ls /var/lib/actors/backups/*-nightly.backup; do sleep 1; done'
+            systemctl stop actors
+            page=$(sqlite3 /var/lib/actors/actors.db "SELECT rootpage - 1 FROM sqlite_schema WHERE name = 'tally_event'")
+            dd if=/dev/zero of=/var/lib/actors/actors.db bs=4096 seek=$page count=1 conv=notrunc
+            systemctl start actors
+            """,
+            Cancellation
+        );
+        await using var guide = machine.OpenGuide("docs/operate/faults.md");
+        await guide.RunSectionAsync("First look", Cancellation);
+        await guide.RunCommandsAsync(
+            "ready\nuntil findings | grep 'The database is damaged'; do [ $SECONDS -lt 120 ]; sleep 1; done",
+            Cancellation
+        );
+
+        await guide.RunSectionAsync("Database damaged", Cancellation);
+
+        Assert.DoesNotContain(
+            "damaged",
+            await guide.RunCommandsAsync("findings", Cancellation),
+            StringComparison.Ordinal
         );
     }
 
