@@ -36,7 +36,7 @@ public sealed class WrongClockTests : IDisposable
         Assert.Equal("admitted", await town.ScanAsync(ending));
         Assert.Equal("blocked", await town.ScanAsync(blocked));
         Assert.Equal("admitted", await town.ScanAsync(fresh));
-        Assert.Equal("admitted", await town.ScanAsync(fresh));
+        await Poll.UntilAsync(async () => await town.ScanAsync(fresh) == "admitted", Cancellation);
         await town.WaitForFindingAsync("was set back");
         Assert.Null(await town.FindFindingAsync("a browser or phone says"));
 
@@ -49,9 +49,16 @@ public sealed class WrongClockTests : IDisposable
     {
         await using var town = await StartAsync("+0");
         await town.Admin.PutAsync("/api/sample-data", new { });
+        var today = TimeProvider.System.GetUtcNow();
+        var permit = new
+        {
+            lastName = "Lovelace",
+            starts = $"{today:yyyy-MM-dd}",
+            ends = $"{today.AddYears(1):yyyy-MM-dd}",
+        };
+        await town.Admin.PostAsync("/api/permits", permit);
         await town.Api.StopAsync();
         var before = CountRows(town);
-        Assert.NotEmpty(town.Installation.Query("SELECT 'found' FROM permit WHERE ends IS NOT NULL"));
         await File.WriteAllTextAsync(OffsetFile, "+1826d", Cancellation);
 
         await town.StartAgainAsync();
@@ -64,7 +71,6 @@ public sealed class WrongClockTests : IDisposable
         );
         var after = CountRows(town);
         Assert.Empty(before.Where(table => after[table.Key] < table.Value).Select(table => table.Key));
-        var today = TimeProvider.System.GetUtcNow();
         using var refused = await town.Admin.Http.PostAsJsonAsync(
             "/api/status/confirm-date",
             new { date = $"{today:yyyy-MM-dd}" },

@@ -178,7 +178,7 @@ public sealed class PostgresSchemaTests
         Execute(before, "CREATE TABLE storage_version (number integer)");
 
         Assert.Contains(
-            "old version",
+            "1.0.0 or earlier",
             Assert.Throws<InvalidDataException>(() => PostgresSetup.Open(options)).Message,
             StringComparison.Ordinal
         );

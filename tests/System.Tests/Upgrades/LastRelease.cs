@@ -21,6 +21,8 @@ internal static class LastRelease
             rm -rf '{{programs}}'
             mkdir -p "$source/artifacts/bin/Actors.Api/debug/wwwroot" '{{programs}}/Actors.Api'
             mv "$source/artifacts/bin/Actors.Api/debug" '{{programs}}/Actors.Api/release'
+            # As in a release, the silo runs on the API's libraries.
+            cp --remove-destination '{{programs}}'/Actors.Api/release/Actors.{Api,Silo}.deps.json
             ln -s Actors.Api '{{programs}}/Actors.Silo'
             """,
             CancellationToken.None

@@ -146,9 +146,14 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
     /// <summary>Leaves one invitation that was sent, one that is queued, and a reminder that is not due yet.</summary>
     private async Task CreateMeetingWithLinksAsync()
     {
-        await admin.PutAsync(
-            "/api/meetings/servers/visio",
-            new { url = servers.Bbb.Address, secret = servers.Bbb.Secret }
+        await admin.PostAsync(
+            "/api/meetings/servers",
+            new
+            {
+                name = "visio",
+                url = servers.Bbb.Address,
+                secret = servers.Bbb.Secret,
+            }
         );
         _meeting = await CreateMeetingAsync();
         var opensAt = TimeProvider.System.GetUtcNow().AddHours(2);

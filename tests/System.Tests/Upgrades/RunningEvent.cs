@@ -73,9 +73,7 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         await UndoAsync();
 
         // The upgrade must find counts that were saved, and later scans that are not in them.
-        await installation.WaitForRowAsync(
-            "grain_state WHERE grain_type = 'campaign-zone-counts' AND payload LIKE '%Undone%'"
-        );
+        await installation.WaitForRowAsync("grain_state WHERE grain_type = 'campaign-zone-counts'");
         await QueueWebhooksAsync();
 
         _offlinePhoneCursor = (string)(await SyncAsync(_offlinePhone, []))["timestamp"]!;

@@ -36,9 +36,11 @@ public sealed class MisdatedChangeTests(MisdatedChangeTests.ClockApi api)
         api.Clock.Offset = TimeSpan.Zero;
 
         Assert.Equal("admitted", await _door.AskAsync(ticket));
-        Assert.Equal("admitted", await _door.AskAsync(ticket));
+
+        // The jump has ended the subscription of the silo's cache of rules, which then refreshes itself.
+        await Eventually.TrueAsync(async () => await _door.AskAsync(ticket) == "admitted");
         await _campaign.PutAsync("/zones/main", new { name = "Hall", policy = "once" });
-        Assert.Equal("duplicate", await _door.AskAsync(ticket));
+        await Eventually.TrueAsync(async () => await _door.AskAsync(ticket) == "duplicate");
     }
 
     [Fact]
