@@ -126,6 +126,11 @@ internal static class BackupCommands
         var summary = $"{counts} as of {contents.MadeAt:yyyy-MM-dd HH:mm:ss} UTC";
         var output = isBackup && file == StandardStreamArgument ? Console.Error : Console.Out;
         await output.WriteLineAsync(FormatResult(summary, isBackup, isEncrypted: passphrase is not null));
+        if (!isBackup && database is null)
+        {
+            await output.WriteLineAsync($"The data folder is {data.FullPath}.");
+        }
+
         if (isBackup && !contents.HasEncryptedSecrets)
         {
             await output.WriteLineAsync(
@@ -170,7 +175,14 @@ internal static class BackupCommands
             .AddSingleton(backups.Secrets)
             .AddActorsStorage(ApiModules.Grains, data.FullPath, database, exclusive: false)
             .BuildServiceProvider();
-        await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
+
+        // A recorded backup counts as a copy elsewhere, which one of the automatic backups is not.
+        var automatic = new BackupFolder(settings.GetSettings<BackupOptions>(), data, TimeProvider.System);
+        if (!automatic.List().Any(backup => automatic.GetPath(backup) == Path.GetFullPath(file)))
+        {
+            await ToolCommands.RecordBackupAsync(stores, contents.MadeAt);
+        }
+
         if (!isBackup)
         {
             await InitialAdminToken.DeleteStaleFileAsync(data, stores.GetRequiredService<TokenStore>());

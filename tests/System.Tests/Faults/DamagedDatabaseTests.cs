@@ -28,10 +28,7 @@ public sealed class DamagedDatabaseTests
 
         await town.Api.StopAsync();
         var program = $"dotnet '{Programs.GetAssemblyPath(Programs.Api)}'";
-        await new Shell().RunAsync(
-            $"actors() {{ {program} \"$@\" --Data:Path '{town.Api.DataPath}'; }}; {command}",
-            Cancellation
-        );
+        await new Shell().RunAsync($"actors() {{ {program} \"$@\"; }}; {command}", Cancellation);
         await town.StartAgainAsync();
 
         Assert.Equal("admitted", await town.ScanAsync(ticket));

@@ -53,11 +53,12 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
 
     public string GetPath(StoredBackup backup) => Path.Combine(FullPath, backup.Name);
 
-    /// <summary>Returns the command line that replaces the database with a backup.</summary>
+    /// <summary>Returns the command line that replaces the database with a backup, from any working directory.</summary>
     public string GetRestoreCommand(StoredBackup backup)
     {
-        var path = GetPath(backup);
-        return $"actors restore {(path.Contains(' ', StringComparison.Ordinal) ? $"\"{path}\"" : path)} --replace";
+        return $"actors restore {Quote(GetPath(backup))} --replace --Data:Path {Quote(data.FullPath)}";
+
+        static string Quote(string path) => path.Contains(' ', StringComparison.Ordinal) ? $"\"{path}\"" : path;
     }
 
     /// <summary>Returns whether the backups are on the file system of the database, and would be lost with it.</summary>
