@@ -229,7 +229,9 @@ public sealed partial class ConsoleState(
         catch (Exception exception) when (Outages.IsOutage(exception) || exception is OperationCanceledException)
         {
             failures.Record(Operation, hasFailed: exception is not OperationCanceledException);
-            return L("The service is not responding. Try again in a moment.");
+            return exception is DatabaseDamagedException
+                ? L("The database is damaged. Tell your administrator, who will find the remedy on the status page.")
+                : L("The service is not responding. Try again in a moment.");
         }
         catch (Exception exception)
         {

@@ -56,11 +56,12 @@ internal sealed class BackupActions(
                         CancellationToken.None
                     );
                 }
-                catch (IOException exception)
+                catch (IOException)
                 {
+                    // The overview has the reason, which is not translated.
                     throw new ProblemException(
                         Problem.Unavailable,
-                        Translatable("No backup was made. {reason}", exception.Message)
+                        Translatable("No backup was made. The reason is shown on this page.")
                     );
                 }
             },

@@ -22,6 +22,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Unpublished a sign-up page"), "UnpublishSignUp"),
         new(Translatable("Switched certificates of attendance on or off"), "AllowAttendanceCertificates"),
         new(Translatable("Viewed sign-ups"), "ListSignUps", "GET /api/campaigns/*/sign-ups"),
+        new(Translatable("Cleared the list of lost tickets"), "ClearLostTickets"),
         new(
             Translatable("Viewed lost tickets"),
             "ListLostTickets",

@@ -31,6 +31,22 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
         return tickets;
     }
 
+    /// <summary>Empties the list for the campaigns that the caller may change. New tickets are not matched to it.</summary>
+    public async Task ClearLostTicketsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Write);
+        var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign: null), cancellationToken);
+        var campaigns = tickets.Select(ticket => ticket.Campaign).Distinct(StringComparer.Ordinal);
+        foreach (var slug in campaigns.Where(slug => caller.HasScope(TallyScopes.Write, slug)))
+        {
+            await audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+            {
+                await store.ClearAsync(slug, cancellationToken);
+                return true;
+            });
+        }
+    }
+
     public async Task<bool> HasAnyAsync(Caller caller, string campaign, CancellationToken cancellationToken) =>
         await store.HasAnyAsync(SelectCampaigns(caller, campaign), cancellationToken);
 

@@ -33,7 +33,7 @@ internal sealed class DataLossStatusCheck(SignUpStore signUps, LostTicketStore l
         if (isSignUpPaused)
         {
             yield return Findings.Create(
-                StatusSubjects.Storage,
+                TallyingSubjects.SignUps,
                 Error,
                 Translatable("Sign-up is paused, because the places of lost tickets could be given away again."),
                 Translatable("Add the lost tickets again. Then confirm the loss on the status page.")

@@ -5,5 +5,6 @@ internal static class TallyingSubjects
 {
     public const string Readers = "readers";
     public const string Campaigns = "campaigns";
+    public const string SignUps = "sign-ups";
     public const string LostTickets = "lost-tickets";
 }

@@ -55,6 +55,14 @@ public sealed class LostTicketStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Deletes a campaign's rows, once staff have dealt with them.</summary>
+    public async Task ClearAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM tally_lost_ticket WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
     /// <summary>Returns every stored row, including those of tickets that were issued again.</summary>
     internal ValueTask<ImmutableArray<LostTicket>> ListStoredAsync(CancellationToken cancellationToken) =>
         tables.ListAsync<LostTicket>($"SELECT {Columns} FROM tally_lost_ticket t", parameters: null, cancellationToken);

@@ -33,10 +33,14 @@ public sealed class DataLossConsoleTests(ConsoleHost host) : IClassFixture<Conso
 
         await using var status = await host.OpenPageAsync("/console/status");
         status.ShouldShow("The data up to");
-        await status.ClickAsync(Confirm);
+        await status.ClickAndConfirmAsync(Confirm, "Have you added the lost tickets again?");
 
         await using var eventPage = await host.OpenPageAsync("/console/campaigns/fair/readers");
         Assert.False(eventPage.ShowsText("are paused"));
-        eventPage.ShouldShow("View the lost tickets");
+        Assert.False(staffPage.ShowsText("Clear the list"));
+
+        await eventPage.ClickAsync("View the lost tickets");
+        await eventPage.ClickAndConfirmAsync("Clear the list", "Have you added all these people again?");
+        eventPage.ShouldShow("No lost tickets are known.");
     }
 }

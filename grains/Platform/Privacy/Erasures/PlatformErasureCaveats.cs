@@ -23,6 +23,7 @@ public static class PlatformErasureCaveats
             Order: 50,
             Translatable("Backups made before the erasure keep the data until they expire or you delete them.")
         ),
+        new(Order: 55, Translatable("The data that a restore has replaced stays on the server for seven days.")),
         new(
             Order: 60,
             Translatable(

@@ -164,6 +164,7 @@ public abstract class WithdrawalConformance : IDisposable
         await using var restored = installation.OpenStorageServices();
         var store = restored.GetRequiredService<LostTicketStore>();
 
+        await store.ClearAsync("another-event", Cancellation);
         await store.DeleteObsoleteAsync(listedAt, Cancellation);
         Assert.Single(await store.ListStoredAsync(Cancellation));
         await store.DeleteObsoleteAsync(listedAt.AddTicks(1), Cancellation);
