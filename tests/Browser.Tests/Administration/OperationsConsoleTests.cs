@@ -94,7 +94,6 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
             .ToContainTextAsync(["relancez-le", "Envoyez un e-mail de test", "Aucune sauvegarde"]);
         await Expect(desk.DetailValue("E-mails")).ToHaveTextAsync("1 en attente, 1 à réessayer");
         await Expect(desk.DetailValue("Espace libre")).ToContainTextAsync("Go");
-        await desk.MainContent.Locator("summary").ClickAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-status");
 
         using var script = Process.Start(
@@ -115,6 +114,16 @@ public sealed class OperationsConsoleTests(OperationsConsoleTests.Servers site)
         await desk.ClickAsync("Déclarer une sauvegarde");
         await desk.SubmitDialogAsync();
         await Expect(desk.DetailValue("Par")).ToHaveTextAsync("admin");
+
+        await desk.MainContent.GetByText("Voir les sauvegardes").ClickAsync();
+        await desk.ClickAsync("Sauvegarder maintenant");
+        var download = await desk.Page.RunAndWaitForDownloadAsync(() =>
+            desk.MainContent.Locator("table a").First.ClickAsync()
+        );
+        Assert.EndsWith("-manual.backup", download.SuggestedFilename, StringComparison.Ordinal);
+        Assert.Null(await download.FailureAsync());
+        await desk.MainContent.Locator("summary").ClickAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-backups");
     }
 
     /// <summary>A fixture that runs the API, a mail server and a fake BigBlueButton server.</summary>

@@ -37,11 +37,11 @@ public sealed class WrongClockTests : IDisposable
         Assert.Equal("blocked", await town.ScanAsync(blocked));
         Assert.Equal("admitted", await town.ScanAsync(fresh));
         await Poll.UntilAsync(async () => await town.ScanAsync(fresh) == "admitted", Cancellation);
-        await town.WaitForFindingAsync("was set back");
         Assert.Null(await town.FindFindingAsync("a browser or phone says"));
 
         await SetClockAsync(town, "-2h", TimeSpan.FromHours(-2));
         Assert.Equal("admitted", await town.ScanAsync(await town.IssueTicketAsync()));
+        await town.WaitForFindingAsync("was set back");
     }
 
     [Fact]
