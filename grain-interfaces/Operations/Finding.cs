@@ -15,7 +15,9 @@ public sealed record Finding(
     string? Detail = null
 )
 {
-    /// <summary>The English message without its values. It stays the same while a time or a count in it changes.</summary>
+    /// <summary>
+    /// The English message without its values. It stays the same while a time or a count in it changes.
+    /// </summary>
     [Id(0), JsonIgnore]
     public string Kind { get; init; } = "";
 }

@@ -74,8 +74,8 @@ internal sealed partial class ClockMonitor(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "The date has jumped from {From:u} to {To:u}. Nothing is deleted by age until the clock is corrected, "
-            + "or an administrator confirms the date on the status page."
+        Message = "The date has jumped from {From:u} to {To:u}. Nothing is deleted by age until the clock is "
+            + "corrected, or an administrator confirms the date on the status page."
     )]
     private static partial void LogDoubt(ILogger logger, DateTimeOffset from, DateTimeOffset to);
 }

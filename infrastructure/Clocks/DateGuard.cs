@@ -3,7 +3,8 @@ namespace Actors.Operations;
 /// <summary>Decides whether the date can be trusted enough to delete data by it (ADR 103).</summary>
 /// <remarks>
 /// The database holds the last trusted time. A running process knows how much time has passed since, and doubts a date
-/// that is a week off. A starting one cannot tell a stop from a wrong clock, and accepts the length of a summer closure.
+/// that is a week off. A starting one cannot tell a stop from a wrong clock, and accepts the length of a summer
+/// closure.
 /// </remarks>
 public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider time) : IDisposable
 {

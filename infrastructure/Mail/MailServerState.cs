@@ -59,7 +59,9 @@ internal sealed record MailServerState
     /// <summary>The ID contains an address, which two bytes are too few to confirm.</summary>
     private static int Hash(QueuedMail mail) => BitConverter.ToUInt16(SHA256.HashData(Encoding.UTF8.GetBytes(mail.Id)));
 
-    /// <summary>Returns whether it is too early to send. A turn that a clock has put too far ahead does not count.</summary>
+    /// <summary>
+    /// Returns whether it is too early to send. A turn that a clock has put too far ahead does not count.
+    /// </summary>
     public bool IsWaitingAt(DateTimeOffset now, TimeSpan interval)
     {
         var longestWait = interval + (Pause is null && Faults == 0 ? TimeSpan.Zero : 2 * s_maxDelay);

@@ -19,7 +19,9 @@ public sealed class RequestFailures(TimeProvider time)
     /// <summary>Only operations with a recent failure have an entry, so a success usually costs one lookup.</summary>
     private readonly ConcurrentDictionary<string, Window> _windows = new(StringComparer.Ordinal);
 
-    /// <param name="operation">One of a fixed set of names, such as a route template. It must hold no user's value.</param>
+    /// <param name="operation">
+    /// One of a fixed set of names, such as a route template. It must hold no user's value.
+    /// </param>
     public void Record(string operation, bool hasFailed)
     {
         if (hasFailed)

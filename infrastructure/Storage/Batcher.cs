@@ -105,7 +105,8 @@ public sealed class Batcher<TItem, TResult> : IDisposable
         catch (IOException exception)
             when (exception is RowRefusedException or DatabaseDamagedException && batch.Count > 1)
         {
-            // One item that is invalid, or needs a damaged page, fails the whole batch. Halve it until that is isolated.
+            // One item that is invalid, or needs a damaged page, fails the whole batch. Halve it until that is
+            // isolated.
             await RunBatchAsync(batch[..(batch.Count / 2)]);
             await RunBatchAsync(batch[(batch.Count / 2)..]);
         }

@@ -12,7 +12,9 @@ public sealed partial class StorageHealth(ILogger? logger = null)
     /// <summary>Why the last write failed, or null while writes succeed.</summary>
     public string? Problem => _problem;
 
-    /// <summary>Whether a file of the embedded database is damaged. Only a restore ends that, so it is never reset.</summary>
+    /// <summary>
+    /// Whether a file of the embedded database is damaged. Only a restore ends that, so it is never reset.
+    /// </summary>
     public bool IsDamaged => Volatile.Read(ref _isDamaged) == 1;
 
     /// <summary>Remembers the damage that a failure reveals, and returns the failure.</summary>

@@ -98,7 +98,9 @@ public static class StorageServiceCollectionExtensions
             });
     }
 
-    /// <summary>Adds the services that follow the epoch and the clock. Call it in processes that serve requests.</summary>
+    /// <summary>
+    /// Adds the services that follow the epoch and the clock. Call it in processes that serve requests.
+    /// </summary>
     public static IServiceCollection AddEpochAndClockMonitors(this IServiceCollection services) =>
         services.AddHostedService<EpochMonitor>().AddHostedService<ClockMonitor>();
 

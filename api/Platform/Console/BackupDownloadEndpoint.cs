@@ -3,7 +3,9 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Api.StaffConsole;
 
-/// <summary>The download of a backup. It accepts only a console session, because an API key cannot sign in again.</summary>
+/// <summary>
+/// The download of a backup. It accepts only a console session, because an API key cannot sign in again.
+/// </summary>
 internal static class BackupDownloadEndpoint
 {
     public const string PagePath = "/console/backups";

@@ -69,7 +69,7 @@ internal sealed class StartupAnnouncer(
         }
         catch (IOException exception) when (Failures.IsDependencyUnavailable(exception))
         {
-            return $"The first sign-in could not be prepared. If you need it, fix this and restart: {exception.Message}";
+            return $"The first sign-in was not prepared. If you need it, fix this and restart: {exception.Message}";
         }
     }
 

@@ -3,7 +3,9 @@ using System.Collections.Concurrent;
 namespace Actors.Api.Operations;
 
 /// <summary>Remembers the time that the browsers of staff and the phones of scanners have recently reported.</summary>
-/// <remarks>A single process has no other clock to compare with. Devices can raise a finding, but change nothing.</remarks>
+/// <remarks>
+/// A single process has no other clock to compare with. Devices can raise a finding, but change nothing.
+/// </remarks>
 public sealed class DeviceClocks(TimeProvider time)
 {
     private const int MaxDevices = 100;

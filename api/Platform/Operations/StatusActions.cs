@@ -12,7 +12,9 @@ internal sealed class StatusActions(
     public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, "", () => store.RecordBackupAsync(caller.Name, cancellationToken));
 
-    /// <summary>Resumes retention. The caller states the date, so that a wrong clock cannot be confirmed unseen.</summary>
+    /// <summary>
+    /// Resumes retention. The caller states the date, so that a wrong clock cannot be confirmed unseen.
+    /// </summary>
     /// <exception cref="ProblemException">The date is not that of the server.</exception>
     public Task ConfirmDateAsync(Caller caller, DateOnly? date, CancellationToken cancellationToken) =>
         audit.DoAsync(caller, Scopes.Admin, $"{date:yyyy-MM-dd}", async () =>

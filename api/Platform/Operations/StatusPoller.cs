@@ -1,6 +1,8 @@
 namespace Actors.Api.Operations;
 
-/// <summary>Reads the system status in the background, so that metrics and alerts never wait for the database.</summary>
+/// <summary>
+/// Reads the system status in the background, so that metrics and alerts never wait for the database.
+/// </summary>
 internal sealed class StatusPoller(StatusService service, TimeProvider time, ILogger<StatusPoller> logger)
     : PeriodicService(TimeSpan.FromSeconds(15), time, logger, initialDelay: TimeSpan.FromSeconds(5))
 {

@@ -31,7 +31,9 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
         return tickets;
     }
 
-    /// <summary>Empties the list for the campaigns that the caller may change. New tickets are not matched to it.</summary>
+    /// <summary>
+    /// Empties the list for the campaigns that the caller may change. New tickets are not matched to it.
+    /// </summary>
     public async Task ClearLostTicketsAsync(Caller caller, CancellationToken cancellationToken)
     {
         caller.EnsureScopeForAnyCampaign(TallyScopes.Write);

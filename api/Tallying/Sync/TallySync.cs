@@ -15,7 +15,9 @@ internal sealed class TallySync(
     TimeProvider time
 ) : IDisposable
 {
-    /// <summary>The name under which <see cref="RequestFailures"/> counts scans. Unconfirmed ones have status 200.</summary>
+    /// <summary>
+    /// The name under which <see cref="RequestFailures"/> counts scans. Unconfirmed ones have status 200.
+    /// </summary>
     public const string ScansOperation = "scans";
 
     private const int MaxScansPerCall = 1_000;

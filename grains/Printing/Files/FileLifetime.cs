@@ -16,8 +16,8 @@ public sealed class FileLifetime(RetentionPeriods retention)
     }
 
     /// <remarks>
-    /// <see cref="RetentionPeriods.GetAsync"/> assumes a hundred years while retention is paused. That is right for a job
-    /// that deletes, but a file would keep that expiry time.
+    /// <see cref="RetentionPeriods.GetAsync"/> assumes a hundred years while retention is paused. That is right for a
+    /// job that deletes, but a file would keep that expiry time.
     /// </remarks>
     public async Task<TimeSpan> GetAsync(CancellationToken cancellationToken) =>
         (await retention.ListAsync(cancellationToken)).First(status => status.Rule == PrintRetention.Files).Period;

@@ -78,7 +78,9 @@ internal static partial class BackupArchive
         });
     }
 
-    /// <summary>Copies a backup entry by entry, with a list of erasures. It is encrypted if there is a passphrase.</summary>
+    /// <summary>
+    /// Copies a backup entry by entry, with a list of erasures. It is encrypted if there is a passphrase.
+    /// </summary>
     /// <exception cref="InvalidDataException">The input is not a valid backup, or the passphrase is wrong.</exception>
     public static void CopyWithErasures(
         Stream input,

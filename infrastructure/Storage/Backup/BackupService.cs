@@ -417,7 +417,9 @@ public sealed class BackupService(
         }
     }
 
-    /// <summary>Renames the database files without reading them, because a bad sector may be why they are replaced.</summary>
+    /// <summary>
+    /// Renames the database files without reading them, because a bad sector may be why they are replaced.
+    /// </summary>
     private void MoveAside(string replacedFolder)
     {
         foreach (var name in SqliteDatabase.FileNames.Where(name => File.Exists(Path.Combine(dataPath, name))))

@@ -1,6 +1,8 @@
 namespace Actors.Storage;
 
-/// <summary>Gives a stream that is read once a length. <c>TarWriter</c> asks only seekable streams for theirs.</summary>
+/// <summary>
+/// Gives a stream that is read once a length. <c>TarWriter</c> asks only seekable streams for theirs.
+/// </summary>
 internal sealed class KnownLengthStream(Stream source, long length) : Stream
 {
     private long _position;

@@ -79,7 +79,8 @@ internal static class PostgresUpgrade
             SELECT count(*) FROM pg_stat_activity
             WHERE datname = current_database() AND (
               application_name IN (@applicationName, '{PostgresSetup.ApplicationName}')
-              OR pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = {ClusterLock.LockNamespace}))
+              OR pid IN (
+                SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = {ClusterLock.LockNamespace}))
             """,
             new { applicationName }
         );

@@ -19,6 +19,8 @@ public sealed record ModuleSchema(string Name, Assembly Assembly)
     /// <summary>The withdrawals that a restore keeps from the database that it replaces.</summary>
     public IReadOnlyList<RestoreKind> Withdrawals { get; init; } = [];
 
-    /// <summary>The records whose loss a restore reports. They are counted after the withdrawals were applied.</summary>
+    /// <summary>
+    /// The records whose loss a restore reports. They are counted after the withdrawals were applied.
+    /// </summary>
     public IReadOnlyList<RestoreKind> Losses { get; init; } = [];
 }

@@ -67,7 +67,9 @@ internal static class Schema
         );
     }
 
-    /// <summary>Returns whether a data folder has been used, and lacks scripts of this version. Does not migrate.</summary>
+    /// <summary>
+    /// Returns whether a data folder has been used, and lacks scripts of this version. Does not migrate.
+    /// </summary>
     /// <exception cref="InvalidDataException">This version cannot upgrade the folder.</exception>
     public static bool NeedsUpgrade(string tablesFile, string stateFile, IReadOnlyList<ModuleSchema> modules)
     {

@@ -1,7 +1,9 @@
 namespace Actors.Storage;
 
 /// <summary>A small file that is given up when the disk is full, so that the process can still start.</summary>
-/// <remarks>Even to read a database, SQLite must create an index file beside it, which it deletes when it closes.</remarks>
+/// <remarks>
+/// Even to read a database, SQLite must create an index file beside it, which it deletes when it closes.
+/// </remarks>
 internal sealed class DiskReserve(string folder)
 {
     private const int Bytes = 256 << 10;

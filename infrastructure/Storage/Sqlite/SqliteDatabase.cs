@@ -55,7 +55,9 @@ internal sealed class SqliteDatabase : IDisposable
     /// <param name="exclusive">
     /// Whether to lock the folder. True for the API process. False for CLI commands, which may run alongside it.
     /// </param>
-    /// <param name="beforeUpgrade">Called before the schema of an older version changes. It can throw to refuse.</param>
+    /// <param name="beforeUpgrade">
+    /// Called before the schema of an older version changes. It can throw to refuse.
+    /// </param>
     /// <exception cref="DataFolderInUseException">Another process has locked the folder.</exception>
     /// <exception cref="InvalidDataException">
     /// One of the two database files has been lost, or they belong to an unsupported version.

@@ -68,7 +68,9 @@ public sealed class PackageTests(HttpsMachine machine) : IClassFixture<HttpsMach
         );
     }
 
-    /// <summary>Waits for an automatic backup that has the check-in, and zeroes the first page of the scan log.</summary>
+    /// <summary>
+    /// Waits for an automatic backup that has the check-in, and zeroes the first page of the scan log.
+    /// </summary>
     private async Task DamageAndRestoreAsync(Document installation)
     {
         await machine.InstallPackagesAsync("sqlite3");

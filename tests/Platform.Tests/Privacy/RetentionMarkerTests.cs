@@ -55,7 +55,9 @@ public sealed class RetentionMarkerTests
         Task<StoredData> ReadAsync() => StoredData.ReadDataFolderAsync(server.DataPath);
     }
 
-    /// <summary>Confirms the date and runs every job once, because their timers are on real time. Erasures run anyway.</summary>
+    /// <summary>
+    /// Confirms the date and runs every job once, because their timers are on real time. Erasures run anyway.
+    /// </summary>
     private static async Task RunJobsAsync(ApiServer server)
     {
         await server.Services.GetRequiredService<DateGuard>().ConfirmAsync(Cancellation);

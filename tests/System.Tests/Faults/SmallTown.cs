@@ -83,7 +83,9 @@ internal sealed class SmallTown(ApiProcess api, MailServer mail, string[] settin
         return id;
     }
 
-    /// <summary>Asks the API to decide an entry, as a phone with a correct clock does, and returns the answer.</summary>
+    /// <summary>
+    /// Asks the API to decide an entry, as a phone with a correct clock does, and returns the answer.
+    /// </summary>
     public async Task<string?> ScanAsync(string certificate)
     {
         var id = Guid.NewGuid().ToString();

@@ -2,7 +2,9 @@ using Actors.SystemTests.Upgrades;
 
 namespace Actors.SystemTests.Faults;
 
-/// <summary>Moves the clock of a real process with libfaketime, and leaves its monotonic clock alone, as NTP does.</summary>
+/// <summary>
+/// Moves the clock of a real process with libfaketime, and leaves its monotonic clock alone, as NTP does.
+/// </summary>
 public sealed class WrongClockTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -87,7 +87,8 @@ public sealed class OtherVersionTests : IDisposable
             () =>
                 installation
                     .Query(
-                        "SELECT usename FROM pg_stat_activity WHERE application_name = 'actors' AND datname = current_database()"
+                        "SELECT usename FROM pg_stat_activity WHERE application_name = 'actors' "
+                            + "AND datname = current_database()"
                     )
                     .Count == 0,
             Cancellation

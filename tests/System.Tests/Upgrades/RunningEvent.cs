@@ -343,7 +343,9 @@ internal sealed class RunningEvent(JsonClient admin, Installation installation, 
         return JsonSerializer.SerializeToNode(parts)!;
     }
 
-    /// <summary>The API changes only by addition, so an object may have gained members. No list may have grown.</summary>
+    /// <summary>
+    /// The API changes only by addition, so an object may have gained members. No list may have grown.
+    /// </summary>
     private void AssertIsUnchanged(string name, JsonNode actual) =>
         Assert.Empty(ListValues(_oldResponses[name]).Except(ListValues(actual), StringComparer.Ordinal));
 

@@ -10,7 +10,9 @@ internal sealed class AlertLedger(IEnumerable<Alert> announced, TimeProvider tim
     /// <summary>After a start, some errors show only when their job has run again.</summary>
     private static readonly TimeSpan s_delayAfterStart = TimeSpan.FromSeconds(55);
 
-    /// <summary>An error that returns within this time must stay away as long, so that it cannot flood a mailbox.</summary>
+    /// <summary>
+    /// An error that returns within this time must stay away as long, so that it cannot flood a mailbox.
+    /// </summary>
     private static readonly TimeSpan s_relapsePeriod = TimeSpan.FromHours(1);
 
     private readonly Dictionary<string, long> _endedTimestamps = new(StringComparer.Ordinal);

@@ -70,7 +70,9 @@ internal sealed class ErrorAlerts(
             ));
     }
 
-    /// <summary>Returns false if another API process sends the notice. Without the database, each sends its own.</summary>
+    /// <summary>
+    /// Returns false if another API process sends the notice. Without the database, each sends its own.
+    /// </summary>
     private async Task<bool> TryClaimAsync(AlertNotice notice, CancellationToken cancellationToken)
     {
         try

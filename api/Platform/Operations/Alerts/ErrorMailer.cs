@@ -1,6 +1,8 @@
 namespace Actors.Api.Operations;
 
-/// <summary>Writes and sends the emails about errors. They bypass the queue, which needs the database and a silo.</summary>
+/// <summary>
+/// Writes and sends the emails about errors. They bypass the queue, which needs the database and a silo.
+/// </summary>
 internal sealed partial class ErrorMailer(
     DirectMailer mailer,
     MailServerProvider mailServer,

@@ -3,7 +3,9 @@ using static Actors.Operations.FindingLevel;
 
 namespace Actors.Api.Operations;
 
-/// <summary>Checks the TLS certificates that Actors serves from files. It cannot see the certificate of a proxy.</summary>
+/// <summary>
+/// Checks the TLS certificates that Actors serves from files. It cannot see the certificate of a proxy.
+/// </summary>
 internal sealed class CertificateStatusCheck(CertificateFiles files) : StatusCheck(order: 170)
 {
     private static readonly TimeSpan s_maxNotice = TimeSpan.FromDays(21);

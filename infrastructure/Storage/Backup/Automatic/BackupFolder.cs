@@ -53,7 +53,9 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
 
     public string GetPath(StoredBackup backup) => Path.Combine(FullPath, backup.Name);
 
-    /// <summary>Returns the command line that replaces the database with a backup, from any working directory.</summary>
+    /// <summary>
+    /// Returns the command line that replaces the database with a backup, from any working directory.
+    /// </summary>
     public string GetRestoreCommand(StoredBackup backup)
     {
         return $"actors restore {Quote(GetPath(backup))} --replace --Data:Path {Quote(data.FullPath)}";
@@ -61,8 +63,12 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
         static string Quote(string path) => path.Contains(' ', StringComparison.Ordinal) ? $"\"{path}\"" : path;
     }
 
-    /// <summary>Returns whether the backups are on the file system of the database, and would be lost with it.</summary>
-    /// <remarks>It compares sizes, because links and a service's sandbox give one file system several mount points.</remarks>
+    /// <summary>
+    /// Returns whether the backups are on the file system of the database, and would be lost with it.
+    /// </summary>
+    /// <remarks>
+    /// It compares sizes, because links and a service's sandbox give one file system several mount points.
+    /// </remarks>
     public bool IsOnDataDisk()
     {
         const long MaxChangeBetweenReads = 64 << 20;
@@ -114,7 +120,9 @@ public sealed partial class BackupFolder(BackupOptions options, DataOptions data
     }
 
     /// <summary>Deletes the expired backups that have a newer one. Call it only if the date is trusted.</summary>
-    /// <param name="installation">A new installation must spare the backups of the one that it is about to restore.</param>
+    /// <param name="installation">
+    /// A new installation must spare the backups of the one that it is about to restore.
+    /// </param>
     internal void DeleteExpired(string installation)
     {
         var now = time.GetUtcNow();

@@ -63,7 +63,9 @@ public sealed partial class BackupMaker(
 
     public void Dispose() => _lock.Dispose();
 
-    /// <summary>An installation is identified by its first API token. Before an upgrade, no store can read that yet.</summary>
+    /// <summary>
+    /// An installation is identified by its first API token. Before an upgrade, no store can read that yet.
+    /// </summary>
     internal string ReadInstallation()
     {
         try
@@ -81,7 +83,9 @@ public sealed partial class BackupMaker(
     }
 
     /// <summary>Returns why the disks have no room for a backup, or null.</summary>
-    /// <remarks>The work folder holds the database twice, and later once beside an archive of at most its size.</remarks>
+    /// <remarks>
+    /// The work folder holds the database twice, and later once beside an archive of at most its size.
+    /// </remarks>
     internal string? FindLackOfSpace()
     {
         var bytes = service.MeasureEmbeddedData();

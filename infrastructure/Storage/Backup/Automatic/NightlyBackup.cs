@@ -24,7 +24,9 @@ internal sealed partial class NightlyBackup(
     private static readonly TimeSpan s_retryDelay = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_maxRetryDelay = TimeSpan.FromHours(1);
 
-    /// <summary>How long a backup waits for a pause in scanning. It blocks no write, but it needs a processor.</summary>
+    /// <summary>
+    /// How long a backup waits for a pause in scanning. It blocks no write, but it needs a processor.
+    /// </summary>
     private static readonly TimeSpan s_maxWaitForPause = TimeSpan.FromHours(6);
 
     private DateTimeOffset? _coveredNight;
@@ -68,7 +70,9 @@ internal sealed partial class NightlyBackup(
         return true;
     }
 
-    /// <summary>Returns whether the folder has a backup of this night, after making one if that is possible now.</summary>
+    /// <summary>
+    /// Returns whether the folder has a backup of this night, after making one if that is possible now.
+    /// </summary>
     private async Task<bool> TryCoverAsync(
         DateTimeOffset night,
         DateTimeOffset now,

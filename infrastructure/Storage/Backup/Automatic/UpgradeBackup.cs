@@ -1,6 +1,8 @@
 namespace Actors.Storage;
 
-/// <summary>Backs up the embedded database before an upgrade changes its schema. The older version can restore it.</summary>
+/// <summary>
+/// Backs up the embedded database before an upgrade changes its schema. The older version can restore it.
+/// </summary>
 internal sealed class UpgradeBackup(BackupOptions options, BackupMaker maker, BackupFolder folder, DataOptions data)
 {
     /// <exception cref="IOException">No backup was made, so the upgrade must not begin.</exception>
