@@ -10,7 +10,10 @@ public sealed class GrainStateTests
     [Fact]
     public void GrainStateTable_IsReferencedOnlyByConversionsAndBackups()
     {
-        Assert.Equal(["ComparedTable.cs", "SecretConverter.cs", "SqliteSnapshot.cs"], FindFilesContaining("grain_state"));
+        Assert.Equal(
+            ["ComparedTable.cs", "SecretConverter.cs", "SqliteSnapshot.cs"],
+            FindFilesContaining("grain_state")
+        );
     }
 
     private static string[] FindFilesContaining(string text) =>

@@ -33,7 +33,13 @@ export async function checkProxy(): Promise<void> {
   const report = async (refusedUploadBytes: number | null): Promise<void> => {
     // The time lets the API notice that its own clock is wrong.
     const now = Math.floor(Date.now() / 1000);
-    const body = { origin: location.origin, isConsoleSocketBlocked, isHubSocketBlocked, refusedUploadBytes, now };
+    const body = {
+      origin: location.origin,
+      isConsoleSocketBlocked,
+      isHubSocketBlocked,
+      refusedUploadBytes,
+      now,
+    };
     const result = await request<Finding[]>(`${checkUrl}?language=${notice.lang}`, { body });
     if (result.kind === 'ok') showFindings(notice, result.value, isConsoleSocketBlocked);
   };
