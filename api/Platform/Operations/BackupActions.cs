@@ -58,7 +58,7 @@ internal sealed class BackupActions(
                 }
                 catch (IOException)
                 {
-                    // The overview has the reason, which is not translated.
+                    // The reason is in English, so the page shows it separately, from BackupOverview.Problem.
                     throw new ProblemException(
                         Problem.Unavailable,
                         Translatable("No backup was made. The reason is shown on this page.")
