@@ -11,6 +11,7 @@ namespace Actors.Tallying;
 /// </para>
 /// </remarks>
 [CampaignPlacement]
+[GrainType("attendee")]
 internal sealed class AttendeeGrain(
     [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
     AttendanceStore attendance,

@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// After the scan log, a void revokes the reader's walk-ins, also one page per tick.
 /// </remarks>
 [CampaignPlacement]
+[GrainType("bulkscan")]
 internal sealed partial class BulkScanGrain(
     [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
     BulkScanStore store,

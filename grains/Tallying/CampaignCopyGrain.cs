@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// creates what is missing.
 /// </remarks>
 [CampaignPlacement]
+[GrainType("campaigncopy")]
 internal sealed class CampaignCopyGrain(
     [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> intent,
     CampaignStore campaigns,

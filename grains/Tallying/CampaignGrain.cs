@@ -4,6 +4,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignGrain"/>
 [CampaignPlacement]
+[GrainType("campaign")]
 internal sealed partial class CampaignGrain(
     [PersistentState("campaign")] IPersistentState<CampaignState> state,
     [PersistentState("campaign-zone-counts")] IPersistentState<CampaignCounts> counts,

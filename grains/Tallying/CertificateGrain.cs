@@ -11,6 +11,7 @@ namespace Actors.Tallying;
 // Most tickets are scanned once, and activating one again costs a single read.
 [CollectionAgeLimit(Minutes = 2)]
 [CampaignPlacement]
+[GrainType("certificate")]
 internal sealed partial class CertificateGrain(
     CertificateStore store,
     ITallyLog tallyLog,

@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <remarks>It has no state. The primary keys of certificates and barcodes decide between concurrent writers.</remarks>
 [Reentrant]
 [CampaignPlacement]
+[GrainType("certificateissuer")]
 internal sealed class CertificateIssuerGrain(
     CertificateStore store,
     BarcodeStore barcodeStore,

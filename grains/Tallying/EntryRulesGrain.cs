@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IEntryRulesGrain"/>
 [CampaignPlacement]
+[GrainType("entryrules")]
 internal sealed partial class EntryRulesGrain(
     [PersistentState("entry-rules")] IPersistentState<EntryRulesHistory> state,
     CampaignLifecycleStore lifecycles,

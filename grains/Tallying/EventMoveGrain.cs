@@ -5,6 +5,7 @@ namespace Actors.Tallying;
 /// Only the command is stored. After a failure, a reminder plans again, and the new plan omits what has been moved.
 /// </remarks>
 [CampaignPlacement]
+[GrainType("eventmove")]
 internal sealed partial class EventMoveGrain(
     [PersistentState("event-move-intent")] IPersistentState<MoveIntent> intent,
     MovePlanner planner,

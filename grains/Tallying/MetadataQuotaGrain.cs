@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IMetadataQuotaGrain"/>
 [CampaignPlacement]
+[GrainType("metadataquota")]
 internal sealed class MetadataQuotaGrain(TimeProvider time, IOptions<TallyingOptions> options)
     : Grain,
         IMetadataQuotaGrain

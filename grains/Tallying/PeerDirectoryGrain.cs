@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IPeerDirectoryGrain"/>
 [CampaignPlacement]
+[GrainType("peerdirectory")]
 internal sealed class PeerDirectoryGrain(CampaignStore store, TimeProvider time) : Grain, IPeerDirectoryGrain
 {
     private const int MaxPhones = 2_000;

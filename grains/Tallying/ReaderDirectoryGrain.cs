@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IReaderDirectoryGrain"/>
 [CampaignPlacement]
+[GrainType("readerdirectory")]
 internal sealed class ReaderDirectoryGrain(CampaignStore store, ITallyLog tallyLog, PageFeed feed, TimeProvider time)
     : Grain,
         IReaderDirectoryGrain,

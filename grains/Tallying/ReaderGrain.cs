@@ -2,6 +2,7 @@ namespace Actors.Tallying;
 
 /// <summary>Owns one reader: its settings, its connected pages, and the order of its uploads.</summary>
 [CampaignPlacement]
+[GrainType("reader")]
 internal sealed partial class ReaderGrain(
     [PersistentState("reader")] IPersistentState<ReaderInfo> state,
     CampaignStore campaigns,

@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// after its effects. A reminder activates the grain again after a crash (ADR 96).
 /// </remarks>
 [CampaignPlacement]
+[GrainType("shop")]
 internal sealed partial class ShopGrain(
     [PersistentState(ShopState.Name)] IPersistentState<ShopState> state,
     IShop shop,

@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// </remarks>
 [Reentrant]
 [CampaignPlacement]
+[GrainType("signup")]
 internal sealed partial class SignUpGrain(
     PlaceStore store,
     SignUpStore signUps,

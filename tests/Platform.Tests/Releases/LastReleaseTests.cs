@@ -37,7 +37,7 @@ public sealed class LastReleaseTests
     }
 
     [Theory]
-    [InlineData("reminder AttendeeGrain renamed", "renamed", "is gone")]
+    [InlineData("reminder attendee renamed", "renamed", "is gone")]
     [InlineData("stored campaign", """{"Title":"Fair","Keys":[]}""", "loses $.Title")]
     [InlineData("enum Actors.Printing.PrintState Queued", "99", "was '99'")]
     public void FindBreakingChanges_IncompatibleRelease_ReportsTheChange(string key, string old, string expected)

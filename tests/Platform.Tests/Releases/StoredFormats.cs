@@ -58,7 +58,7 @@ internal static class StoredFormats
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var enums = s_productTypes.Where(type => type is { IsEnum: true, IsPublic: true }).ToHashSet();
 
-        // A stored reminder holds its name and a grain ID, which contains the name of the grain's class.
+        // A stored reminder holds its name and a grain ID, which contains the grain's type.
         foreach (var grain in s_productTypes.Where(type => type.IsAssignableTo(typeof(IRemindable))))
         {
             var reminders = grain
@@ -68,7 +68,7 @@ internal static class StoredFormats
                 .OfType<string>();
             foreach (var reminder in reminders)
             {
-                lines.Add($"reminder {grain.Name} {reminder}", reminder);
+                lines.Add($"reminder {GetGrainType(grain)} {reminder}", reminder);
             }
         }
 
@@ -83,7 +83,7 @@ internal static class StoredFormats
                 .GetCustomAttribute<System.Text.Json.Serialization.JsonStringEnumMemberNameAttribute>()
                 ?.Name
                 ?? member.Name;
-            lines.Add($"enum {member.DeclaringType!.FullName} {name}", $"{member.GetRawConstantValue()}");
+            lines.Add($"enum {GetNameInModule(member.DeclaringType!)} {name}", $"{member.GetRawConstantValue()}");
         }
 
         var scripts =
@@ -136,14 +136,27 @@ internal static class StoredFormats
         var type = words[0] switch
         {
             "stored" => s_storedTypes[key].Type,
-            "reminder" => s_productTypes.First(grain => grain.Name == words[1]),
-            "enum" => s_productTypes.FirstOrDefault(candidate => candidate.FullName == words[1]),
+            "reminder" => s_productTypes.First(grain =>
+                grain.IsSubclassOf(typeof(Grain)) && GetGrainType(grain) == words[1]
+            ),
+            "enum" => s_productTypes.FirstOrDefault(candidate => GetNameInModule(candidate) == words[1]),
             _ => ApiModules
                 .All.Select(module => module.Grains.GetType())
                 .FirstOrDefault(module => module.Assembly.GetManifestResourceInfo(words[1]) is not null),
         };
         return ProductAssemblies.FindModule(type?.FullName ?? "");
     }
+
+    /// <summary>Without the attribute, Orleans derives a grain's type from the name of its class.</summary>
+    private static string GetGrainType(Type grain) =>
+        grain.GetCustomAttribute<GrainTypeAttribute>()?.GetGrainType(services: null!, grain).ToString()
+        ?? grain.Name[..^nameof(Grain).Length].ToLowerInvariant();
+
+    /// <summary>Leaves out the area of a module, because namespaces are not stored.</summary>
+    private static string GetNameInModule(Type type) =>
+        ProductAssemblies.FindModule(type.FullName!) is { } module
+            ? $"Actors.{module}{type.FullName![type.Namespace!.Length..]}"
+            : type.FullName!;
 
     private static IEnumerable<KeyValuePair<string, (Type, JsonSerializerOptions)>> ListGrainStates() =>
         from parameter in s_productTypes
