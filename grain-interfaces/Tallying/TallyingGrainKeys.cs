@@ -39,8 +39,8 @@ public static class TallyingGrainKeys
     public static ICertificateIssuerGrain GetCertificateIssuerGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrainCached<ICertificateIssuerGrain>("campaign:" + slug);
 
-    public static IAttendeeGrain GetAttendeeGrain(this IGrainFactory grains, Guid certificate) =>
-        grains.GetGrain<IAttendeeGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
+    public static ITicketReplacementGrain GetTicketReplacementGrain(this IGrainFactory grains, Guid certificate) =>
+        grains.GetGrain<ITicketReplacementGrain>(GrainId.Create("attendee", $"certificate:{certificate:N}"));
 
     /// <summary>Gets the grain that voids a reader's scans. Pass the reader's public ID.</summary>
     public static IBulkScanGrain GetVoidGrain(this IGrainFactory grains, string slug, Guid readerId) =>

@@ -181,7 +181,7 @@ internal sealed partial class BulkScanGrain(
     /// <returns>False if the walk-in had no valid certificate.</returns>
     private async Task<bool> RevokeWalkInAsync(string campaign, Guid certificate)
     {
-        var wasValid = await CallAsync(() => GrainFactory.GetAttendeeGrain(certificate).RevokeAsync(campaign));
+        var wasValid = await CallAsync(() => GrainFactory.GetTicketReplacementGrain(certificate).RevokeAsync(campaign));
         await walkIns.AdvanceAsync(certificate, WalkInState.Revoked, CancellationToken.None);
         return wasValid;
     }

@@ -90,7 +90,7 @@ internal sealed class AttendeeService(
             }
 
             await grains.EnsureCampaignIsOpenAsync(slug);
-            await grains.GetAttendeeGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
+            await grains.GetTicketReplacementGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
             cache.Invalidate(caller);
             return true;
         });

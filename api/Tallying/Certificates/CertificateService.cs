@@ -88,7 +88,7 @@ internal sealed class CertificateService(
             await holders.EnsureNotTransferredAsync(id);
 
             // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
-            await grains.GetAttendeeGrain(id).RevokeAsync(campaign);
+            await grains.GetTicketReplacementGrain(id).RevokeAsync(campaign);
             cache.Invalidate(caller);
             return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
         });

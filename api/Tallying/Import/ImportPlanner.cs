@@ -27,7 +27,7 @@ internal sealed class ImportPlanner(
         var resumed = await FanOut.RunAndCountAsync(
             plan.Rows.FindAll(row => row.Result.Problem == PersonRowProblems.TicketRevoked),
             MaxConcurrentTransfers,
-            row => grains.GetAttendeeGrain(row.CertificateId).ResumeAsync(),
+            row => grains.GetTicketReplacementGrain(row.CertificateId).ResumeAsync(),
             cancellationToken
         );
         return resumed == 0 ? plan : await CreatePlanAsync(caller, slug, table, cancellationToken);

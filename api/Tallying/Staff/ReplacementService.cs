@@ -12,7 +12,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
         {
             CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
             var id = (await GetHolderAsync(slug, uuid)).Id;
-            var replacement = await grains.GetAttendeeGrain(id).ReplaceAsync(slug)
+            var replacement = await grains.GetTicketReplacementGrain(id).ReplaceAsync(slug)
                 ?? throw new ProblemException(TallyProblems.CertificateErased);
             cache.Invalidate(caller);
 
@@ -54,7 +54,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
         audit.DoForCampaignAsync(caller, TallyScopes.Write, newHolder.Campaign, $"{certificate}", async () =>
         {
             await grains.EnsureCampaignIsEditableAsync(newHolder.Campaign);
-            var outcome = await grains.GetAttendeeGrain(certificate).TransferAsync(newHolder);
+            var outcome = await grains.GetTicketReplacementGrain(certificate).TransferAsync(newHolder);
             cache.Invalidate(caller);
             TallyProblems.ThrowIfRejected(outcome);
             return outcome.Certificate!.Id;

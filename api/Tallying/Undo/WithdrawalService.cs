@@ -149,7 +149,7 @@ internal sealed class WithdrawalService(
         await Parallel.ForEachAsync(ids, s_parallel, async (id, _) =>
         {
             CampaignHint.Set(id, slug);
-            await grains.GetAttendeeGrain(id).RevokeAsync(slug);
+            await grains.GetTicketReplacementGrain(id).RevokeAsync(slug);
         });
         return ids;
     }

@@ -42,7 +42,7 @@ internal sealed class PermitCertificates(
         if (status is SaveCertificateStatus.Revoked)
         {
             // The dossier is about to forget this certificate, and could then no longer withdraw a replacement of it.
-            await grains.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+            await grains.GetTicketReplacementGrain(certificate.Id).RevokeAsync(certificate.Campaign);
         }
 
         return status;
@@ -54,7 +54,7 @@ internal sealed class PermitCertificates(
     /// </summary>
     public async Task RevokeAsync(DossierCertificate certificate)
     {
-        await grains.GetAttendeeGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+        await grains.GetTicketReplacementGrain(certificate.Id).RevokeAsync(certificate.Campaign);
         await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
     }
 }

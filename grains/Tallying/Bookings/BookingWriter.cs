@@ -122,7 +122,7 @@ public sealed class BookingWriter(
         var save = edit.ToCommand(campaign);
         CampaignHint.Set(edit.Id, campaign);
         return edit.IsTransfer
-            ? await grains.GetAttendeeGrain(edit.Id).TransferAsync(save)
+            ? await grains.GetTicketReplacementGrain(edit.Id).TransferAsync(save)
             : await grains.GetCertificateGrain(edit.Id).SaveAsync(save);
     }
 
@@ -171,7 +171,7 @@ public sealed class BookingWriter(
         }
 
         // A ticket whose transfer was interrupted looks revoked until its replacement exists.
-        await grains.GetAttendeeGrain(id).ResumeAsync();
+        await grains.GetTicketReplacementGrain(id).ResumeAsync();
         return await FindCurrentAsync(campaign, secret.GetReplacementId(id), secret, cancellationToken) ?? ticket;
     }
 }

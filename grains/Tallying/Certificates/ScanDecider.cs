@@ -56,7 +56,7 @@ internal sealed class ScanDecider(
                 : row.Counts is not null;
         if (concernsReplacement && certificate is { Revoked: true } revoked)
         {
-            grains.GetAttendeeGrain(revoked.Id).MovePassagesAsync(revoked.Campaign).Ignore();
+            grains.GetTicketReplacementGrain(revoked.Id).MovePassagesAsync(revoked.Campaign).Ignore();
         }
     }
 }

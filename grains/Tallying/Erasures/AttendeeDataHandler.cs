@@ -176,7 +176,7 @@ internal sealed class AttendeeDataHandler(
         var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
         foreach (var newest in ids.Where(certificate => !ids.Contains(secret.GetReplacementId(certificate))))
         {
-            await grains.GetAttendeeGrain(newest).RevokeAsync(campaign);
+            await grains.GetTicketReplacementGrain(newest).RevokeAsync(campaign);
         }
     }
 }

@@ -90,7 +90,7 @@ internal sealed class SignUpTickets(
     {
         // An interrupted replacement would otherwise bring the ticket back.
         CampaignHint.Set(certificate, campaign);
-        await grains.GetAttendeeGrain(certificate).ResumeAsync();
+        await grains.GetTicketReplacementGrain(certificate).ResumeAsync();
         var ticket = await holders.FindAsync(campaign, certificate, cancellationToken);
         if (
             ticket is not { Blocked: false, Erased: false }

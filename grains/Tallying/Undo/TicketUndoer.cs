@@ -85,7 +85,7 @@ public sealed class TicketUndoer(
 
         // An interrupted transfer would otherwise look like a revocation, and finish after the undo.
         await Parallel.ForEachAsync(withdrawn, s_parallel, async (id, _) =>
-            await grains.GetAttendeeGrain(id).ResumeAsync()
+            await grains.GetTicketReplacementGrain(id).ResumeAsync()
         );
         var replacements = await usages.ReadAsync(
             campaign,
@@ -116,7 +116,9 @@ public sealed class TicketUndoer(
                 .RestoreAsync(former) is SaveCertificateStatus.Saved,
             { Outcome: UndoOutcome.Reissued, Before: { Action: ImportAction.Transfer, Usage.Ticket: var former } } =>
                 await TryReturnAsync(ticket, former, cancellationToken),
-            { Outcome: UndoOutcome.Reissued } => await grains.GetAttendeeGrain(ticket.Id).ReplaceAsync(ticket.Campaign)
+            { Outcome: UndoOutcome.Reissued } => await grains
+                .GetTicketReplacementGrain(ticket.Id)
+                .ReplaceAsync(ticket.Campaign)
                 is not null,
             _ => true,
         };
@@ -151,7 +153,10 @@ public sealed class TicketUndoer(
                 Pass = former.Pass ?? Pass.Empty,
             }
         );
-        if (await grains.GetAttendeeGrain(current.Id).TransferAsync(command) is not { Certificate: { } returned })
+        if (
+            await grains.GetTicketReplacementGrain(current.Id).TransferAsync(command)
+            is not { Certificate: { } returned }
+        )
         {
             return false;
         }

@@ -130,7 +130,7 @@ public sealed class DossierTests
         var grains = world.Cluster.Grains;
         await grains.GetCampaignGrain("permits").ApplyAsync(new CampaignChange("Permis"));
         var issued = (await world.GetDossierGrain(dossier).IssueCertificateAsync("permits")).Certificate!;
-        var replacement = await grains.GetAttendeeGrain(issued.Id).ReplaceAsync("permits");
+        var replacement = await grains.GetTicketReplacementGrain(issued.Id).ReplaceAsync("permits");
 
         await world.SaveDossierAsync(
             dossier

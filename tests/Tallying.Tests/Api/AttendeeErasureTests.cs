@@ -26,7 +26,7 @@ public sealed class AttendeeErasureTests(SharedApiFactory api)
         var lost = await campaign.NewCertificateAsync(body);
         var reader = await campaign.NewReaderAsync(new { offline_roster = true, enable_tallying = true });
         await campaign.SyncAsync(reader, new { events = new[] { TallyCampaign.CreateScan(lost) } });
-        var attendee = api.Services.GetRequiredService<IGrainFactory>().GetAttendeeGrain(Guid.Parse(lost));
+        var attendee = api.Services.GetRequiredService<IGrainFactory>().GetTicketReplacementGrain(Guid.Parse(lost));
         var current = $"{await attendee.ReplaceAsync(campaign.Slug)}";
         var (_, picture) = await campaign.GetShortCodeAndQrUrlAsync(current);
         Assert.Contains(marker, (await DownloadedSnapshot.GetAsync(campaign, reader)).Text, StringComparison.Ordinal);

@@ -151,7 +151,7 @@ public sealed class BarcodeTests(SharedApiFactory api)
         var reader = await campaign.NewReaderAsync();
         var lost = await campaign.NewCertificateAsync(WithBarcodes(Strong));
 
-        var replacement = await GrainFactory.GetAttendeeGrain(Guid.Parse(lost)).ReplaceAsync(campaign.Slug);
+        var replacement = await GrainFactory.GetTicketReplacementGrain(Guid.Parse(lost)).ReplaceAsync(campaign.Slug);
 
         var outcome = await ScanAsync(campaign, reader, TallyCampaign.CreateBarcodeScan(Strong));
         Assert.Equal($"revoked {lost}", Describe(outcome));

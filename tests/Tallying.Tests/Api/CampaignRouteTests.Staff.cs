@@ -227,7 +227,7 @@ public sealed partial class CampaignRouteTests
     [Fact]
     public async Task ReplaceCertificate_OfAUsedUpPassWithALongHistory_DoesNotRefillIt()
     {
-        const int Entries = AttendeeGrain.MaxEventsPerCall / 2 + 1;
+        const int Entries = TicketReplacementGrain.MaxEventsPerCall / 2 + 1;
         using var campaign = await api.NewCampaignAsync();
         await campaign.PutAsync("/zones/main", new { policy = "limited", max = Entries });
         var lost = await campaign.NewCertificateAsync();

@@ -206,7 +206,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
 
         var lost = shared
             .Api.Services.GetRequiredService<IGrainFactory>()
-            .GetAttendeeGrain(Guid.Parse(walkIn.certificate));
+            .GetTicketReplacementGrain(Guid.Parse(walkIn.certificate));
         pages.Add(await ReadPageAsync($"{await lost.ReplaceAsync(campaign.Slug)}"));
         await StartMailingAsync(campaign);
         mails.Add(await shared.Smtp.WaitForNextMailAsync());

@@ -282,8 +282,8 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
         await IssueAsync(CreateItem(earlier));
         var since = DateTimeOffset.UnixEpoch.AddSeconds((await DoorEvent.CreatePastTimesAsync(1))[0]);
         await IssueAsync(CreateItem(_id));
-        var second = await Grains.GetAttendeeGrain(Guid.Parse(_id)).ReplaceAsync(_campaign.Slug);
-        var third = await Grains.GetAttendeeGrain(second!.Value).ReplaceAsync(_campaign.Slug);
+        var second = await Grains.GetTicketReplacementGrain(Guid.Parse(_id)).ReplaceAsync(_campaign.Slug);
+        var third = await Grains.GetTicketReplacementGrain(second!.Value).ReplaceAsync(_campaign.Slug);
 
         Assert.Equal(1, await VoidAsync(new { since }));
 
@@ -291,7 +291,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
         Assert.False((await FindCertificateAsync(earlier))!.Revoked);
 
         // Staff may let a voided walk-in come after all. A second void must not revoke the new ticket.
-        var reinstated = await Grains.GetAttendeeGrain(third!.Value).ReplaceAsync(_campaign.Slug);
+        var reinstated = await Grains.GetTicketReplacementGrain(third!.Value).ReplaceAsync(_campaign.Slug);
         Assert.Equal(1, await VoidAsync());
         Assert.False((await FindCertificateAsync($"{reinstated}"))!.Revoked);
     }

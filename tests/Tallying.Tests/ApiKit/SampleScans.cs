@@ -42,7 +42,7 @@ internal sealed class SampleScans(IStorageHarness storage)
             }
         );
 
-    /// <summary>Records a replacement and moves the passages, as <see cref="AttendeeGrain"/> does.</summary>
+    /// <summary>Records a replacement and moves the passages, as <see cref="TicketReplacementGrain"/> does.</summary>
     public async Task MoveAsync(Guid lost, Guid replacement)
     {
         var passages = storage.GetService<PassageStore>();

@@ -141,7 +141,7 @@ public sealed class FaultTests
         var lost = await world.CreateCertificateAsync();
         await world.ScanAsync(await world.CreateReaderAsync(), world.CreateScan(lost));
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
-        var attendee = world.Cluster.Grains.GetAttendeeGrain(lost);
+        var attendee = world.Cluster.Grains.GetTicketReplacementGrain(lost);
         _faults.ShouldFailLogAppend = true;
         await Assert.ThrowsAnyAsync<Exception>(() => attendee.ReplaceAsync(TallyWorld.CampaignSlug));
         _faults.ShouldFailLogAppend = false;
@@ -171,7 +171,7 @@ public sealed class FaultTests
         var ticket = new TicketChange(Barcodes: barcodes);
         await world.Cluster.Grains.GetCertificateGrain(former).ChangeAsync(TallyWorld.CampaignSlug, ticket);
         var newHolder = new SaveCertificate(TallyWorld.CampaignSlug, [new("name", "Bo")], [], null, null, null, ticket);
-        var attendee = world.Cluster.Grains.GetAttendeeGrain(former);
+        var attendee = world.Cluster.Grains.GetTicketReplacementGrain(former);
         _faults.ShouldFailLogAppend = true;
         await Assert.ThrowsAnyAsync<Exception>(() => attendee.TransferAsync(newHolder));
         _faults.ShouldFailLogAppend = false;

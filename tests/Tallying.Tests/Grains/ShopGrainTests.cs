@@ -71,7 +71,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
         Assert.Equal("VIP", (await RulesGrain.GetAsync()).GetCurrent().FindType(paid.Type)!.Name);
         Assert.Null(await FindAsync(oldCode));
 
-        var replacement = await _world.Cluster.Grains.GetAttendeeGrain(paid.Id).ReplaceAsync(Slug);
+        var replacement = await _world.Cluster.Grains.GetTicketReplacementGrain(paid.Id).ReplaceAsync(Slug);
         Gala.Change(sold, ticket => ticket.IsCanceled = true);
         await PollAsync();
         Assert.True((await _world.GetCertificateGrain(replacement!.Value).GetAsync())!.Blocked);

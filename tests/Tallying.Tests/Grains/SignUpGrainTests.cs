@@ -86,7 +86,7 @@ public sealed class SignUpGrainTests : IAsyncLifetime
         var tickets = await ListTicketsAsync(await JoinAsync(places: 3));
         await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => JoinAsync(places: 1)));
 
-        var replacement = await _world.Cluster.Grains.GetAttendeeGrain(tickets[0].Id).ReplaceAsync(Slug);
+        var replacement = await _world.Cluster.Grains.GetTicketReplacementGrain(tickets[0].Id).ReplaceAsync(Slug);
         Assert.Equal(CancelTicketStatus.NotCancellable, await Grain.CancelTicketAsync(tickets[0].Id));
         Assert.Equal(0, (await Grain.RefreshAsync()).Total.Offered);
         await _world.GetCertificateGrain(replacement!.Value).RevokeAsync(Slug);

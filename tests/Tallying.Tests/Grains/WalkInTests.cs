@@ -26,7 +26,7 @@ public sealed class WalkInTests
         filter.FailsSigning = true;
         await Assert.ThrowsAsync<InvalidOperationException>(() => IssueAsync(desk, interrupted));
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            world.Cluster.Grains.GetAttendeeGrain(halfReplaced).ReplaceAsync(Slug)
+            world.Cluster.Grains.GetTicketReplacementGrain(halfReplaced).ReplaceAsync(Slug)
         );
         filter.FailsSigning = false;
         filter.Broken = world.GetCertificateGrain(broken).GetGrainId();
@@ -36,7 +36,7 @@ public sealed class WalkInTests
         var stalled = (await GetVoidGrain().GetProgressAsync())!;
         Assert.Equal(2, stalled.RevokedWalkIns);
         Assert.Equal(1, stalled.Failed);
-        var replacement = await world.Cluster.Grains.GetAttendeeGrain(halfReplaced).ReplaceAsync(Slug);
+        var replacement = await world.Cluster.Grains.GetTicketReplacementGrain(halfReplaced).ReplaceAsync(Slug);
         Assert.True(await IsRevokedAsync(replacement!.Value));
 
         await world.Cluster.RestartAsync(graceful: false);

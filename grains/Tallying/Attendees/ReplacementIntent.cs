@@ -1,7 +1,7 @@
 namespace Actors.Tallying;
 
 /// <summary>
-/// An operation that <see cref="AttendeeGrain"/> has started but not finished. It is stored so that the grain can
+/// An operation that <see cref="TicketReplacementGrain"/> has started but not finished. It is stored so that the grain can
 /// resume it after a crash.
 /// </summary>
 /// <param name="IsReplacement">
@@ -10,4 +10,4 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="NewHolder">For a transfer, the content of the replacement. Null copies the certificate's own.</param>
 [GenerateSerializer, Alias("actors.tallying.attendee-intent")]
-internal sealed record AttendeeIntent(string Campaign, bool IsReplacement, SaveCertificate? NewHolder = null);
+internal sealed record ReplacementIntent(string Campaign, bool IsReplacement, SaveCertificate? NewHolder = null);

@@ -8,7 +8,7 @@ namespace Actors.Tallying;
 /// grain resumes it automatically.
 /// </remarks>
 [Alias("actors.tallying.attendee")]
-public interface IAttendeeGrain : IGrainWithStringKey
+public interface ITicketReplacementGrain : IGrainWithStringKey
 {
     /// <summary>
     /// Revokes the certificate and creates a replacement with the same content, ticket type, block and note. The

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <inheritdoc cref="IAttendeeGrain"/>
+/// <inheritdoc cref="ITicketReplacementGrain"/>
 /// <remarks>
 /// The grain stores the pending operation (its intent) before it starts. After a failure, a reminder runs all steps
 /// again, which is safe because they are idempotent. This is not part of <see cref="CertificateGrain"/>, because
@@ -12,8 +12,8 @@ namespace Actors.Tallying;
 /// </remarks>
 [CampaignPlacement]
 [GrainType("attendee")]
-internal sealed class AttendeeGrain(
-    [PersistentState("attendee-intent")] IPersistentState<AttendeeIntent> intent,
+internal sealed class TicketReplacementGrain(
+    [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> intent,
     AttendanceStore attendance,
     CertificateStore certificates,
     BarcodeStore barcodes,
@@ -22,7 +22,7 @@ internal sealed class AttendeeGrain(
     CertificateSecrets secrets,
     EntryRulesCache rules,
     TimeProvider time
-) : Grain, IAttendeeGrain, IRemindable, IMayBeEmpty
+) : Grain, ITicketReplacementGrain, IRemindable, IMayBeEmpty
 {
     /// <summary>
     /// The most events that one call stores. A longer history is moved by further calls to this grain.
@@ -53,7 +53,7 @@ internal sealed class AttendeeGrain(
             return null;
         }
 
-        await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: true));
+        await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: true));
         await ContinueIntentAsync();
         return await GetReplacementIdAsync(campaign);
     }
@@ -76,7 +76,7 @@ internal sealed class AttendeeGrain(
             }
 
             var content = newHolder with { Expected = null };
-            await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: true, content));
+            await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: true, content));
             await ContinueIntentAsync();
         }
 
@@ -116,7 +116,7 @@ internal sealed class AttendeeGrain(
         }
 
         return await HasReplacementAsync(campaign)
-            ? await GrainFactory.GetAttendeeGrain(await GetReplacementIdAsync(campaign)).RevokeAsync(campaign)
+            ? await GrainFactory.GetTicketReplacementGrain(await GetReplacementIdAsync(campaign)).RevokeAsync(campaign)
             : !wasRevoked;
     }
 
@@ -125,7 +125,7 @@ internal sealed class AttendeeGrain(
         // The scan may have been copied since the caller read it. The copy must then be undone too.
         if (!intent.RecordExists && await HasReplacementAsync(scan.Campaign))
         {
-            await StoreIntentAsync(new AttendeeIntent(scan.Campaign, IsReplacement: false));
+            await StoreIntentAsync(new ReplacementIntent(scan.Campaign, IsReplacement: false));
         }
 
         // Readers are not notified here, because their silos poll the scan log.
@@ -145,7 +145,7 @@ internal sealed class AttendeeGrain(
                 return;
             }
 
-            await StoreIntentAsync(new AttendeeIntent(campaign, IsReplacement: false));
+            await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: false));
         }
 
         await ContinueIntentAsync();
@@ -172,7 +172,7 @@ internal sealed class AttendeeGrain(
         return isTaken ? SaveCertificateStatus.BarcodeTaken : null;
     }
 
-    private async Task StoreIntentAsync(AttendeeIntent next)
+    private async Task StoreIntentAsync(ReplacementIntent next)
     {
         // Register the reminder before storing the intent. Otherwise, a crash in between would leave an intent that is
         // never resumed.
@@ -200,12 +200,14 @@ internal sealed class AttendeeGrain(
             if (!await TryFinishMovingAsync(campaign))
             {
                 // Continue in a new call, so that the current caller does not time out.
-                await this.AsReference<IAttendeeGrain>().MovePassagesAsync(campaign);
+                await this.AsReference<ITicketReplacementGrain>().MovePassagesAsync(campaign);
                 return;
             }
 
             // If the replacement has been replaced too, its grain must pass on what has changed.
-            await GrainFactory.GetAttendeeGrain(await GetReplacementIdAsync(campaign)).MovePassagesAsync(campaign);
+            await GrainFactory
+                .GetTicketReplacementGrain(await GetReplacementIdAsync(campaign))
+                .MovePassagesAsync(campaign);
             await this.WriteOrDeactivateAsync(intent.ClearStateAsync);
             _sentIds.Clear();
         }
