@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Actors.Privacy;
 
 namespace Actors.Api.Permits;

@@ -1,7 +1,6 @@
 using Actors.Api.Samples;
 using Actors.Api.StaffConsole.Administration;
 using Actors.Api.StaffConsole.Printing;
-using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Authorization;
 using static Actors.Api.Printing.PrintApiResponses;
 

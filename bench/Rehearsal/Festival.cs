@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>The two-day event: its rules, its attendees, and the order in which they come to the doors.</summary>

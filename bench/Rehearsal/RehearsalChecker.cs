@@ -1,6 +1,3 @@
-using Actors.Api.Tallying;
-using Actors.Tallying;
-
 namespace Actors.Bench.Rehearsal;
 
 /// <summary>Compares the answers that visitors saw with the scan log, the entry rules and the final reports.</summary>

@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.Printing;
 
 /// <inheritdoc cref="IBadgeDispatcherGrain"/>

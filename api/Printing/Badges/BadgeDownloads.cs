@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Api.Printing;
 
 /// <summary>Renders a badge when its terminal downloads it, so that no copy of an attendee's data is stored.</summary>

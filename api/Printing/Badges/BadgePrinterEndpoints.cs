@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Printing;

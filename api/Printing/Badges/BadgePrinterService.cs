@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Api.Printing;
 
 /// <summary>Pairs readers with terminals, and prints single badges on request.</summary>

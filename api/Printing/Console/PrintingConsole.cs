@@ -1,7 +1,7 @@
 using Actors.Api.Printing;
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
-using Actors.Api.StaffConsole.Tallying;
+using Actors.Api.StaffConsole.Tallying.Common;
 
 namespace Actors.Api.StaffConsole.Printing;
 

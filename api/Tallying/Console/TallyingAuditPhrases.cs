@@ -1,6 +1,6 @@
 using Actors.Api.StaffConsole.Administration;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Api.StaffConsole.Tallying;
 
 /// <summary>The phrases in which the console shows the audited actions for events and check-in.</summary>
 internal static class TallyingAuditPhrases

@@ -1,6 +1,7 @@
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
-using Actors.Api.Tallying;
+using Actors.Api.StaffConsole.Tallying.Events;
+using Actors.Api.StaffConsole.Tallying.Reports;
 
 namespace Actors.Api.StaffConsole.Tallying;
 

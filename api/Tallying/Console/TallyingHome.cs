@@ -1,5 +1,5 @@
 using Actors.Api.StaffConsole.Home;
-using Actors.Api.Tallying;
+using Actors.Api.StaffConsole.Tallying.Reports;
 
 namespace Actors.Api.StaffConsole.Tallying;
 

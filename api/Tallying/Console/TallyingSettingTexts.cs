@@ -1,6 +1,6 @@
 using Actors.Api.StaffConsole.Administration;
 
-namespace Actors.Api.Tallying;
+namespace Actors.Api.StaffConsole.Tallying;
 
 /// <summary>The labels and explanations of the settings for events and check-in.</summary>
 internal static class TallyingSettingTexts

@@ -1,5 +1,3 @@
-using Actors.Tallying;
-
 namespace Actors.Printing;
 
 /// <summary>Stores the requested badges. It is both their outbox and the record that an attendee has a badge.</summary>

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>What one event changes for its certificate.</summary>
 /// <param name="State">The state after the event.</param>

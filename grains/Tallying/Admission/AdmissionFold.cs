@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>
 /// The check-in state and the conflicts that follow from a set of events. This is their definition: the order of

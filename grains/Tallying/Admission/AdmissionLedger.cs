@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>
 /// Applies one event to a certificate's state, with the same result as an <see cref="AdmissionFold"/> of all its events.

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Decides whether a certificate may enter a zone. All methods are pure functions.</summary>
 /// <remarks>

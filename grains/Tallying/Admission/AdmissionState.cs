@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>
 /// A certificate's check-in state, stored as JSON with each of its log rows. Its size does not depend on the number of

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Calculates with <see cref="CountChange"/> values.</summary>
 internal static class CountChanges

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Finds the end of a local day, including on the days when the clocks change.</summary>
 public static class DayEnds

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Enforces a reader's direction setting: entries only, exits only, or both.</summary>
 public static class DirectionRules

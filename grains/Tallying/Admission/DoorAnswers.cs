@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Finds out what the door said, for clients that do not report it.</summary>
 public static class DoorAnswers

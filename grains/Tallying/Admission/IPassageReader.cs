@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>The bounded reads that a late scan or an undo needs.</summary>
 internal interface IPassageReader

@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>
 /// The part of an admitted entry or an exit that the check-in state remembers. It lets the next scan be decided and

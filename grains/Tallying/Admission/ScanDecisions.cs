@@ -1,4 +1,4 @@
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Derives a scan's <see cref="ScanDecision"/>, which describes its effect at the time of upload.</summary>
 internal static class ScanDecisions

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Actors.Tallying;
+namespace Actors.Tallying.Admission;
 
 /// <summary>A certificate's check-in state in one zone.</summary>
 /// <param name="Entries">The number of admitted entries.</param>

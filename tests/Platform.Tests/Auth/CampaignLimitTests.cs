@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using Actors.Api.Auth;
 using Actors.Api.Problems;
-using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Auth;
 
@@ -76,7 +75,6 @@ public sealed class CampaignLimitTests(TallyApi api) : IClassFixture<TallyApi>
         var caller = new Caller("id", "Ada", [.. access.Limit(access.LimitableScopes, ["own"])]);
         var methods = typeof(CampaignService)
             .Assembly.GetTypes()
-            .Where(type => type.Namespace == typeof(CampaignService).Namespace)
             .Where(type => type.Name.EndsWith("Service", StringComparison.Ordinal))
             .SelectMany(type => type.GetMethods(BindingFlags.Public | BindingFlags.Instance))
             .Where(method => method.GetParameters() is [{ Name: "caller" }, { Name: "slug" or "campaign" }, ..])

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using Actors.Api.Auth;
-using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Auth;
 

@@ -1,5 +1,4 @@
 using Actors.Api.Auth;
-using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Auth;
 

@@ -1,6 +1,5 @@
 using Actors.Api.Auth;
 using Actors.Api.Permits;
-using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.StaffConsole;
 

@@ -1,6 +1,5 @@
 using Actors.Api.Auth;
 using Actors.Api.Limits;
-using Actors.Api.Tallying;
 
 namespace Actors.Platform.Tests.Limits;
 

@@ -2,7 +2,6 @@ using System.Security.Claims;
 using Actors.Api.Limits;
 using Actors.Api.Printing;
 using Actors.Api.Settings;
-using Actors.Api.Tallying;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Platform.Tests.Limits;

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.SystemTests.Tallying;
 
 /// <summary>Tests the printable sheets of ticket codes, by rendering them with Poppler.</summary>

@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Npgsql;
 
 namespace Actors.SystemKit;

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.SystemKit;
 
 /// <summary>Reads what the API reports about a test campaign.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Actors.Api.Tallying;
 
 namespace Actors.SystemKit;
 

@@ -1,5 +1,4 @@
 using Actors.Api.Importing;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.Api;
 

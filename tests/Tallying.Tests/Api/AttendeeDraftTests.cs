@@ -1,5 +1,4 @@
 using Actors.Api.Problems;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.Api;
 

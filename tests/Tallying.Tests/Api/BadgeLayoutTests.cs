@@ -1,5 +1,4 @@
 using Actors.Api.Pdf;
-using Actors.Api.Tallying;
 using PdfSharp.Drawing;
 
 namespace Actors.Tallying.Tests.Api;

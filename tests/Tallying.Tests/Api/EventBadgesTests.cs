@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Actors.Organisations;
 
 namespace Actors.Tallying.Tests.Api;

@@ -1,5 +1,4 @@
 using Actors.Api.Importing;
-using Actors.Api.Tallying;
 using ClosedXML.Excel;
 using static Actors.ApiKit.ImportReports;
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.Api;
 

@@ -152,7 +152,7 @@ public sealed class ReaderRouteTests(SharedApiFactory api)
                 ReaderTime: default
             ));
 
-        Assert.Equal(expected, Actors.Api.Tallying.TallySync.GetNextBatch([.. scans]).Length);
+        Assert.Equal(expected, Actors.Api.Tallying.Doors.TallySync.GetNextBatch([.. scans]).Length);
     }
 
     [Fact]

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests presets, and the sentences and IDs that they are built from.</summary>

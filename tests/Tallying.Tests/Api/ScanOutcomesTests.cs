@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>

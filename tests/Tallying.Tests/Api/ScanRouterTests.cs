@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Actors.Silo.Hosting;
 
 namespace Actors.Tallying.Tests.Api;

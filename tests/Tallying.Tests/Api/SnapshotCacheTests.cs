@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using Actors.Api.Problems;
-using Actors.Api.Tallying;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Tallying.Tests.Api;

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using Actors.Api.Formats;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.Api;
 

@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using Actors.Api.Auth;
 using Actors.Api.StaffConsole.Administration;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.StaffConsole;
 

@@ -1,6 +1,5 @@
 using Actors.Api.Operations;
 using Actors.Api.StaffConsole.Administration;
-using Actors.Api.Tallying;
 using Actors.Operations;
 
 namespace Actors.Tallying.Tests.StaffConsole;

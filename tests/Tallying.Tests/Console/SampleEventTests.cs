@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using Actors.Webhooks;
 
 namespace Actors.Tallying.Tests.StaffConsole;

@@ -1,5 +1,4 @@
-using Actors.Api.StaffConsole.Tallying;
-using Actors.Api.Tallying;
+using Actors.Api.StaffConsole.Tallying.Events;
 using static Actors.Tallying.Tests.Rules.Schedules;
 
 namespace Actors.Tallying.Tests.StaffConsole;

@@ -1,6 +1,5 @@
 using Actors.Api.Auth;
 using Actors.Api.Problems;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.StaffConsole;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.StaffConsole;
 
 [Collection(nameof(ConsoleHost))]

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Each test starts from a correct festival, from Wednesday 16 to Friday 18 June.</summary>

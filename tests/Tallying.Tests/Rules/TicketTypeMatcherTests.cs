@@ -1,5 +1,4 @@
 using Actors.Api.Importing;
-using Actors.Api.Tallying;
 using static Actors.Tallying.Tests.Rules.Schedules;
 
 namespace Actors.Tallying.Tests.Rules;

@@ -11,7 +11,7 @@ afterEach(() => {
 });
 
 describe('a rejected walk-in', () => {
-  const folder = join(import.meta.dirname, '../../../api/Tallying/WalkIns');
+  const folder = join(import.meta.dirname, '../../../api/Tallying/Doors/WalkIns');
   const source = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
   const codes = source.join().match(/(?<=Reject\(")\w+/g) ?? [];
 

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using Actors.Api.Tallying;
 using Actors.Organisations;
 
 namespace Actors.Tallying.Tests.Api;

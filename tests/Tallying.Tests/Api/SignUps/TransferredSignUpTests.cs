@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests that a transfer separates a ticket from the person who signed up for it.</summary>

@@ -1,4 +1,3 @@
-using Actors.Api.Tallying;
 using static Actors.Tallying.Tests.Rules.Schedules;
 
 namespace Actors.Tallying.Tests.Api;

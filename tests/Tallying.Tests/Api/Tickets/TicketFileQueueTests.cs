@@ -1,5 +1,4 @@
 using Actors.Api.Limits;
-using Actors.Api.Tallying;
 
 namespace Actors.Tallying.Tests.Api;
 

@@ -1,5 +1,3 @@
-using Actors.Api.Tallying;
-
 namespace Actors.Tallying.Tests.Api;
 
 /// <summary>Tests the content of ticket emails, and how staff preview and test them.</summary>

@@ -3,7 +3,7 @@ import type { ActorsDb, StoredReader, TallyRecord } from '../database';
 import { loadSnapshot } from '../snapshot/storage';
 import { isPassageRecord } from './records';
 
-// The API enforces the same limit in grains/Tallying/Certificates/ScanRowBuilder.cs.
+// The API enforces the same limit in grains/Tallying/Ticketing/Scans/ScanRowBuilder.cs.
 const maxEntryReaderUndos = 2;
 const undoPeriodSeconds = 24 * 3_600;
 

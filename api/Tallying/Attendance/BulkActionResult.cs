@@ -1,6 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The result of a bulk action. Each selected attendee is counted exactly once.</summary>
-/// <param name="Done">The number of attendees to whom the action was applied.</param>
-/// <param name="Unchanged">The number of attendees who were already in the requested state.</param>
-public sealed record BulkActionResult(int Done, int Unchanged, IReadOnlyList<BulkRefusal> Refusals);

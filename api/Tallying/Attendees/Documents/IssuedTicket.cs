@@ -1,0 +1,88 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>What a ticket's email, page, PDF and pass show. Missing texts are empty strings.</summary>
+/// <param name="Code">The short code, formatted for printing.</param>
+/// <param name="TypeColour">The ticket type's colour in the form <c>#rrggbb</c>, or null.</param>
+internal sealed record IssuedTicket(
+    string EventName,
+    EventDetails Event,
+    PersonName Name,
+    string Company,
+    string TypeName,
+    string? TypeColour,
+    string QrText,
+    string Code,
+    TicketValidity Validity,
+    TicketLinks Links
+)
+{
+    /// <summary>The part of the product that a language must cover to be offered for tickets.</summary>
+    public const string LanguageArea = "ticket";
+
+    public TicketStatus Status { get; init; }
+
+    /// <summary>The balance of a card, or null. Only the page shows it, because a file would be out of date.</summary>
+    public int? EntriesLeft { get; init; }
+
+    /// <summary>Whether a reader supplied the email address, which must then not stand in for the name.</summary>
+    public bool WasTypedAtDoor { get; init; }
+
+    /// <summary>The certificate of attendance that the page offers, or null.</summary>
+    public Attestation? Attestation { get; init; }
+
+    public AttestationObstacle? AttestationObstacle { get; init; }
+
+    /// <summary>Whether the ticket has no name of its own, so <see cref="Name"/> is the buyer's or empty.</summary>
+    public bool IsNameless { get; init; }
+
+    /// <summary>Whether the page and the email let the attendee cancel.</summary>
+    public bool CanBeCancelled { get; init; }
+
+    /// <summary>Whether it was the attendee who cancelled.</summary>
+    public bool IsSelfCancelled { get; init; }
+
+    /// <summary>Whether the attendee cancelled, and sign-up is still open.</summary>
+    public bool CanSignUpAgain { get; init; }
+
+    /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
+    public bool IsSample => Links.Certificate == Guid.Empty;
+
+    public string Place => Event.Place ?? "";
+
+    public TicketTimes Times => new(Validity);
+
+    public string Description => Event.Description ?? "";
+
+    /// <summary>The ID by which calendars and wallets recognise the ticket. It does not reveal the UUID.</summary>
+    public string PublicId => TextHash.ToHex($"ticket:{Links.Campaign}:{Links.Certificate}", bytes: 16);
+
+    public static string GetSampleNotice(Language language) => language.L("Sample ticket, not valid for entry");
+
+    public string GetFileName(string extension) => $"ticket-{Links.Campaign}.{extension}";
+
+    public string GetNameLabel(Language language) => IsNameless ? language.L("Booked by") : language.L("Attendee");
+
+    public string FormatDates(Language language) => Times.Describe(language);
+
+    /// <summary>Describes the limits of the ticket, and names the time zone unless its dates already do.</summary>
+    public string DescribeValidity(Language language)
+    {
+        var limits = Validity.Describe(language);
+        return limits.Length == 0 || Times.HasTimes
+            ? limits
+            : $"{limits} {language.L("Time zone: {zone}.", Event.TimeZone)}";
+    }
+
+    /// <summary>Lists the attendee, ticket type, dates and place, without those that are missing.</summary>
+    public IReadOnlyList<(string Label, string Value)> ListFacts(Language language)
+    {
+        (string Label, string Value)[] facts =
+        [
+            (GetNameLabel(language), Name.Full),
+            (language.L("Ticket type"), TypeName),
+            (language.P("on a ticket", "When"), FormatDates(language)),
+            (language.P("on a ticket", "Where"), Place),
+        ];
+        return [.. facts.Where(fact => fact.Value.Length > 0)];
+    }
+}

@@ -1,0 +1,74 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>The recipient of one email, and the tickets that it is about. There is at least one.</summary>
+internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTicket> Tickets)
+{
+    private const int MaxListedValues = 4;
+
+    /// <summary>The buyer's name if the recipient is the buyer, or null.</summary>
+    public string? BuyerName { get; init; }
+
+    /// <summary>Whether the recipient got any of the tickets with another time or place before.</summary>
+    public bool HasNewTimes { get; init; }
+
+    /// <param name="holders">Tickets with the same valid address.</param>
+    public static TicketBundle Create(TicketContext context, IEnumerable<Holder> holders, string site)
+    {
+        var sorted = holders.OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal).ToList();
+        var address = sorted[0].Recipient;
+        var ownBooking = sorted
+            .Select(holder => holder.Booking)
+            .Distinct()
+            .FirstOrDefault(booking =>
+                booking is { BuyerName.Length: > 0 }
+                && Recipients.GetKey(booking.BuyerEmail) == Recipients.GetKey(address)
+            );
+        return new(Recipients.Parse(address), sorted.ConvertAll(holder => context.CreateTicket(holder, site)))
+        {
+            BuyerName = ownBooking?.BuyerName,
+        };
+    }
+
+    /// <summary>Returns a ticket that stands for all of them in placeholders and headings.</summary>
+    public IssuedTicket Summarise()
+    {
+        var first = Tickets[0];
+        var hasSameTimes = Tickets.DistinctBy(ticket => ticket.Times.Fingerprint, StringComparer.Ordinal).Count() == 1;
+        return first with
+        {
+            Name = GetName(),
+            Company = Join(Tickets.Select(ticket => ticket.Company)),
+            TypeName = Join(Tickets.Select(ticket => ticket.TypeName)),
+            Validity = hasSameTimes ? first.Validity : first.Validity with { Type = null, Start = null, End = null },
+            WasTypedAtDoor = Tickets.Any(ticket => ticket.WasTypedAtDoor),
+        };
+    }
+
+    /// <summary>Lists the tickets' pages on lines of their own, so that no other text joins a link.</summary>
+    public string FormatLinks() =>
+        string.Concat(
+            Tickets.Select(ticket => $"\n{$"{ticket.Code} {ticket.Name.Full}".Trim()}\n{ticket.Links.Page}\n")
+        );
+
+    private static string Join(IEnumerable<string> values)
+    {
+        var distinct = values.Where(value => value.Length > 0).Distinct(StringComparer.Ordinal).ToList();
+        var listed = string.Join(", ", distinct.Take(MaxListedValues));
+        return distinct.Count > MaxListedValues ? $"{listed}…" : listed;
+    }
+
+    private PersonName GetName()
+    {
+        var names = Tickets.Select(ticket => ticket.Name).Where(name => name.Full.Length > 0).Distinct().ToList();
+        if (names.Count != 1 && BuyerName is not null)
+        {
+            return names.Find(name => name.Full == BuyerName) ?? new("", "", BuyerName);
+        }
+
+        return new(
+            Join(names.Select(name => name.Given.Length > 0 ? name.Given : name.Full)),
+            Join(names.Select(name => name.Surname.Length > 0 ? name.Surname : name.Full)),
+            Join(names.Select(name => name.Full))
+        );
+    }
+}

@@ -1,0 +1,88 @@
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using Ical.Net.Serialization;
+using Calendar = Ical.Net.Calendar;
+
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Writes a ticket's times as an iCalendar file (RFC 5545), with one entry for each period.</summary>
+/// <remarks>It omits the ticket's link and code, because calendars are often shared.</remarks>
+internal static class TicketCalendar
+{
+    private const int MaxDaysPerEntry = 7;
+
+    /// <summary>Returns the file's content, or null if the ticket has no dates.</summary>
+    /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
+    public static MailCalendar? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
+    {
+        var times = ticket.Times;
+        if (times.Periods.IsEmpty)
+        {
+            return null;
+        }
+
+        var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
+        var calendar = new Calendar { Method = MailCalendar.Publish, ProductId = MailCalendar.ProductId };
+        calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
+        var hours = new EventHours(ticket.Validity.Rules);
+        var entries = times.Periods.SelectMany(period => Split(period, ticket.EventName, hours, language));
+        foreach (var (index, (period, title)) in entries.Index())
+        {
+            var entry = CreateEntry(period, hours.GetWindow(period));
+            entry.Uid = MailCalendar.CreateUid(index == 0 ? $"{ticket.PublicId}" : $"{ticket.PublicId}-{index + 1}");
+            entry.DtStamp = ToUtc(now);
+            entry.Sequence = sequence;
+            entry.Summary = title;
+            entry.Description = description;
+            if (ticket.Place.Length > 0)
+            {
+                entry.Location = ticket.Place;
+            }
+
+            calendar.Events.Add(entry);
+        }
+
+        return new(MailCalendar.Publish, new CalendarSerializer().SerializeToString(calendar)!);
+    }
+
+    /// <summary>Reduces a course or a pass to its first and last day, so that it does not fill the calendar.</summary>
+    internal static (TicketPeriod Period, string Title)[] Split(
+        TicketPeriod period,
+        string name,
+        EventHours hours,
+        Language language
+    )
+    {
+        if (period.LastDay.DayNumber - period.FirstDay.DayNumber < MaxDaysPerEntry)
+        {
+            return [(period, name)];
+        }
+
+        return
+        [
+            (GetDay(period.FirstDay), language.L("{name} (first day)", name)),
+            (GetDay(period.LastDay), language.L("{name} (last day)", name)),
+        ];
+
+        TicketPeriod GetDay(DateOnly day) => period.HasDailyHours ? hours.GetPeriod(day, day) : new(day, day);
+    }
+
+    private static CalendarEvent CreateEntry(TicketPeriod period, TimeWindow window)
+    {
+        if (period.Start is null)
+        {
+            // The end of an all-day entry is exclusive.
+            return new() { Start = ToDate(period.FirstDay), End = ToDate(period.LastDay.AddDays(1)) };
+        }
+
+        var hasEnd = period.End > period.Start || period.LastDay > period.FirstDay;
+        return hasEnd
+            ? new() { Start = ToUtc(window.From), End = ToUtc(window.Until) }
+            : new() { Start = ToUtc(window.From) };
+    }
+
+    /// <summary>Unlike local time, UTC is unambiguous on the night when the clocks go back.</summary>
+    private static CalDateTime ToUtc(DateTimeOffset time) => new(time.UtcDateTime, CalDateTime.UtcTzId);
+
+    private static CalDateTime ToDate(DateOnly date) => new(date.Year, date.Month, date.Day);
+}

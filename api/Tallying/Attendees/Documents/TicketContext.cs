@@ -1,0 +1,71 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>What all tickets of a campaign have in common. Load it once for a batch of tickets.</summary>
+internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, CertificateSecret Secret)
+{
+    /// <summary>It is not signed, so no reader accepts it. The repeats make it as dense as a real one.</summary>
+    private static readonly string s_sampleQrText = string.Concat(
+        Enumerable.Repeat("SAMPLE TICKET - NOT VALID FOR ENTRY.", 7)
+    );
+
+    /// <summary>Creates what a ticket's email, page, PDF and pass show.</summary>
+    /// <remarks>
+    /// A walk-in's ticket has no text from its reader. Anyone who has a reader's link can send such a ticket to any
+    /// address, and could otherwise write to that person in the organisation's name.
+    /// </remarks>
+    /// <param name="site">The base URL of the ticket's links, or an empty string for relative links.</param>
+    public IssuedTicket CreateTicket(Holder holder, string site)
+    {
+        var type = Rules.FindType(holder.Type);
+        var ticket = new IssuedTicket(
+            Campaign.Name,
+            Rules.Event,
+            holder.PersonName with
+            {
+                Full = holder.NameOrEmpty is { Length: > 0 } name ? name : holder.Booking?.BuyerName ?? "",
+            },
+            holder.Company,
+            type?.Name ?? holder.Type ?? holder.Category,
+            TicketTypeColours.Get(Rules, holder.Type),
+            holder.QrText,
+            holder.Code,
+            new TicketValidity(Rules, type, holder.ValidityStart, holder.ValidityEnd),
+            CreateLinks(holder.Id, site)
+        )
+        {
+            IsNameless = holder.NameOrEmpty.Length == 0,
+        };
+        if (!holder.IsWalkIn)
+        {
+            return ticket;
+        }
+
+        return ticket with
+        {
+            Name = new PersonName("", "", ""),
+            TypeName = type?.Name ?? type?.Id ?? "",
+            WasTypedAtDoor = true,
+        };
+    }
+
+    /// <summary>Makes up a ticket for previews and tests.</summary>
+    public IssuedTicket CreateSample(Language language, string site)
+    {
+        var type = Rules.Types.FirstOrDefault();
+        return new(
+            Campaign.Name,
+            Rules.Event,
+            new PersonName("Camille", "Martin", "Camille Martin"),
+            language.L("Example Ltd"),
+            type?.Name ?? type?.Id ?? "",
+            TicketTypeColours.Get(Rules, type?.Id),
+            s_sampleQrText,
+            "XXXX-XXXX",
+            new TicketValidity(Rules, type, Start: null, End: null),
+            CreateLinks(Guid.Empty, site)
+        );
+    }
+
+    public TicketLinks CreateLinks(Guid certificate, string site) =>
+        new(site, Campaign.Slug, certificate, Secret.GetAccessKey(certificate));
+}

@@ -1,0 +1,55 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Gives staff the QR code and the PDF of a ticket.</summary>
+internal sealed class TicketFileService(
+    TicketLookup tickets,
+    TicketPdf pdf,
+    TicketFileLimiter limiter,
+    AuditTrail audit
+)
+{
+    /// <exception cref="ProblemException">The ticket does not exist, or is blocked, revoked or erased.</exception>
+    public async Task<IssuedTicket> GetValidTicketAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+        var ticket = await tickets.FindAsync(context, id, caller.BaseUrl, cancellationToken)
+            ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+        if (FindProblem(ticket.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+
+        await audit.AddAccessAsync(caller, slug, $"{id}");
+        return ticket;
+    }
+
+    public Task<byte[]> WritePdfAsync(
+        Caller caller,
+        IssuedTicket ticket,
+        Language language,
+        CancellationToken cancellationToken
+    ) =>
+        limiter.RunAsync(
+            QueueCaller.ForAccount(caller.Id),
+            ticket.Links.Certificate,
+            () => pdf.Write(ticket, language),
+            cancellationToken
+        );
+
+    private static Problem? FindProblem(TicketStatus status) =>
+        status switch
+        {
+            TicketStatus.Valid => null,
+            TicketStatus.Blocked => TallyProblems.CertificateBlocked,
+            TicketStatus.Transferred => TallyProblems.CertificateTransferred,
+            TicketStatus.Erased => TallyProblems.CertificateErased,
+            _ => TallyProblems.CertificateRevoked,
+        };
+}

@@ -1,0 +1,118 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Loads tickets without activating their grains. It checks no scope.</summary>
+internal sealed class TicketLookup(
+    IGrainFactory grains,
+    HolderStore holders,
+    AttestationReader attestations,
+    CertificateStore certificates,
+    CertificateSecrets secrets,
+    EntryRulesLookup rules
+)
+{
+    /// <summary>Returns what a campaign's tickets have in common, or null if the campaign does not exist.</summary>
+    public async Task<TicketContext?> FindContextAsync(string slug)
+    {
+        if (!TextRules.IsSlug(slug) || await grains.GetCampaignGrain(slug).GetAsync() is not { } campaign)
+        {
+            return null;
+        }
+
+        var secret = await secrets.FindAsync(slug);
+        return secret is null ? null : new TicketContext(campaign, await rules.GetCurrentAsync(slug), secret);
+    }
+
+    /// <summary>Returns the ticket of a link in any status, or null if it does not exist or the key is wrong.</summary>
+    /// <param name="uuid">The certificate's UUID, or <see cref="TicketLinks.SampleSegment"/>.</param>
+    public async Task<IssuedTicket?> FindByLinkAsync(
+        string slug,
+        string uuid,
+        string? key,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var id = Guid.Empty;
+        var isWellFormed =
+            TextRules.IsSlug(slug) && (uuid == TicketLinks.SampleSegment || Uuids.TryParse(uuid, out id));
+        if (!isWellFormed || key is null)
+        {
+            return null;
+        }
+
+        var secret = await secrets.FindAsync(slug);
+        if (secret?.VerifyAccessKey(id, key) != true || await FindContextAsync(slug) is not { } context)
+        {
+            return null;
+        }
+
+        if (id == Guid.Empty)
+        {
+            return context.CreateSample(language, site: "");
+        }
+
+        var ticket = await FindAsync(context, id, site: "", cancellationToken);
+        if (ticket is null or { Status: TicketStatus.Erased })
+        {
+            return ticket;
+        }
+
+        var (attestation, obstacle) = await attestations.FindAsync(slug, id, context.Rules, cancellationToken);
+        return ticket with
+        {
+            EntriesLeft = await FindEntriesLeftAsync(id, context.Rules),
+            Attestation = attestation,
+            AttestationObstacle = obstacle,
+        };
+    }
+
+    /// <summary>Returns a ticket in any status, or null if it does not exist.</summary>
+    /// <param name="site">See <see cref="TicketLinks.Site"/>.</param>
+    public async Task<IssuedTicket?> FindAsync(
+        TicketContext context,
+        Guid id,
+        string site,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await holders.FindAsync(context.Campaign.Slug, id, cancellationToken) is not { } holder)
+        {
+            return null;
+        }
+
+        var status = await GetStatusAsync(context, holder, cancellationToken);
+        return context.CreateTicket(holder, site) with { Status = status };
+    }
+
+    private async Task<int?> FindEntriesLeftAsync(Guid id, EntryRules current) =>
+        await certificates.FindAsync(id) is { Content: { } certificate } stored
+            ? PassRules.GetEntriesLeft(current, certificate.GetCurrentTerms(), stored.State)
+            : null;
+
+    private async Task<TicketStatus> GetStatusAsync(
+        TicketContext context,
+        Holder holder,
+        CancellationToken cancellationToken
+    )
+    {
+        // The rows of a closed campaign are erased in the background, so this one may still be intact.
+        if (holder.Erased || context.Campaign.Lifecycle is { Stage: not CampaignStage.Open })
+        {
+            return TicketStatus.Erased;
+        }
+
+        if (!holder.Revoked)
+        {
+            return holder.Blocked ? TicketStatus.Blocked : TicketStatus.Valid;
+        }
+
+        if (await holders.IsTransferredAsync(holder.Id, cancellationToken))
+        {
+            return TicketStatus.Transferred;
+        }
+
+        var replacementId = context.Secret.GetReplacementId(holder.Id);
+        var replacement = await holders.FindAsync(context.Campaign.Slug, replacementId, cancellationToken);
+        return replacement is null ? TicketStatus.Revoked : TicketStatus.Replaced;
+    }
+}

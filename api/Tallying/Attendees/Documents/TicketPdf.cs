@@ -1,0 +1,180 @@
+using Actors.Api.Branding;
+using Actors.Api.Pdf;
+using PdfSharp.Drawing;
+using PdfSharp.Pdf;
+
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Draws each ticket on one A4 page. All measures are in points.</summary>
+internal sealed class TicketPdf(FontLibrary fonts, OrganisationProvider organisations, BrandImages images)
+{
+    private const double PageWidth = 595.28;
+    private const double PageHeight = 841.89;
+    private const double Margin = 48;
+    private const double ContentWidth = PageWidth - (2 * Margin);
+    private const double Padding = 24;
+    private const double LogoHeight = 30;
+    private const double MaxLogoWidth = 150;
+    private const double RingUnit = 26;
+    private const double LineSpacing = 1.3;
+
+    /// <summary>The side of the QR code, which is 78 mm.</summary>
+    private const double QrSize = 220;
+
+    /// <summary>Returns the PDF of one ticket.</summary>
+    public byte[] Write(IssuedTicket ticket, Language language) => Write([ticket], language);
+
+    /// <summary>Returns the PDF of several tickets of one event.</summary>
+    public byte[] Write(IReadOnlyList<IssuedTicket> tickets, Language language)
+    {
+        var organisation = organisations.Current;
+        using var document = new PdfDocument { Info = { Title = tickets[0].EventName, Author = organisation.Name } };
+        using var text = new PdfTextWriter(fonts, document, language.Code);
+        var logo = organisations.Logo is null ? null : new PdfPicture(document, images.GetLogo(450, 90));
+        foreach (var ticket in tickets)
+        {
+            var page = document.AddPage();
+            page.Width = XUnit.FromPoint(PageWidth);
+            page.Height = XUnit.FromPoint(PageHeight);
+            using var canvas = new PdfCanvas(page);
+            var sheet = new Sheet(canvas, text, organisation, language);
+            sheet.DrawOrganisation(logo);
+            var coverBottom = sheet.DrawCover(ticket, top: Margin + LogoHeight + 18);
+            var bottom = sheet.DrawBody(ticket, coverBottom);
+            sheet.DrawNotes(ticket, bottom + 20);
+        }
+
+        text.Finish();
+        using var file = new MemoryStream();
+        document.Save(file);
+        return file.ToArray();
+    }
+
+    private sealed class Sheet(
+        PdfCanvas canvas,
+        PdfTextWriter text,
+        OrganisationProfile organisation,
+        Language language
+    )
+    {
+        private readonly Palette _palette = organisation.Palette;
+
+        public void DrawOrganisation(PdfPicture? logo)
+        {
+            var left = Margin;
+            if (logo is not null)
+            {
+                left += canvas.FitImage(logo, left, Margin, MaxLogoWidth, LogoHeight) + 10;
+            }
+
+            var style = new TextStyle(13, Bold: true, _palette.Light.Ink);
+            DrawLines(organisation.Name, style, left, Margin + 6, PageWidth - Margin - left, maxLines: 1);
+        }
+
+        /// <summary>Draws the event's name on the organisation's colour, and returns the bottom edge.</summary>
+        public double DrawCover(IssuedTicket ticket, double top)
+        {
+            const double Left = Margin + Padding;
+            const double TextWidth = ContentWidth - Padding - (3 * RingUnit);
+            const int MaxTitleLines = 3;
+            var title = new TextStyle(24, Bold: true, "#ffffff");
+            var small = new TextStyle(11, Bold: false, "#ffffff");
+            var titleLines = text.Wrap(ticket.EventName, title, TextWidth, MaxTitleLines).Count;
+            var height = (2 * Padding) + ((small.Size + (titleLines * title.Size)) * LineSpacing);
+            canvas.FillRectangle(Margin, top, ContentWidth, height, _palette.Deep);
+            using (canvas.Clip(Margin, top, ContentWidth, height))
+            {
+                for (var ring = _palette.Rings.Length - 1; ring >= 0; ring--)
+                {
+                    canvas.FillCircle(PageWidth - Margin, top, RingUnit * (1 + (0.8 * ring)), _palette.Rings[ring]);
+                }
+            }
+
+            var kind = ticket.IsSample ? IssuedTicket.GetSampleNotice(language) : language.L("Your ticket");
+            var titleTop = DrawLines(kind, small, Left, top + Padding, TextWidth, maxLines: 1);
+            DrawLines(ticket.EventName, title, Left, titleTop, TextWidth, MaxTitleLines);
+            return top + height;
+        }
+
+        /// <summary>Draws the QR code and the details beside it, and returns the bottom edge.</summary>
+        public double DrawBody(IssuedTicket ticket, double top)
+        {
+            const double QrLeft = Margin + 12;
+            const double FactsLeft = QrLeft + QrSize + 16;
+            const double Right = PageWidth - Margin;
+            const double FactsWidth = Right - Padding - FactsLeft;
+            var colours = _palette.Light;
+            canvas.DrawQrCode(ticket.QrText, QrLeft, top + 12, QrSize);
+            var codeStyle = new TextStyle(13, Bold: true, colours.Ink);
+            text.Draw(canvas, ticket.Code, codeStyle, QrLeft + (QrSize / 2), top + QrSize + 26, TextAlignment.Centre);
+
+            var labelStyle = new TextStyle(9.5, Bold: false, colours.InkSoft);
+            var valueStyle = new TextStyle(14, Bold: true, colours.Ink);
+            var whenLabel = language.P("on a ticket", "When");
+            var y = top + Padding;
+            foreach (var (label, value) in ticket.ListFacts(language))
+            {
+                y = DrawLines(label, labelStyle, FactsLeft, y, FactsWidth, maxLines: 1);
+                y = DrawLines(value, valueStyle, FactsLeft, y, FactsWidth, maxLines: label == whenLabel ? 6 : 3) + 14;
+            }
+
+            var bottom = Math.Max(y, top + QrSize + 46);
+            canvas.DrawLine(Margin, top, Margin, bottom, _palette.Edge, 0.5);
+            canvas.DrawLine(Right, top, Right, bottom, _palette.Edge, 0.5);
+            canvas.FillRectangle(Margin, bottom, ContentWidth, 6, ticket.TypeColour ?? _palette.Deep);
+            return bottom + 6;
+        }
+
+        public void DrawNotes(IssuedTicket ticket, double top)
+        {
+            var style = new TextStyle(10.5, Bold: false, _palette.Light.Ink);
+            var advice = language.L("Show this QR code at the entrance, on your phone or on paper.");
+            var warning = language.L("Keep it to yourself: a copy would admit someone else in your place.");
+            var y = top;
+            if (ticket.DescribeValidity(language) is { Length: > 0 } validity)
+            {
+                y = DrawLines(validity, style with { Bold = true }, Margin, y, ContentWidth, maxLines: 4) + 6;
+            }
+
+            y = DrawLines(advice, style, Margin, y, ContentWidth, maxLines: 2);
+            y = DrawLines(warning, style, Margin, y, ContentWidth, maxLines: 2) + 12;
+
+            string[] lines =
+            [
+                MailLayout.FormatImprint(organisation),
+                .. MailLayout
+                    .ListLinks(organisation, language, ticket.Links.Privacy)
+                    .Select(link => $"{link.Label} · {link.Url.Replace("mailto:", "", StringComparison.Ordinal)}"),
+            ];
+            var small = new TextStyle(8.5, Bold: false, _palette.Light.InkSoft);
+            var footerTop = PageHeight - Margin - (lines.Length * small.Size * LineSpacing);
+            foreach (var paragraph in ticket.Description.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            {
+                var room = (int)((footerTop - y) / (style.Size * LineSpacing)) - 1;
+                if (room > 0)
+                {
+                    y = DrawLines(paragraph, style, Margin, y, ContentWidth, room);
+                }
+            }
+
+            y = footerTop;
+            foreach (var line in lines)
+            {
+                y = DrawLines(line, small, Margin, y, ContentWidth, maxLines: 1);
+            }
+        }
+
+        /// <summary>Draws wrapped text, and returns its bottom edge.</summary>
+        private double DrawLines(string content, TextStyle style, double left, double top, double width, int maxLines)
+        {
+            var y = top;
+            foreach (var line in text.Wrap(content, style, width, maxLines))
+            {
+                text.Draw(canvas, line, style, left, y + style.Size);
+                y += style.Size * LineSpacing;
+            }
+
+            return y;
+        }
+    }
+}

@@ -1,0 +1,12 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Whether an attendee may still show a ticket and, if not, why.</summary>
+internal enum TicketStatus
+{
+    Valid,
+    Blocked,
+    Revoked,
+    Replaced,
+    Transferred,
+    Erased,
+}

@@ -1,0 +1,50 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Exports a campaign's attendance.</summary>
+internal sealed class AttendanceExportService(
+    AttendanceStore store,
+    AttendeeListReader lists,
+    AttendanceExportLimiter exportLimiter,
+    ActionLimiter actions,
+    AuditTrail audit
+)
+{
+    /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
+    /// <param name="filters">Without a status, the export lists the attendees who came.</param>
+    /// <returns>A file that the caller must dispose.</returns>
+    public async Task<AttendanceFile> ExportAttendanceAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        AttendanceFile? file = null;
+        try
+        {
+            return await audit.DoForCampaignAsync(caller, TallyScopes.Read, slug, slug, async () =>
+            {
+                var filter = await lists.CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
+                await actions.CountExportAsync(caller, cancellationToken);
+                await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+                file = await AttendanceFile.CreateAsync(
+                    store,
+                    exportLimiter,
+                    caller,
+                    slug,
+                    filter,
+                    language,
+                    cancellationToken
+                );
+                return file;
+            });
+        }
+        catch
+        {
+            // Writing the audit event can fail after the file was created. Its lease would then never be released.
+            file?.Dispose();
+            throw;
+        }
+    }
+}

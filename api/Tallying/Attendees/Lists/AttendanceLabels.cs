@@ -1,0 +1,55 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Localised labels shared by the console and the attendance export.</summary>
+internal static class AttendanceLabels
+{
+    public static LocalizableText NameHeader { get; } = TranslatableIn("attendee field", "Name");
+
+    public static LocalizableText StatusHeader { get; } = TranslatableIn("export column", "Status");
+
+    public static string GetFieldLabel(string key, Language language) =>
+        key switch
+        {
+            Attendee.NameField => language.Translate(NameHeader),
+            Attendee.EmailField => language.L("Email"),
+            Attendee.ReferenceField => language.L("Ticket number"),
+            Attendee.GivenNameField => language.P("attendee field", "Given name"),
+            Attendee.SurnameField => language.P("attendee field", "Surname"),
+            Attendee.LatinNameField => language.L("Name in Latin letters"),
+            Attendee.CompanyField => language.L("Company"),
+            Holder.CategoryField => language.P("attendee field", "Category"),
+            _ => key,
+        };
+
+    /// <summary>Returns an attendee's name. A ticket without a name is listed under its masked UUID.</summary>
+    public static string GetNameLabel(Guid certificate, string name, Language language, bool isErased)
+    {
+        if (isErased)
+        {
+            return language.L("Erased attendee");
+        }
+
+        return name == new MaskedUuid(certificate).ToString() ? language.L("No name ({id})", name) : name;
+    }
+
+    public static string GetStatusLabel(string status, Language language) =>
+        status switch
+        {
+            AttendeeStatuses.Expected => language.P("attendee status", "Not arrived"),
+            AttendeeStatuses.Inside => language.P("attendee status", "Checked in"),
+            AttendeeStatuses.Left => language.P("attendee status", "Checked out"),
+            AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
+            _ => language.P("attendee status", "Ticket revoked"),
+        };
+
+    /// <summary>Returns a status as exports write it. Spreadsheets match these words, so do not reword them.</summary>
+    public static string GetExportedStatus(string status, Language language) =>
+        status switch
+        {
+            AttendeeStatuses.Expected => language.P("attendee status", "Expected"),
+            AttendeeStatuses.Inside => language.P("attendee status", "Inside"),
+            AttendeeStatuses.Left => language.P("attendee status", "Left"),
+            AttendeeStatuses.Blocked => language.P("attendee status", "Blocked"),
+            _ => language.P("attendee status", "Ticket revoked"),
+        };
+}

@@ -1,0 +1,149 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Reports on a campaign's attendance: its counts, latest scans and open conflicts.</summary>
+internal sealed class AttendanceService(
+    IGrainFactory grains,
+    AttendanceStore store,
+    CampaignOverviewStore overviews,
+    AttendeeListReader lists,
+    PollCache cache,
+    AuditTrail audit
+)
+{
+    private const int FeedLength = 8;
+
+    private static readonly TimeSpan s_largeListCountLifetime = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_largeTotalsLifetime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_largeDayTotalsLifetime = TimeSpan.FromSeconds(10);
+
+    /// <summary>Counts the attendees by status. List them first, because that brings the index up to date.</summary>
+    /// <param name="filters">The zone, day and ticket type. The status is ignored.</param>
+    /// <param name="isLargeList">Whether to accept counts that are up to 30 seconds old, to limit the load.</param>
+    public async Task<AttendeeStatusCounts> CountByStatusAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        bool isLargeList,
+        CancellationToken cancellationToken
+    )
+    {
+        filters = filters with { Status = null };
+        var filter = await lists.CreateFilterAsync(caller, slug, filters);
+        var key = (slug, filters, isLargeList);
+        return isLargeList
+            ? await cache.ReadAsync(caller, key, s_largeListCountLifetime, CountAsync, cancellationToken)
+            : await cache.ReadAsync(caller, key, CountAsync, cancellationToken);
+
+        Task<AttendeeStatusCounts> CountAsync(CancellationToken cancel) =>
+            store.CountByStatusAsync(slug, filter, cancel);
+    }
+
+    /// <summary>Returns the totals and the arrivals, without the breakdown.</summary>
+    public Task<Attendance> GetAttendanceAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadFilteredAsync<Attendance>(
+            caller,
+            slug,
+            filters,
+            totals =>
+                PollLifetimes.GetLifetime(
+                    totals.People,
+                    string.IsNullOrEmpty(filters.Day) ? s_largeTotalsLifetime : s_largeDayTotalsLifetime
+                ),
+            (filter, cancel) => store.GetAttendanceAsync(slug, filter, cancel),
+            cancellationToken
+        );
+
+    /// <summary>Returns the attendance by zone, day and ticket type.</summary>
+    public Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadFilteredAsync(
+            caller,
+            slug,
+            filters,
+            getLifetime: null,
+            (filter, cancel) => store.GetBreakdownAsync(slug, filter, cancel),
+            cancellationToken
+        );
+
+    /// <summary>Returns the attendance of each ticket type, largest first.</summary>
+    public Task<IReadOnlyList<TicketTypeCount>> CountByTypeAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadFilteredAsync<IReadOnlyList<TicketTypeCount>>(
+            caller,
+            slug,
+            filters,
+            counts => PollLifetimes.GetLifetime(counts.Sum(count => count.Expected), s_largeListCountLifetime),
+            (filter, cancel) => overviews.CountByTypeAsync(slug, filter, cancel),
+            cancellationToken
+        );
+
+    /// <summary>Returns the latest scans, newest first. It works even while the attendee list is behind.</summary>
+    public async Task<IReadOnlyList<LatestScan>> ListLatestScansAsync(
+        Caller caller,
+        string slug,
+        bool refusedOnly,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var scans = await cache.ReadAsync(
+            caller,
+            (slug, refusedOnly),
+            cancel => overviews.ListLatestScansAsync(slug, refusedOnly, FeedLength, cancel),
+            cancellationToken
+        );
+        await audit.AddAccessAsync(caller, slug);
+        return scans;
+    }
+
+    public async Task<ListPage<OpenConflict>> ListOpenConflictsAsync(
+        Caller caller,
+        string slug,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var conflicts = await lists.ReadCachedAsync(
+            caller,
+            slug,
+            query,
+            getLifetime: null,
+            cancel => store.ListConflictsAsync(slug, query, cancel),
+            cancellationToken
+        );
+        await audit.AddAccessAsync(caller, slug);
+        return conflicts;
+    }
+
+    /// <summary>
+    /// Lists the metadata keys that the campaign's certificates use. Staff choose from this list which keys readers may
+    /// see.
+    /// </summary>
+    public async Task<IReadOnlyList<string>> ListMetadataNamesAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        return
+        [
+            .. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxGatesOrMetadataKeys),
+        ];
+    }
+}

@@ -1,0 +1,79 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Finds the certificate that a search names exactly. It checks no scope.</summary>
+internal sealed class AttendeeCodeLookup(
+    AttendanceStore store,
+    CertificateStore certificates,
+    BarcodeStore barcodes,
+    CertificateSecrets secrets,
+    ShopCatchUp shop
+)
+{
+    /// <summary>Returns the certificate whose UUID, short code or barcode equals the search text, or null.</summary>
+    /// <remarks>Codes are credentials, so a caller who can only read must not be able to test guesses.</remarks>
+    public async Task<Guid?> FindExactMatchAsync(
+        string slug,
+        string? search,
+        bool includeCodes,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Uuids.TryParse(search?.Trim(), out var id) && (await certificates.FindAsync(id)).Content is not null)
+        {
+            return id;
+        }
+
+        if (search is null || !includeCodes)
+        {
+            return null;
+        }
+
+        if (
+            ShortCode.TryParse(search, out var code)
+            && await certificates.FindByCodeAsync(slug, code, cancellationToken) is [var match]
+        )
+        {
+            return match;
+        }
+
+        return Barcodes.IsValid(search) && await secrets.FindAsync(slug) is { } secret
+            ? await barcodes.FindOwnerAsync(slug, secret.HashBarcode(search), cancellationToken)
+            : null;
+    }
+
+    /// <summary>Waits briefly for the campaign's shop, if it has one. Returns whether to search again.</summary>
+    public async Task<bool> WaitForShopAsync(string slug, CancellationToken cancellationToken) =>
+        (await barcodes.GetKindsAsync(slug, cancellationToken)).HasShop && await shop.WaitAsync(slug);
+
+    /// <summary>Describes a replaced certificate, which the attendee list lacks. Returns null for any other.</summary>
+    /// <remarks>Its codes must not find the replacement, because their finder would be taken for the attendee.</remarks>
+    public async Task<AttendeeLine?> FindReplacedAsync(string slug, Guid? match, CancellationToken cancellationToken)
+    {
+        if (match is not { } id || !await store.IsReplacedAsync(id, cancellationToken))
+        {
+            return null;
+        }
+
+        var certificate = (await certificates.FindAsync(id)).Content;
+        if (certificate?.Campaign != slug)
+        {
+            return null;
+        }
+
+        var attendee = new Attendee(certificate, Rows: []);
+        return new AttendeeLine(
+            id,
+            attendee.Name,
+            attendee.Email,
+            attendee.Reference,
+            AttendeeStatuses.Revoked,
+            FirstEntry: null,
+            Gate: null,
+            certificate.Type,
+            certificate.Blocked,
+            WalkInReaderName: null,
+            certificate.Erased,
+            Revoked: true
+        );
+    }
+}

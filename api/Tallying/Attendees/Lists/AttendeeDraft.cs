@@ -1,0 +1,192 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>
+/// The fields of an attendee while staff add or edit them. Only the fields that were changed are written, so all others
+/// keep their key, position and exact value.
+/// </summary>
+public sealed class AttendeeDraft
+{
+    private static readonly string[] s_usualKeys =
+    [
+        Attendee.CompanyField,
+        Attendee.EmailField,
+        Attendee.ReferenceField,
+    ];
+
+    private static readonly string[] s_personalKeys =
+    [
+        Attendee.CompanyField,
+        Attendee.EmailField,
+        Attendee.GivenNameField,
+        Attendee.LatinNameField,
+        Attendee.SurnameField,
+    ];
+
+    private readonly ImmutableArray<TextPair> _data;
+    private readonly ImmutableArray<TextPair> _metadata;
+    private readonly PersonName _storedName;
+    private readonly Booking? _booking;
+
+    /// <param name="stored">The ticket to edit, or null for a new attendee.</param>
+    /// <param name="eventKeys">The metadata keys to offer even if this ticket has no value for them.</param>
+    public AttendeeDraft(CertificateInfo? stored, IEnumerable<string>? eventKeys = null)
+    {
+        _data = stored?.Data ?? [];
+        _metadata = stored?.Metadata ?? [];
+        _booking = stored?.Booking;
+        _storedName = PersonName.From(_data, _metadata);
+        FullName = _storedName.Full;
+        GivenName = _storedName.Given;
+        Surname = _storedName.Surname;
+
+        var nameValue = _data.FirstOrDefault(pair => pair.Key == Attendee.NameField)?.Value ?? "";
+        HasNameFields = FullName == nameValue.Trim();
+        IsNameSplit = FullName.Length == 0 || GivenName.Length > 0 || Surname.Length > 0;
+        NeedsName = stored is null || (stored.Barcodes is not { Length: > 0 } && FullName.Length > 0);
+
+        string[] nameParts = HasNameFields ? [Attendee.GivenNameField, Attendee.SurnameField] : [];
+        var otherKeys = _metadata.Select(pair => pair.Key).Except(nameParts);
+        var ownKeys = s_usualKeys.Append(Attendee.LatinNameField).Union(otherKeys).ToList();
+        var missingKeys = (eventKeys ?? [])
+            .Except(
+                [.. ownKeys, .. s_personalKeys, Attendee.NameField, .. _data.Select(pair => pair.Key)],
+                StringComparer.OrdinalIgnoreCase
+            )
+            .Where(key => key.Length <= CertificateLimits.MaxKeyLength);
+        var metadataKeys = ownKeys.Concat(missingKeys);
+        var dataFields = _data
+            .Where(pair => !HasNameFields || pair.Key != Attendee.NameField)
+            .Select(pair => new DraftField(IsData: true, pair.Key, pair.Value));
+        var metadataFields = metadataKeys.Select(key => new DraftField(
+            IsData: false,
+            key,
+            _metadata.FirstOrDefault(pair => pair.Key == key)?.Value ?? ""
+        ));
+        Fields = [.. dataFields, .. metadataFields];
+    }
+
+    /// <summary>
+    /// Whether the name is edited through the name properties. If an API client stores it under keys of its own, such
+    /// as <c>first_name</c>, those keys are in <see cref="Fields"/> instead.
+    /// </summary>
+    public bool HasNameFields { get; }
+
+    /// <summary>Whether the name is edited as a given name and a surname, instead of as a whole.</summary>
+    public bool IsNameSplit { get; private set; }
+
+    /// <summary>A ticket with another shop's barcode, or one that was created without a name, needs none.</summary>
+    public bool NeedsName { get; }
+
+    /// <summary>The full name before the edit, or an empty string.</summary>
+    public string StoredName => _storedName.Full;
+
+    public string FullName { get; set; }
+
+    public string GivenName { get; set; }
+
+    public string Surname { get; set; }
+
+    /// <summary>The fields other than the name.</summary>
+    public IReadOnlyList<DraftField> Fields { get; }
+
+    /// <summary>Whether the edits seem to give the ticket to another person, who needs a code of their own.</summary>
+    public bool NamesAnotherPerson
+    {
+        get
+        {
+            var (data, metadata) = ApplyEdits();
+            var name = Attendee.FindName(data) ?? "";
+            var current = new TicketOwner(_storedName.Full, GetEmail(_metadata), _booking);
+            return BookingRules.Classify(current, new(name, GetEmail(metadata), _booking))
+                >= HolderChange.LikelyTransfer;
+        }
+    }
+
+    /// <summary>
+    /// Starts the draft of a ticket's next holder. The event's own fields are filled in for staff to review, because
+    /// they can describe the ticket, such as a seat, or the person.
+    /// </summary>
+    public static AttendeeDraft ForTransfer(CertificateInfo ticket) =>
+        new(
+            ticket with
+            {
+                Data = ticket.Data.RemoveAll(pair => pair.Key != Holder.CategoryField),
+                Metadata = ticket.Metadata.RemoveAll(pair => s_personalKeys.Contains(pair.Key)),
+            }
+        );
+
+    /// <summary>Suggests a given name and a surname for a name that was never split.</summary>
+    public void SplitName()
+    {
+        var name = FullName.Trim();
+        var lastSpace = name.LastIndexOf(' ');
+        GivenName = lastSpace < 0 ? name : name[..lastSpace];
+        Surname = lastSpace < 0 ? "" : name[(lastSpace + 1)..];
+        IsNameSplit = true;
+    }
+
+    /// <summary>Returns the data and metadata to save.</summary>
+    /// <exception cref="ProblemException">The attendee needs a name and has none.</exception>
+    public (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) Build()
+    {
+        var (data, metadata) = ApplyEdits();
+        var hasName = HasNameFields
+            ? data.Any(pair => pair.Key == Attendee.NameField)
+            : Attendee.FindName(data) is not null;
+        if (NeedsName && !hasName)
+        {
+            throw new ProblemException(Problem.Invalid, Translatable("Enter a name."));
+        }
+
+        return (data, metadata);
+    }
+
+    private static string GetEmail(ImmutableArray<TextPair> metadata) =>
+        metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value ?? "";
+
+    private (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) ApplyEdits()
+    {
+        var data = _data;
+        var metadata = _metadata;
+        var arePartsChanged = GivenName != _storedName.Given || Surname != _storedName.Surname;
+        if (HasNameFields && IsNameSplit && arePartsChanged)
+        {
+            data = Holder.SetField(data, Attendee.NameField, JoinName());
+            metadata = Holder.SetField(metadata, Attendee.GivenNameField, GivenName.Trim());
+            metadata = Holder.SetField(metadata, Attendee.SurnameField, Surname.Trim());
+        }
+        else if (HasNameFields && FullName != _storedName.Full)
+        {
+            data = Holder.SetField(data, Attendee.NameField, FullName.Trim());
+        }
+
+        foreach (var changed in Fields.Where(candidate => candidate.Value != candidate.Stored))
+        {
+            if (changed.IsData)
+            {
+                data = Holder.SetField(data, changed.Key, changed.Value.Trim());
+            }
+            else
+            {
+                metadata = Holder.SetField(metadata, changed.Key, changed.Value.Trim());
+            }
+        }
+
+        return (data, metadata);
+    }
+
+    /// <summary>Joins the parts. A stored name that begins with its surname keeps that order.</summary>
+    private string JoinName()
+    {
+        var (given, surname, full) = _storedName;
+        var isSurnameFirst = surname.Length > 0 && given != surname && full == $"{surname} {given}";
+        return isSurnameFirst ? $"{Surname.Trim()} {GivenName.Trim()}".Trim() : PersonName.Join(GivenName, Surname);
+    }
+
+    /// <param name="IsData">Whether the field is part of the QR code, instead of the metadata.</param>
+    /// <param name="Stored">The value before the edit, or an empty string.</param>
+    public sealed record DraftField(bool IsData, string Key, string Stored)
+    {
+        public string Value { get; set; } = Stored;
+    }
+}

@@ -1,0 +1,157 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>
+/// Runs queries on the lists of attendees and conflicts, after bringing them up to date with the scan log.
+/// </summary>
+internal sealed class AttendeeListReader(
+    IGrainFactory grains,
+    AttendanceStore store,
+    AttendanceIndex index,
+    EntryRulesLookup rules,
+    ReadinessService readiness,
+    PollCache cache,
+    IOptions<TallyingOptions> options,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan s_catchUpRetryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_largeCatchUpLifetime = TimeSpan.FromSeconds(30);
+
+    /// <summary>Checks the caller's scope and the campaign, and validates the filters against its rules.</summary>
+    public async Task<AttendeeFilter> CreateFilterAsync(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        string defaultStatus = AttendeeStatuses.All
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var filter = filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
+        return await NarrowToFindingAsync(caller, slug, filter, filters.Finding);
+    }
+
+    /// <summary>Limits a filter to the tickets of a readiness finding, if one is given.</summary>
+    public async Task<AttendeeFilter> NarrowToFindingAsync(
+        Caller caller,
+        string slug,
+        AttendeeFilter filter,
+        string? findingId
+    )
+    {
+        if (string.IsNullOrEmpty(findingId))
+        {
+            return filter;
+        }
+
+        return filter with
+        {
+            Selection = await readiness.SelectAsync(caller, slug, findingId),
+        };
+    }
+
+    public async Task<T> ReadFilteredAsync<T>(
+        Caller caller,
+        string slug,
+        AttendeeQuery filters,
+        Func<T, TimeSpan>? getLifetime,
+        Func<AttendeeFilter, CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await CreateFilterAsync(caller, slug, filters);
+        return await ReadCachedAsync(
+            caller,
+            slug,
+            filters,
+            getLifetime,
+            cancel => read(filter, cancel),
+            cancellationToken
+        );
+    }
+
+    public async Task<T> ReadCachedAsync<T>(
+        Caller caller,
+        string slug,
+        object? key,
+        Func<T, TimeSpan>? getLifetime,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        return await cache.ReadAsync(
+            caller,
+            (slug, key),
+            getLifetime,
+            async cancel =>
+            {
+                await (
+                    caller.IsConsole
+                        ? CatchUpForConsoleAsync(caller, slug, cancel)
+                        : WaitUntilCurrentAsync(slug, cancel)
+                );
+                return await read(cancel);
+            },
+            cancellationToken
+        );
+    }
+
+    /// <exception cref="ProblemException">The lists are still incomplete after the configured timeout.</exception>
+    public Task WaitUntilCurrentAsync(string slug, CancellationToken cancellationToken) =>
+        WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
+
+    /// <summary>
+    /// Makes one attempt to bring the lists up to date. If it fails, the page says that the list is being updated.
+    /// </summary>
+    /// <remarks>
+    /// Each attempt is a write that scans must wait for. In a large event, all console queries therefore share one
+    /// attempt for a while, and rely on the background job in between. A console user's change ends the sharing.
+    /// </remarks>
+    private async Task CatchUpForConsoleAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        var isLarge = await cache.ReadAsync(
+            caller,
+            (slug, nameof(store.HasMoreThanAsync)),
+            cancel => store.HasMoreThanAsync(slug, PollLifetimes.LargeEventSize, cancel),
+            cancellationToken
+        );
+        await (
+            isLarge
+                ? cache.ReadAsync(
+                    caller,
+                    (slug, nameof(index.TryCatchUpAsync)),
+                    s_largeCatchUpLifetime,
+                    CatchUpAsync,
+                    cancellationToken
+                )
+                : CatchUpAsync(cancellationToken)
+        );
+
+        async Task<bool> CatchUpAsync(CancellationToken cancel)
+        {
+            await WaitForCurrentListsAsync(slug, TimeSpan.Zero, cancel);
+            return true;
+        }
+    }
+
+    /// <summary>
+    /// Waits until the lists of attendees and conflicts are up to date. Each attempt indexes a bounded part of the
+    /// backlog, unless the background job is already doing so. There is one attempt even if the timeout is zero.
+    /// </summary>
+    /// <exception cref="ProblemException">The lists are still incomplete after the timeout.</exception>
+    private async Task WaitForCurrentListsAsync(string slug, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var startedAt = time.GetTimestamp();
+        while (!await index.TryCatchUpAsync(slug, cancellationToken))
+        {
+            if (time.GetElapsedTime(startedAt) >= timeout)
+            {
+                throw new ProblemException(TallyProblems.AttendeeListUpdating);
+            }
+
+            await Task.Delay(s_catchUpRetryDelay, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Lists and searches a campaign's attendees.</summary>
+internal sealed class AttendeeSearchService(
+    IGrainFactory grains,
+    AttendanceStore store,
+    AttendeeListReader lists,
+    AttendeeCodeLookup codes,
+    EntryRulesLookup rules,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// Searches attendees by their certificate's UUID, data (the fields in the QR code) or metadata (the fields stored
+    /// only on the server). Callers with the <c>tally.write</c> scope can also search by short code or barcode.
+    /// </summary>
+    public async Task<ListPage<AttendeeLine>> ListCertificatesAsync(
+        Caller caller,
+        string slug,
+        ListQuery query,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await lists.CreateFilterAsync(caller, slug, filters);
+        var includeCodes = caller.HasScope(TallyScopes.Write, slug);
+        var exact = await codes.FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
+        query = exact is null ? query : query with { Search = null };
+        await audit.AddAccessAsync(caller, slug);
+        if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
+        {
+            return new([replaced], Total: 1);
+        }
+
+        return await lists.ReadCachedAsync(
+            caller,
+            slug,
+            (query, filters, exact),
+            getLifetime: null,
+            cancel => store.ListAsync(slug, query, filter, exact, cancel),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Like <see cref="ListCertificatesAsync"/>, but with more details, and by surname by default.</summary>
+    public async Task<ListPage<AttendeeListItem>> ListWithDetailsAsync(
+        Caller caller,
+        string slug,
+        ListQuery query,
+        AttendeeQuery filters,
+        CancellationToken cancellationToken
+    )
+    {
+        query = query with { Sort = query.Sort ?? AttendanceStore.SurnameSort };
+        var page = await ListCertificatesAsync(caller, slug, query, filters, cancellationToken);
+        return await cache.ReadAsync(caller, page, cancel => store.AddDetailsAsync(page, cancel), cancellationToken);
+    }
+
+    /// <summary>
+    /// Finds attendees by a whole code, email address or ticket number, or else by parts of their name. Other fields
+    /// are not searched, because a match would reveal them. <see cref="DeskService"/> limits and audits these calls.
+    /// </summary>
+    public async Task<ListPage<AttendeeLine>> FindByIdentityAsync(
+        Caller caller,
+        string slug,
+        string search,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Desk, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var found = await SearchByIdentityAsync(slug, search, limit, cancellationToken);
+        return found.Total == 0 && await codes.WaitForShopAsync(slug, cancellationToken)
+            ? await SearchByIdentityAsync(slug, search, limit, cancellationToken)
+            : found;
+    }
+
+    private async Task<ListPage<AttendeeLine>> SearchByIdentityAsync(
+        string slug,
+        string search,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+
+        var everybody = new AttendeeFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
+        var query = new ListQuery(Limit: limit);
+        var exact = await codes.FindExactMatchAsync(slug, search, includeCodes: true, cancellationToken);
+        if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
+        {
+            return new([replaced], Total: 1);
+        }
+
+        var filter = exact is null ? everybody with { EmailOrReference = search } : everybody;
+        var matches = await store.ListAsync(slug, query, filter, exact, cancellationToken);
+        if (matches.Total > 0 || search.Length > ColumnText.MaxLength)
+        {
+            return matches;
+        }
+
+        var byName = everybody with { SearchesNamesOnly = true };
+        query = query with { Search = search };
+        return await store.ListAsync(slug, query, byName, certificate: null, cancellationToken);
+    }
+}

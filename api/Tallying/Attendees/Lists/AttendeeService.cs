@@ -1,0 +1,144 @@
+using Actors.Privacy;
+
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Reads one attendee and their scans, and undoes a scan.</summary>
+internal sealed class AttendeeService(
+    IGrainFactory grains,
+    AttendanceStore store,
+    RetentionPeriods retention,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <summary>
+    /// Returns the attendee who holds a certificate. If the certificate was replaced, the result has the attendee's
+    /// current certificate.
+    /// </summary>
+    public async Task<Attendee> GetAttendeeAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
+        await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
+        return person;
+    }
+
+    /// <summary>Returns the name of the reader that added a walk-in, or null for any other certificate.</summary>
+    public async Task<string?> FindWalkInReaderNameAsync(
+        Caller caller,
+        string slug,
+        Guid certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        return await store.FindWalkInReaderNameAsync(slug, certificate, cancellationToken);
+    }
+
+    /// <summary>Returns whether the last ticket email to an attendee's current address failed.</summary>
+    public Task<bool> IsEmailUndeliveredAsync(Caller caller, Attendee attendee, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(TallyScopes.Read, attendee.Certificate.Campaign);
+        return store.IsEmailUndeliveredAsync(attendee.Certificate.Id, cancellationToken);
+    }
+
+    /// <summary>Lists an attendee's scans, newest first.</summary>
+    public async Task<ListPage<ScanLine>> ListScansAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var person = await GetAttendeeAsync(caller, slug, uuid, cancellationToken);
+        var period = await retention.GetScanLogPeriodAsync(cancellationToken);
+        return person
+            .Rows.Where(row => row.Scan.Campaign == slug && !IsBookkeeping(row, person.History))
+            .Reverse()
+            .Page(query, row => $"{row.Scan.ReaderName} {row.Scan.Gate}")
+            .Select(row => ToScanLine(row, person.History, period));
+    }
+
+    /// <summary>
+    /// Undoes one of an attendee's entries or exits. If it was moved to a replacement certificate, undoes the copy.
+    /// </summary>
+    /// <returns>False if the scan was already undone.</returns>
+    public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
+        {
+            var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
+            if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)
+            {
+                throw new ProblemException(TallyProblems.ScanUnknown);
+            }
+
+            if (history.IsUndone(target.Scan))
+            {
+                return false;
+            }
+
+            if (!CanUndo(target.Scan, history, await retention.GetScanLogPeriodAsync(CancellationToken.None)))
+            {
+                throw new ProblemException(TallyProblems.ScanNotUndoable);
+            }
+
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            await grains.GetTicketReplacementGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
+            cache.Invalidate(caller);
+            return true;
+        });
+
+    /// <summary>
+    /// Returns whether a row only records a block, or removes a passage that was moved to a replacement.
+    /// </summary>
+    private static bool IsBookkeeping(TallyRow row, AttendeeHistory history) =>
+        row.Scan switch
+        {
+            { Type: TallyEventType.Undo, RelatedEventId: { } target } => history.IsMoved(target),
+            { Type: TallyEventType.Revoked } => !row.IsRevocation,
+            _ => false,
+        };
+
+    private ScanLine ToScanLine(TallyRow row, AttendeeHistory history, TimeSpan retentionPeriod)
+    {
+        var scan = row.Scan;
+        var isCopy = AttendeeHistory.IsCopy(scan);
+        return new ScanLine(
+            scan.EventId,
+            row.Certificate,
+            scan.Time,
+            scan.ReceivedAt,
+            isCopy ? "moved" : WireNames.Format(scan.Type),
+            row.Decision.Effect,
+            isCopy ? "" : scan.ReaderName,
+            scan.Gate,
+            scan.Offline,
+            history.IsUndone(scan),
+            CanUndo(scan, history, retentionPeriod),
+            scan.ZoneId,
+            scan.Answer is { } answer ? WireNames.Format(answer) : null,
+            scan.Override?.Select(refusal => WireNames.Format(refusal)).ToList()
+        );
+    }
+
+    /// <remarks>The certificate grain rejects the undo of a scan that retention may already have affected.</remarks>
+    private bool CanUndo(Scan scan, AttendeeHistory history, TimeSpan retentionPeriod) =>
+        history.IsLive(scan) && time.GetUtcNow() - scan.ReceivedAt < retentionPeriod;
+
+    private async Task<Attendee> GetAttendeeOrThrowAsync(string slug, string uuid, CancellationToken cancellationToken)
+    {
+        if (Uuids.TryParse(uuid, out var id) && await store.FindAsync(slug, [id], cancellationToken) is [var person])
+        {
+            return person;
+        }
+
+        throw new ProblemException(TallyProblems.CertificateUnknown);
+    }
+}

@@ -1,0 +1,53 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>The rows of the export of check-ins and check-outs, starting with the header.</summary>
+internal sealed class StayTable(AttendanceStore store, EntryRules rules, Language language)
+{
+    private const int AttendeesPerRead = 200;
+
+    private readonly TimeZoneInfo _timeZone = TimeZones.Find(rules.Event.TimeZone);
+
+    public async IAsyncEnumerable<object?[]> ReadAsync(
+        string slug,
+        IEnumerable<Guid> certificates,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        yield return
+        [
+            language.Translate(AttendanceLabels.NameHeader),
+            language.L("Email"),
+            language.L("Ticket number"),
+            language.L("Ticket type"),
+            language.L("Zone"),
+            language.L("Check-in ({timeZone})", _timeZone.Id),
+            language.L("Check-out ({timeZone})", _timeZone.Id),
+            language.L("Time inside"),
+            "uuid",
+        ];
+        foreach (var ids in certificates.Chunk(AttendeesPerRead))
+        {
+            var found = await store.FindAsync(slug, ids, cancellationToken);
+            var ordered = found.OrderBy(attendee => Array.IndexOf(ids, attendee.Certificate.Id));
+            foreach (var row in ordered.SelectMany(AttendeeStay.List, CreateRow))
+            {
+                yield return row;
+            }
+        }
+    }
+
+    private object?[] CreateRow(Attendee attendee, AttendeeStay stay) =>
+        [
+            Attendee.FindName(attendee.Certificate.Data),
+            attendee.Email,
+            attendee.Reference,
+            attendee.Certificate.Type is { } type ? AdmissionTexts.GetTypeName(rules, type) : null,
+            AdmissionTexts.GetZoneName(language, rules, stay.Zone),
+            stay.Entry is { } entry ? _timeZone.ToLocalTime(entry) : null,
+            stay.Exit is { } exit ? _timeZone.ToLocalTime(exit) : null,
+            stay.Exit - stay.Entry is { } time ? $"{(int)time.TotalHours}:{time.Minutes:00}:{time.Seconds:00}" : null,
+            attendee.Certificate.Id,
+        ];
+}

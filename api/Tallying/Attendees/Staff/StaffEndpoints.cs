@@ -1,0 +1,72 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Endpoints with which staff check attendees in and out and change tickets.</summary>
+internal static class StaffEndpoints
+{
+    public static void MapStaffActions(this IEndpointRouteBuilder app)
+    {
+        var campaign = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(TallyScopes.Write)
+            .ProducesProblem(StatusCodes.Status404NotFound);
+        MapTicketActions(campaign.MapGroup("").WithTags("Certificates"));
+
+        var desk = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(TallyScopes.Write, alternative: TallyScopes.Desk)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Certificates");
+        MapSingleScans(desk);
+    }
+
+    private static void MapTicketActions(RouteGroupBuilder campaign)
+    {
+        campaign
+            .MapPatch("certificates/{certificateId}", ChangeTicketAsync)
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("changeCertificate")
+            .WithSummary("Blocks or unblocks a certificate, or sets its ticket type or note.")
+            .WithDescription("The QR code stays the same. For a lost certificate, the replacement is changed.");
+    }
+
+    private static void MapSingleScans(RouteGroupBuilder campaign)
+    {
+        campaign
+            .MapPost(
+                "certificates/{certificateId}/check-in",
+                (Caller caller, TicketService tickets, string slug, string certificateId, StaffScanRequest? body) =>
+                    tickets.CheckInAsync(caller, slug, certificateId, body ?? new StaffScanRequest())
+            )
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("checkInAttendee")
+            .WithSummary("Checks an attendee in to a zone, if its rules allow it.")
+            .WithDescription(
+                "A refusal is recorded and also has the status 200, so check `answer`. To admit the attendee anyway, "
+                    + "send a new request that lists the refusal in `override`. That needs the scope `tally.write`. "
+                    + "A certificate that was replaced or transferred is refused as `revoked`."
+            );
+        campaign
+            .MapPost(
+                "certificates/{certificateId}/check-out",
+                (Caller caller, TicketService tickets, string slug, string certificateId, StaffScanRequest? body) =>
+                    tickets.CheckOutAsync(caller, slug, certificateId, body ?? new StaffScanRequest())
+            )
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("checkOutAttendee")
+            .WithSummary("Checks an attendee out of a zone.");
+    }
+
+    private static async Task<CertificateView> ChangeTicketAsync(
+        Caller caller,
+        TicketService tickets,
+        CertificateService certificates,
+        string slug,
+        string certificateId,
+        ChangeTicketRequest body
+    )
+    {
+        var id = await tickets.ChangeTicketAsync(caller, slug, certificateId, body);
+        return CertificateView.From(await certificates.GetCertificateAsync(caller, slug, id.ToString()));
+    }
+}

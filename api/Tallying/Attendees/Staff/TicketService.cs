@@ -1,0 +1,157 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Staff actions on one attendee's certificate.</summary>
+/// <remarks>
+/// A change to a lost certificate applies to its replacement. A check-in or check-out never does, because a lost
+/// ticket must be refused here as it is at the door.
+/// </remarks>
+internal sealed class TicketService(
+    IGrainFactory grains,
+    AttendanceStore attendees,
+    HolderStore holders,
+    StaffZones zones,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
+    /// <remarks>The refusal of an erased ticket cannot be overridden.</remarks>
+    public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
+        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
+            ScanAsync(caller, slug, uuid, TallyEventType.Seen, request)
+        );
+
+    public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
+        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
+            ScanAsync(caller, slug, uuid, TallyEventType.Exit, request)
+        );
+
+    /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
+    public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, request.FormatAuditSubject(uuid), async () =>
+        {
+            var change = request.ToChange();
+            await zones.EnsureExistsAsync(slug, zone: null);
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
+            var outcome = await grains.GetCertificateGrain(id).ChangeAsync(slug, change);
+            cache.Invalidate(caller);
+            TallyProblems.ThrowIfRejected(outcome);
+            return id;
+        });
+
+    private static ScanAnswer[]? ParseOverride(string[]? names, TallyEventType type)
+    {
+        if (names is null or [])
+        {
+            return null;
+        }
+
+        var allowed = Array.FindAll(Enum.GetValues<ScanAnswer>(), answer => answer.CanBeOverridden());
+        var allowedNames = Array.ConvertAll(allowed, answer => WireNames.Format(answer));
+        if (type != TallyEventType.Seen || names.Except(allowedNames).Any())
+        {
+            throw ProblemException.ForField(
+                "override",
+                Translatable(
+                    "'override' applies only to a check-in, and can contain: {values}.",
+                    string.Join(", ", allowedNames)
+                )
+            );
+        }
+
+        return Array.FindAll(allowed, answer => names.Contains(WireNames.Format(answer)));
+    }
+
+    private static bool IsSameAction(Scan stored, Scan requested) =>
+        stored.ReaderId == requested.ReaderId && stored.Type == requested.Type && stored.ZoneId == requested.ZoneId;
+
+    private async Task<StaffScanResult> ScanAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        TallyEventType type,
+        StaffScanRequest request
+    )
+    {
+        if (request.EventId == Guid.Empty)
+        {
+            throw ProblemException.ForField("eventId", Translatable("'eventId' must not be all zeros."));
+        }
+
+        var waived = ParseOverride(request.Override, type);
+        if (waived is not null)
+        {
+            // The desk applies the entry rules, but cannot override them.
+            caller.EnsureScope(TallyScopes.Write, slug);
+        }
+
+        var zone = request.Zone ?? Zone.MainId;
+        await zones.EnsureExistsAsync(slug, zone);
+        await grains.EnsureCampaignIsOpenAsync(slug);
+        var certificate = Uuids.TryParse(uuid, out var id) ? await grains.GetCertificateGrain(id).GetAsync() : null;
+        if (certificate?.Campaign != slug)
+        {
+            throw new ProblemException(TallyProblems.CertificateUnknown);
+        }
+
+        // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
+        var scan = Scan.CreateForStaff(request.EventId ?? Guid.NewGuid(), slug, type, now) with
+        {
+            Zone = zone,
+            Answer = ScanAnswer.Ask,
+            Override = certificate.Erased ? null : waived,
+        };
+        if (request.AskIfRepeated is true && type == TallyEventType.Seen && await IsRepeatAsync(certificate, scan))
+        {
+            throw new ProblemException(PassProblems.EntryRepeated);
+        }
+
+        var response = await grains.GetCertificateGrain(certificate.Id).ScanAsync(scan);
+        if (response is null)
+        {
+            // The campaign was closed after the check above.
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            throw new ProblemException(TallyProblems.CampaignDeleted);
+        }
+
+        cache.Invalidate(caller);
+
+        if (response.Stored is not { Answer: { } answer } stored || !IsSameAction(stored, scan))
+        {
+            throw new ProblemException(TallyProblems.EventIdInUse);
+        }
+
+        return new StaffScanResult(
+            stored.EventId,
+            certificate.Id,
+            zone,
+            stored.Time,
+            WireNames.Format(answer),
+            answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(TallyScopes.Write, slug)
+        );
+    }
+
+    private async Task<bool> IsRepeatAsync(CertificateInfo certificate, Scan entry)
+    {
+        var rules = (await grains.GetEntryRulesGrain(entry.Campaign).GetAsync()).GetCurrent();
+        return await attendees.FindAsync(entry.Campaign, [certificate.Id], CancellationToken.None) is [var attendee]
+            && PassRules.IsRepeat(rules, certificate.GetCurrentTerms(), attendee.State.GetVisit(entry.ZoneId), entry);
+    }
+
+    private async Task<CertificateInfo> GetCurrentCertificateAsync(string slug, string uuid)
+    {
+        if (
+            Uuids.TryParse(uuid, out var id)
+            && await attendees.FindAsync(slug, [id], CancellationToken.None) is [var attendee]
+        )
+        {
+            await holders.EnsureNotTransferredAsync(id);
+            return attendee.Certificate;
+        }
+
+        throw new ProblemException(TallyProblems.CertificateUnknown);
+    }
+}

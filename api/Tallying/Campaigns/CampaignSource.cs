@@ -1,8 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>Tells the platform which campaigns exist, so that access can be limited to them.</summary>
-internal sealed class CampaignSource(CampaignStore store) : ICampaignSource
-{
-    public async Task<IReadOnlyList<string>> ListSlugsAsync(CancellationToken cancellationToken) =>
-        [.. (await store.ListAsync(cancellationToken)).Select(campaign => campaign.Slug)];
-}

@@ -1,7 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The request to email the tickets of some attendees again.</summary>
-/// <param name="CertificateIds">The attendees' certificates, at most 1,000.</param>
-public sealed record ResendCodes(
-    [property: Required, MaxLength(AttendeeBulkService.MaxAttendees)] Guid[] CertificateIds
-);

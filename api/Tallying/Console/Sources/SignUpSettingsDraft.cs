@@ -1,0 +1,73 @@
+namespace Actors.Api.StaffConsole.Tallying.Sources;
+
+/// <summary>The values of the form for sign-up settings. Times are in the event's time zone.</summary>
+internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules)
+{
+    public bool IsListed { get; set; } = saved.IsListed;
+
+    public int? Limit { get; set; } = saved.Limit;
+
+    public int MaxPlaces { get; set; } = saved.MaxPlaces;
+
+    public DateTime? OpensAt { get; set; } = ToLocal(saved.OpensAt, rules);
+
+    public DateTime? ClosesAt { get; set; } = ToLocal(saved.ClosesAt, rules);
+
+    public bool HasWaitingList { get; set; } = saved.HasWaitingList;
+
+    public int OfferHours { get; set; } = saved.OfferHours;
+
+    public IReadOnlyList<TypeChoice> Types { get; } =
+    [.. rules.Types.Select(type => new TypeChoice(type, saved.Types.FirstOrDefault(offer => offer.Id == type.Id)))];
+
+    public IReadOnlyList<QuestionInput> Questions { get; } =
+    [
+        .. Enumerable
+            .Range(0, SignUpLimits.MaxQuestions)
+            .Select(index => new QuestionInput(saved.Questions.ElementAtOrDefault(index))),
+    ];
+
+    public SignUpSettingsBody ToBody(bool isPublished, bool allowsCertificates) =>
+        new(
+            isPublished,
+            IsListed,
+            Limit,
+            MaxPlaces,
+            OpensAt?.ToString("s", CultureInfo.InvariantCulture),
+            ClosesAt?.ToString("s", CultureInfo.InvariantCulture),
+            HasWaitingList,
+            OfferHours,
+            allowsCertificates,
+            [.. Types.Where(type => type.IsPublic).Select(type => new SignUpType(type.Id, type.Limit))],
+            [
+                .. Questions
+                    .Where(input => input.IsUsed)
+                    .Select(input => new SignUpQuestion(input.Text, input.IsRequired)),
+            ]
+        );
+
+    private static DateTime? ToLocal(DateTimeOffset? time, EntryRules rules) =>
+        time is { } known ? TimeZones.Find(rules.Event.TimeZone).ToLocalTime(known) : null;
+
+    /// <summary>A ticket type, which is private until it is ticked.</summary>
+    internal sealed class TypeChoice(TicketType type, SignUpType? offer)
+    {
+        public string Id => type.Id;
+
+        public string Name => type.Name ?? type.Id;
+
+        public bool IsPublic { get; set; } = offer is not null;
+
+        public int? Limit { get; set; } = offer?.Limit;
+    }
+
+    /// <summary>The fields of one question.</summary>
+    internal sealed class QuestionInput(SignUpQuestion? question)
+    {
+        public string Text { get; set; } = question?.Text ?? "";
+
+        public bool IsRequired { get; set; } = question is { IsRequired: true };
+
+        public bool IsUsed => !string.IsNullOrWhiteSpace(Text);
+    }
+}

@@ -1,4 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>A campaign at whose check-in desk the caller can work.</summary>
-public sealed record DeskLine(string Slug, string Name);

@@ -1,0 +1,96 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>What the check-in desk needs to know about an attendee. It contains no codes.</summary>
+/// <param name="Id">The UUID with which to check the attendee in or out.</param>
+/// <param name="EmailHint">The initial and the domain of the email address, to tell namesakes apart, or null.</param>
+/// <param name="Status">
+/// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
+/// </param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Blocked">Whether staff have blocked the certificate.</param>
+/// <param name="Note">The note for the door, or null.</param>
+/// <param name="Erased">Whether the attendee's personal data has been erased.</param>
+/// <param name="Replaced">Whether the search was for the code of a lost or transferred ticket, which is revoked.</param>
+/// <param name="IsReplacement">
+/// Whether this ticket replaces a lost or transferred one. The bearer of that one can read its name and ticket number.
+/// </param>
+/// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
+public sealed record DeskAttendee(
+    Guid Id,
+    string Name,
+    string? EmailHint,
+    string Status,
+    string? Type,
+    bool Blocked,
+    string? Note,
+    bool Erased,
+    bool Replaced,
+    bool IsReplacement,
+    bool Revoked = false
+)
+{
+    /// <summary>
+    /// The booking, if it has other tickets that the desk can check in with this one. Otherwise null.
+    /// </summary>
+    public Guid? BookingId { get; init; }
+
+    /// <summary>The number of those other tickets.</summary>
+    public int OthersInBooking { get; init; }
+
+    internal static DeskAttendee From(Attendee attendee, DateTimeOffset now)
+    {
+        var ticket = attendee.Certificate;
+        return new(
+            ticket.Id,
+            attendee.Name,
+            MaskEmail(attendee.Email),
+            attendee.GetStatus(now),
+            ticket.Type,
+            ticket.Blocked,
+            ticket.Note,
+            ticket.Erased,
+            Replaced: false,
+            IsReplacement: attendee.Rows.Any(row => row.Certificate != ticket.Id),
+            ticket.Revoked
+        );
+    }
+
+    internal static DeskAttendee From(AttendeeLine line, List<Attendee> found)
+    {
+        // The store returns the replacement in place of a replaced certificate.
+        var current = found.Find(attendee => attendee.Certificate.Id == line.Id);
+        return new(
+            line.Id,
+            line.Name,
+            MaskEmail(line.Email),
+            line.Status,
+            line.Type,
+            line.Blocked,
+            current?.Certificate.Note,
+            line.Erased,
+            Replaced: current is null,
+            IsReplacement: current?.Rows.Any(row => row.Certificate != line.Id) is true,
+            line.Revoked
+        );
+    }
+
+    internal static DeskAttendee ForNewMember(Guid id, string name, string email, string type) =>
+        new(
+            id,
+            name,
+            MaskEmail(email),
+            AttendeeStatuses.Expected,
+            type,
+            Blocked: false,
+            Note: null,
+            Erased: false,
+            Replaced: false,
+            IsReplacement: false
+        );
+
+    private static string? MaskEmail(string? email)
+    {
+        var at = email?.LastIndexOf('@') ?? -1;
+        return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
+    }
+}

@@ -1,0 +1,49 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>Reads what the desk may know about attendees and their bookings. It checks no scope.</summary>
+internal sealed class DeskAttendeeReader(AttendanceStore attendees, BookingStore bookings, TimeProvider time)
+{
+    public async Task<ListPage<DeskAttendee>> AddDetailsAsync(
+        string slug,
+        ListPage<AttendeeLine> page,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
+        var items = new List<DeskAttendee>();
+        foreach (var line in page.Items)
+        {
+            // The bearer of a revoked or replaced code must not lead the desk to the rest of the booking.
+            var ticket = found.Find(attendee => attendee.Certificate.Id == line.Id)?.Certificate;
+            var booking = ticket is { Revoked: false } ? ticket.Booking?.Id : null;
+            var others = booking is { } id ? (await ListIdsAsync(slug, id, cancellationToken)).Count - 1 : 0;
+            var item = DeskAttendee.From(line, found);
+            items.Add(others > 0 ? item with { BookingId = booking, OthersInBooking = others } : item);
+        }
+
+        return new([.. items], page.Total);
+    }
+
+    public async Task<IReadOnlyList<DeskAttendee>> ListBookingAsync(
+        string slug,
+        Guid booking,
+        CancellationToken cancellationToken
+    )
+    {
+        var ids = await ListIdsAsync(slug, booking, cancellationToken);
+        var found = await attendees.FindAsync(slug, ids, cancellationToken);
+        return
+        [
+            .. found
+                .Select(attendee => DeskAttendee.From(attendee, time.GetUtcNow()))
+                .Select(item => item with { BookingId = booking, OthersInBooking = ids.Count - 1 })
+                .OrderBy(item => ids.IndexOf(item.Id)),
+        ];
+    }
+
+    private async Task<List<Guid>> ListIdsAsync(string slug, Guid booking, CancellationToken cancellationToken)
+    {
+        var tickets = await bookings.ListTicketsAsync(slug, booking, cancellationToken);
+        return tickets.Length > BookingRules.MaxTickets ? [] : [.. tickets.Select(ticket => ticket.Id)];
+    }
+}

@@ -1,0 +1,88 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>
+/// Finds single attendees for the check-in desk. The desk must not be able to copy the attendee list, so a search needs
+/// a specific term, returns few results without paging, and is rate-limited and audited.
+/// </summary>
+internal sealed class DeskService(
+    IGrainFactory grains,
+    CampaignStore campaigns,
+    AttendeeSearchService attendance,
+    DeskAttendeeReader attendees,
+    EntryRulesLookup rules,
+    ActionLimiter limiter,
+    AuditTrail audit
+)
+{
+    /// <summary>How many searches one token or user can make in ten minutes, in all campaigns together.</summary>
+    public const int MaxSearches = 120;
+
+    private const int MaxResults = 10;
+
+    private static readonly ActionLimit s_searchLimit = ActionLimit.ForSearches("desk-searches", MaxSearches);
+
+    /// <summary>Lists the campaigns at whose desk the caller works, newest first.</summary>
+    public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
+        Caller caller,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Desk);
+        var all = await campaigns.ListAsync(cancellationToken);
+        return all.Where(line => line is { Stage: CampaignStage.Open, IsArchived: false })
+            .Where(line => caller.HasScope(TallyScopes.Desk, line.Slug))
+            .Page(query, line => line.Name);
+    }
+
+    /// <summary>Returns the campaign's name, and the rules that name its zones and ticket types.</summary>
+    public async Task<(string Name, EntryRules Rules)> GetCampaignAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Desk, slug);
+        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        if (campaign is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
+        return (campaign.Name, await rules.GetCurrentAsync(slug));
+    }
+
+    public async Task<ListPage<DeskAttendee>> SearchAtDeskAsync(
+        Caller caller,
+        string slug,
+        string search,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Desk, slug);
+        if (search.Length > Barcodes.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
+        {
+            throw ProblemException.ForField(
+                "search",
+                Translatable("Enter at least three letters of the name, or a whole email address or ticket number.")
+            );
+        }
+
+        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
+        var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        return await attendees.AddDetailsAsync(slug, page, cancellationToken);
+    }
+
+    /// <summary>Lists the unrevoked tickets of a booking. It counts as a search.</summary>
+    public async Task<IReadOnlyList<DeskAttendee>> ListBookingAtDeskAsync(
+        Caller caller,
+        string slug,
+        Guid booking,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Desk, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
+        await audit.AddAccessAsync(caller, slug);
+        var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
+        return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
+    }
+}

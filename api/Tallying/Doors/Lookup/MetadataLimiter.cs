@@ -1,0 +1,36 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>
+/// Rate-limits metadata reads, so that a reader cannot download the metadata of all attendees. Allowing reads only for
+/// scanned certificates would not help: a reader knows every certificate's UUID and could fake the scans.
+/// </summary>
+internal static class MetadataLimiter
+{
+    /// <summary>
+    /// Counts a metadata read against the reader's quota. A read over the quota is written to the audit log.
+    /// </summary>
+    /// <returns>The 429 response, or null if the read is allowed.</returns>
+    public static async Task<IResult?> LimitMetadataReadAsync(
+        this HttpContext http,
+        ReaderInfo reader,
+        Guid certificate
+    )
+    {
+        var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
+        var wait = await grains.GetMetadataQuotaGrain(reader.Id).AcquireAsync(certificate);
+        if (wait is null)
+        {
+            return null;
+        }
+
+        var excess = new AuditEvent(
+            Who: $"reader {ReaderRules.GetPublicId(reader.Id)} {reader.Name}",
+            Address: http.Connection.RemoteIpAddress?.ToString() ?? "",
+            What: "read metadata over the limit",
+            About: reader.Campaign,
+            Outcome: "429"
+        );
+        await http.RequestServices.GetRequiredService<AuditTrail>().AddFailedAttemptAsync(excess);
+        return http.CreateTooManyAttemptsResult(wait.Value, TallyProblems.TooManyMetadataReads);
+    }
+}

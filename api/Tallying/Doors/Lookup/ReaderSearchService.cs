@@ -1,0 +1,86 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>
+/// Finds attendees for a reader by name, email address or ticket number. Phones hold no addresses or numbers, not even
+/// as hashes, because both are easy to guess. Here, each guess is rate-limited and audited.
+/// </summary>
+internal sealed class ReaderSearchService(
+    IGrainFactory grains,
+    AttendanceIndex index,
+    AttendanceStore attendees,
+    BookingStore bookings,
+    EntryRulesLookup rules,
+    ActionLimiter limiter,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    private const int MaxResults = 20;
+
+    private static readonly ActionLimit s_searchLimit = ActionLimit.ForSearches("reader-searches", max: 60);
+
+    /// <param name="caller">The reader, as the audit log shows it.</param>
+    public async Task<FoundCertificates> SearchOnReaderAsync(
+        Caller caller,
+        ReaderInfo reader,
+        string search,
+        CancellationToken cancellationToken
+    )
+    {
+        var text = search.Trim();
+        if (text.Length is 0 or > ColumnText.MaxLength || !TextRules.IsSingleLine(text))
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("Enter at least three letters of the name, or a whole email address or ticket number.")
+            );
+        }
+
+        await limiter.CountReadAsync(caller, s_searchLimit, reader.Campaign, cancellationToken);
+        var campaign = await grains.GetCampaignOrThrowAsync(reader.Campaign);
+        if (ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.None)
+        {
+            await audit.AddAsync(caller, TallyProblems.NamesNotAllowed.Status, reader.Campaign);
+            throw new ProblemException(TallyProblems.NamesNotAllowed);
+        }
+
+        // The index falls behind while the doors are busy. It can then lack a new attendee.
+        var isCurrent = await index.TryCatchUpAsync(reader.Campaign, cancellationToken);
+        var ids = await FindIdsAsync(reader.Campaign, text, cancellationToken);
+        await audit.AddAccessAsync(caller, reader.Campaign);
+        if (ids.Count == 0 && !isCurrent)
+        {
+            throw new ProblemException(TallyProblems.AttendeeListUpdating);
+        }
+
+        var reads = ids.Take(MaxResults).Select(id => grains.GetCertificateGrain(id).GetAsync());
+        var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased);
+        return new FoundCertificates([.. certificates.Select(CertificateResponses.ForReader)], ids.Count > MaxResults);
+    }
+
+    private async Task<List<Guid>> FindIdsAsync(string campaign, string text, CancellationToken cancellationToken)
+    {
+        if (
+            Guid.TryParse(text, out var booking)
+            && await bookings.ListTicketsAsync(campaign, booking, cancellationToken) is { IsEmpty: false } tickets
+        )
+        {
+            return [.. tickets.Select(ticket => ticket.Id)];
+        }
+
+        var exact = await attendees.FindByEmailOrReferenceAsync(campaign, text, MaxResults + 1, cancellationToken);
+        if (!exact.IsEmpty || !SearchTerms.IsSpecific(text))
+        {
+            return [.. exact];
+        }
+
+        // Other fields are not searched, because a match would reveal them.
+        var filter = new AttendeeFilter(await rules.GetCurrentAsync(campaign), time.GetUtcNow())
+        {
+            SearchesNamesOnly = true,
+        };
+        var query = new ListQuery(text, Limit: MaxResults + 1);
+        var named = await attendees.ListAsync(campaign, query, filter, certificate: null, cancellationToken);
+        return [.. named.Items.Select(line => line.Id)];
+    }
+}

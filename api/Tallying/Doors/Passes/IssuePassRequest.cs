@@ -1,0 +1,48 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>A person who gets a pass at the desk.</summary>
+/// <param name="RequestId">A random UUID that makes the request idempotent.</param>
+/// <param name="Type">The ID of one of the campaign's ticket types.</param>
+/// <param name="Email">The address to which the pass is sent, or null to send nothing.</param>
+public sealed record IssuePassRequest(
+    [property: Required] Guid? RequestId,
+    [property: Required] string Name,
+    [property: Required] string Type,
+    string? Email = null
+)
+{
+    internal SaveCertificate ToCommand(string campaign, EntryRules rules)
+    {
+        ProblemException.ThrowIfInvalid(this);
+        if (!TextRules.IsValidName(Name))
+        {
+            throw ProblemException.ForField(
+                "name",
+                Translatable("Enter one line of at most {max} characters.", TextRules.MaxNameLength)
+            );
+        }
+
+        var email = Email?.Trim() ?? "";
+        if (email.Length > 0 && !MailAddresses.IsValid(email))
+        {
+            throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
+        }
+
+        if (rules.FindType(Type) is null)
+        {
+            throw ProblemException.ForField(
+                "type",
+                Translatable("This ticket type no longer exists. Choose another one.")
+            );
+        }
+
+        return new SaveCertificate(
+            campaign,
+            [new TextPair(Attendee.NameField, Name.Trim())],
+            Holder.SetField([], Attendee.EmailField, email),
+            ValidityStart: null,
+            ValidityEnd: null,
+            Ticket: new TicketChange(Type)
+        );
+    }
+}

@@ -1,0 +1,56 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>Issues a ticket and emails it in one step. A repeated request completes an interrupted one.</summary>
+internal sealed class PassIssueService(
+    IGrainFactory grains,
+    EntryRulesLookup rules,
+    NewTicketMailer mailer,
+    ActionLimiter limiter,
+    PollCache cache,
+    AuditTrail audit
+)
+{
+    private static readonly ActionLimit s_limit = ActionLimit.ForRequests("desk-members", 120);
+
+    public Task<IssuedPass> IssuePassAsync(Caller caller, string slug, IssuePassRequest request)
+    {
+        // The UUID is derived, so that the desk cannot name another certificate.
+        var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"member:{slug}:{request.RequestId}"));
+        return audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, $"{id}", async () =>
+        {
+            CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+            var current = await rules.GetCurrentAsync(slug);
+            var command = request.ToCommand(slug, current);
+            caller.EnsureScope(caller.GetIssuingScope(slug, current.FindType(request.Type)), slug);
+            await limiter.CountAsync(caller, s_limit, CancellationToken.None);
+            await CreateAsync(id, command);
+            cache.Invalidate(caller);
+            return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
+        });
+    }
+
+    /// <summary>Emails a ticket that staff have just added. Returns false if it cannot be sent.</summary>
+    public Task<bool> SendNewTicketAsync(Caller caller, string slug, Guid id) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{id}", async () =>
+        {
+            await limiter.CountMailingAsync(caller, CancellationToken.None);
+            return await mailer.TryQueueAsync(caller, slug, id);
+        });
+
+    private async Task CreateAsync(Guid id, SaveCertificate command)
+    {
+        CampaignHint.Set(id, command.Campaign);
+        var grain = grains.GetCertificateGrain(id);
+        if (await grain.GetAsync() is not { } known)
+        {
+            TallyProblems.ThrowIfRejected(await grain.SaveAsync(command));
+            return;
+        }
+
+        var isSame = known.Data.SequenceEqual(command.Data) && known.Metadata.SequenceEqual(command.Metadata);
+        if (!isSame || known.Type != command.Ticket?.Type)
+        {
+            throw new ProblemException(PassProblems.IdInUse);
+        }
+    }
+}

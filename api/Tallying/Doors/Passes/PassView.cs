@@ -1,0 +1,43 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>A certificate's balance in the main zone, and its period.</summary>
+/// <param name="CertificateId">The attendee's current certificate.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Allowance">The number of entries including all top-ups, or null if there is no fixed number.</param>
+/// <param name="EntriesUsed">The entries so far. Overrides and offline doors can exceed the allowance.</param>
+/// <param name="EntriesLeft">The balance, or null if there is no fixed number of entries.</param>
+/// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
+/// <param name="RenewedEnd">The end after a renewal for the ticket type's period, or null if there is none.</param>
+/// <param name="Extensions">The last 100 top-ups and renewals, newest first.</param>
+public sealed record PassView(
+    Guid CertificateId,
+    string? Type,
+    int? Allowance,
+    int EntriesUsed,
+    int? EntriesLeft,
+    DateTimeOffset? ValidityEnd,
+    DateTimeOffset? RenewedEnd,
+    IReadOnlyList<PassExtension> Extensions
+)
+{
+    internal static PassView Create(
+        CertificateInfo certificate,
+        AdmissionState state,
+        EntryRules rules,
+        DateTimeOffset now
+    )
+    {
+        var allowance = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Max;
+        var used = state.GetVisit(Zone.MainId).Entries;
+        return new(
+            certificate.Id,
+            certificate.Type,
+            allowance,
+            used,
+            PassRules.GetEntriesLeft(rules, certificate.GetCurrentTerms(), state),
+            certificate.ValidityEnd,
+            PassPeriods.FindRenewedEnd(certificate, rules, now),
+            [.. (certificate.Pass ?? Pass.Empty).Extensions.Reverse()]
+        );
+    }
+}

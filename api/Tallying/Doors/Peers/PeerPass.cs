@@ -1,0 +1,105 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>
+/// A peer pass: a credential, signed by the API, with which a phone proves to other phones that it acts as one of the
+/// campaign's readers.
+/// </summary>
+/// <param name="Kind">Always "pass". It distinguishes a pass from other payloads signed with the same key.</param>
+/// <param name="Reader">The reader's public ID.</param>
+/// <param name="Name">The reader's name.</param>
+/// <param name="Key">The public key that verifies the phone's scans.</param>
+/// <param name="Issued">The issue time, in seconds since the Unix epoch.</param>
+/// <param name="Expires">The expiry time, in seconds since the Unix epoch.</param>
+/// <param name="Direction">Whether the reader may record entries, exits or both. Other phones enforce this.</param>
+/// <param name="NotBefore">
+/// When the reader was created, if known. If a scan claims an earlier time, other phones use this time instead.
+/// </param>
+/// <param name="Zone">The ID of the reader's zone. Other phones accept its scans only for this zone.</param>
+/// <param name="Supervisor">Whether the reader may override refusals.</param>
+internal sealed record PeerPass(
+    string Kind,
+    Guid Phone,
+    Guid Reader,
+    string Name,
+    string Key,
+    decimal Issued,
+    decimal Expires,
+    string Direction,
+    decimal? NotBefore,
+    string Zone,
+    bool Supervisor
+)
+{
+    public const string PassKind = "pass";
+
+    /// <summary>
+    /// Verifies and parses a peer pass. Returns null if the signature is invalid or the payload is not a pass. An
+    /// expired pass is accepted, because it is still needed to verify the scans made before it expired.
+    /// </summary>
+    public static PeerPass? VerifyAndParse(SignedPayload? signed, ECDsa key)
+    {
+        if (signed is null || !signed.IsSignedBy(key))
+        {
+            return null;
+        }
+
+        var pass = JsonSerializer.Deserialize<PeerPass>(signed.Text, JsonSerializerOptions.Web);
+        return pass is { Kind: PassKind } ? pass : null;
+    }
+
+    /// <summary>
+    /// Verifies relayed scans and returns the valid ones, each with its reader's public ID. A scan is valid if its
+    /// signature matches the public key in its phone's pass, and it was made before that pass expired.
+    /// </summary>
+    public static List<(Guid Reader, ScanReport Scan)> VerifyScans(
+        IEnumerable<PeerPass> passes,
+        IEnumerable<SignedPayload?> scans
+    )
+    {
+        var byPhone = scans
+            .OfType<SignedPayload>()
+            .Select(static signed => (Signed: signed, Parsed: ReadScan(signed.Text)))
+            .ToLookup(static scan => scan.Parsed?.Phone);
+        var verified = new List<(Guid, ScanReport)>();
+        foreach (var pass in passes)
+        {
+            using var key = SignedPayload.ImportKey(pass.Key)!;
+            foreach (var candidate in byPhone[pass.Phone])
+            {
+                var report = candidate.Parsed!.Value.Scan;
+                if (Times.ToUnixSeconds(report.ReaderTime) < pass.Expires && candidate.Signed.IsSignedBy(key))
+                {
+                    verified.Add((pass.Reader, report));
+                }
+            }
+        }
+
+        return verified;
+    }
+
+    /// <summary>
+    /// Parses the text of a signed scan. It has the same JSON as a scan in a sync request, plus the properties
+    /// <c>kind</c> and <c>phone</c>. Its <c>terms</c> are ignored, because the certificate grain computes them.
+    /// </summary>
+    private static (Guid Phone, ScanReport Scan)? ReadScan(string text)
+    {
+        try
+        {
+            var scan = JsonElement.Parse(text, new() { AllowDuplicateProperties = false });
+            // Phones exchange certificates, never barcodes.
+            if (!SyncRequestParser.TryParseScan(scan, out var request, out _) || request.Barcodes is not null)
+            {
+                return null;
+            }
+
+            var signer = scan.Deserialize<SignedScanHeader>(JsonSerializerOptions.Web);
+            return signer is { Kind: "scan" } ? (signer.Phone, request.Scans[0]) : null;
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
+
+    private sealed record SignedScanHeader(string? Kind, Guid Phone);
+}

@@ -1,0 +1,83 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>What a reader needs to work offline.</summary>
+/// <param name="Now">The API's clock, in Unix seconds.</param>
+/// <param name="LookupKey">The key with which codes are hashed for offline lookups, in base64url.</param>
+/// <param name="Barcodes">Null if no certificate has a barcode, and the campaign follows no shop.</param>
+internal sealed record ReaderConfigurationResponse(
+    ConfiguredReader Reader,
+    ConfiguredCampaign Campaign,
+    IReadOnlyList<Jwk> Keys,
+    decimal Now,
+    ConfiguredRules Rules,
+    string LookupKey,
+    ConfiguredBarcodes? Barcodes,
+    string SnapshotKind,
+    long DataGeneration,
+    bool SendsTickets,
+    Guid? Epoch
+);
+
+/// <summary>A reader's settings and effective permissions.</summary>
+/// <param name="Uuid">The reader's credential.</param>
+/// <param name="Id">The public ID by which staff and other readers know it.</param>
+/// <param name="SearchesOnline">Whether the reader may search through the API although it holds no names.</param>
+internal sealed record ConfiguredReader(
+    Guid Uuid,
+    Guid Id,
+    string Name,
+    bool Tally,
+    IReadOnlyList<string> ReadableMetadata,
+    string? Gate,
+    string Direction,
+    string? ValidityStart,
+    string? ValidityEnd,
+    string Zone,
+    bool Supervisor,
+    bool HoldsNames,
+    bool WalkIns,
+    bool PrintsBadges,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false
+);
+
+/// <summary>The reader's campaign.</summary>
+/// <param name="EarlyUntil">Scans before this time precede the event. It is omitted without dates.</param>
+internal sealed record ConfiguredCampaign(
+    string Slug,
+    string Name,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? EarlyUntil = null
+);
+
+/// <summary>Whether some of the campaign's barcodes can only be checked online.</summary>
+internal sealed record ConfiguredBarcodes(bool HasOnlineOnly);
+
+/// <summary>The campaign's zones and ticket types, by ID.</summary>
+internal sealed record ConfiguredRules(
+    string TimeZone,
+    IReadOnlyDictionary<string, ConfiguredZone> Zones,
+    IReadOnlyDictionary<string, ConfiguredTicketType> Types
+);
+
+/// <summary>A zone's entry rules.</summary>
+internal sealed record ConfiguredZone(
+    string? Name,
+    string Policy,
+    int? Max,
+    string[]? Types,
+    DateTime[][]? Windows,
+    string DayEnds,
+    bool CheckOut,
+    int? Capacity,
+    bool RefuseWhenFull
+);
+
+/// <summary>A ticket type, and when it is valid.</summary>
+internal sealed record ConfiguredTicketType(
+    string? Name,
+    string? Colour,
+    DateTime[][]? Windows,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Policy = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Max = null
+);

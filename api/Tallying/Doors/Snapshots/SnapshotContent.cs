@@ -1,0 +1,37 @@
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>What a reader may hold for offline use, from a snapshot or from the certificates feed.</summary>
+/// <param name="HasNames">Whether it gets the certificates' data.</param>
+internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
+{
+    public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>
+        new(
+            ReaderRules.ApplyCampaignPermissions(reader, doors).OfflineRoster,
+            HasGuessableBarcodes: doors?.OfflineGuessableBarcodes is true,
+            reader.Tally
+        );
+
+    public static async Task<SnapshotContent> LoadAsync(ReaderInfo reader, IGrainFactory grains) =>
+        For(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
+
+    /// <summary>Returns an opaque text for this content. A phone downloads a new snapshot when it changes.</summary>
+    /// <param name="generation">The campaign's data generation.</param>
+    public string GetKind(long generation)
+    {
+        // Version 1.0.0 wrote 'n'. Its snapshots have hashes of email addresses, so phones must replace them.
+        var kind = $"{(HasNames ? 'N' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
+        return generation == 0 ? kind : kind + generation.ToString(CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>Returns the hashes of a certificate's barcodes that the reader may hold.</summary>
+    public string[] GetBarcodes(CertificateChange certificate)
+    {
+        if (certificate.Barcodes is not { } barcodes)
+        {
+            return [];
+        }
+
+        var allowed = barcodes.Where(barcode => HasGuessableBarcodes || !barcode.IsGuessable);
+        return [.. allowed.Select(barcode => barcode.Value)];
+    }
+}

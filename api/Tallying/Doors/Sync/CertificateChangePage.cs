@@ -1,0 +1,31 @@
+using System.Text.Json.Serialization;
+
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>A page of changed certificates.</summary>
+/// <param name="More">Whether more changes are already available.</param>
+internal sealed record CertificateChangePage(
+    string Cursor,
+    bool More,
+    IReadOnlyList<CertificateChangeItem> Certificates
+);
+
+/// <summary>The state of a changed certificate, with the content that the reader may hold.</summary>
+/// <param name="Barcodes">The keyed hashes of its barcodes.</param>
+internal sealed record CertificateChangeItem(
+    Guid Certificate,
+    bool Revoked,
+    long Version,
+    string? ValidityStart,
+    string? ValidityEnd,
+    string? Type,
+    bool Blocked,
+    string? Note,
+    long Revision,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Data = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Barcodes = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? Booking = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0
+);

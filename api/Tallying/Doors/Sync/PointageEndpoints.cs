@@ -1,0 +1,346 @@
+using Microsoft.AspNetCore.Mvc;
+
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>
+/// The endpoints that the reader page calls ("pointage" is French for check-in). The reader's UUID is the only
+/// credential.
+/// </summary>
+internal static class PointageEndpoints
+{
+    private const int CertificatesPerPage = 500;
+
+    public static void MapPointage(this IEndpointRouteBuilder app)
+    {
+        var pages = app.MapGroup("")
+            .AsForeignProtocol()
+            .WithMetadata(Envelope.Instance)
+            .LimitAttempts(TallyGuesses.Readers, TallyProblems.ReaderUnknown)
+            .DisableBodyTimeout()
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .WithTags("Scanning");
+        pages
+            .MapPost("/pointage/", (HttpContext http, TallySync sync, string? uuid) => SyncAsync(http, sync, uuid))
+            .DisableValidation()
+            .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .ReadsBody(typeof(SyncRequestSchema), "application/json")
+            .Produces<Enveloped<SyncResponseSchema>>()
+            .WithExample(Examples.SyncRequest, Examples.SyncResponse)
+            .WithName("synchronise")
+            .WithSummary("Uploads a reader's scans and returns the campaign's new scan events.")
+            .WithDescription(
+                "To let Actors decide, send `\"answer\":\"ask\"` and a new `event` UUID for each scan, and admit only "
+                    + "if its `answer` in `outcomes` is `admitted`. Without `ask`, a late scan counts as admitted even "
+                    + "if the ticket is used. Retry an `unconfirmed` scan with the same `event`. "
+                    + "With `\"protocol\":2`, the response lists the events of all zones, and without a cursor it starts at "
+                    + "the beginning of the log. Other clients receive only the events of their reader's zone. An "
+                    + "event can have a `barcode` of another ticket shop instead of a `certificate`. When the "
+                    + "response's `epoch` changes, upload the recent scans again with `\"resent\":true`. "
+                    + QrTextHint.Message
+            );
+        pages
+            .MapPost("/qrcode/{campaign}/tally/{reader}", (HttpContext http, TallySync sync, string reader) =>
+                SyncAsync(http, sync, reader)
+            )
+            .DisableValidation()
+            .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxSyncBytes))
+            .ReadsBody(typeof(SyncRequestSchema), "application/json")
+            .Produces<Enveloped<SyncResponseSchema>>()
+            .WithExample(Examples.SyncRequest, Examples.SyncResponse)
+            .WithName("tally")
+            .WithSummary("Same as `POST /pointage/`. This URL is for clients of the Passerelle integration platform.");
+        pages
+            .MapGet("/pointage/configuration", GetConfigurationAsync)
+            .Produces<ReaderConfigurationResponse>()
+            .WithExample(response: Examples.ConfigurationResponse)
+            .WithName("readerConfiguration")
+            .WithSummary("Returns the settings, entry rules and public keys that a reader needs to work offline.");
+        pages
+            .MapGet("/pointage/certificates", CertificatesAsync)
+            .Produces<Enveloped<CertificateChangePage>>()
+            .WithExample(response: Examples.CertificateChangesResponse)
+            .WithName("readerCertificates")
+            .WithSummary("Lists certificate revocations and updates in the order they occurred.");
+        pages
+            .MapGet("/pointage/readers", ListReaderContactsAsync)
+            .Produces<Enveloped<ReaderContactList>>()
+            .WithExample(response: Examples.ReaderContactsResponse)
+            .WithName("readerContacts")
+            .WithSummary("Returns when each of the campaign's readers was last online.");
+        pages
+            .MapGet("/pointage/code/{code}", FindByCodeAsync)
+            .Produces<Enveloped<FoundCertificate>>()
+            .WithExample(response: Examples.ShortCodeLookupResponse)
+            .WithName("readerCode")
+            .WithSummary("Looks up a certificate by the short code printed under its QR code.");
+        pages
+            .MapPost("/pointage/barcode", FindByBarcodeAsync)
+            .Produces<Enveloped<FoundCertificate>>()
+            .WithExample(Examples.BarcodeLookupRequest, Examples.ShortCodeLookupResponse)
+            .WithName("readerBarcode")
+            .WithSummary("Looks up a certificate by the barcode of another ticket shop.")
+            .WithDescription("Returns 429 after the reader has sent too many unknown barcodes.");
+        pages
+            .MapPost("/pointage/search", SearchAsync)
+            .Produces<Enveloped<FoundCertificates>>()
+            .WithExample(Examples.ReaderSearchRequest, Examples.ReaderSearchResponse)
+            .WithName("readerSearch")
+            .WithSummary("Finds up to 20 certificates by name, or by a whole email address or ticket number.")
+            .WithDescription(
+                "Returns 403 unless the reader may search by name, and 429 after 60 searches in ten minutes."
+            );
+        pages
+            .MapGet("/qrcode/{campaign}/read-metadata/{reader}", GetMetadataAsync)
+            .Produces<Enveloped<Dictionary<string, string>>>()
+            .WithExample(response: Examples.MetadataResponse)
+            .WithName("readMetadata")
+            .WithSummary("Returns the certificate metadata that this reader is allowed to read.")
+            .WithDescription(
+                "Returns 429 if the reader requests too many different certificates in one minute. The setting "
+                    + "`Tally:MetadataReadsPerMinute` sets the limit."
+            );
+        pages.MapSnapshot();
+        pages.MapPeers();
+        pages.MapWalkIns();
+    }
+
+    private static async Task<IResult> SyncAsync(HttpContext http, TallySync sync, string? uuid)
+    {
+        if (!Uuids.TryParse(uuid, out var reader))
+        {
+            return TallyProblems.ReaderUnknown.ToResult();
+        }
+
+        var time = http.RequestServices.GetRequiredService<TimeProvider>();
+        var startedAt = time.GetTimestamp();
+        if (await sync.AuthorizeAsync(reader, http.RequestAborted) is { } problem)
+        {
+            return problem.ToResult();
+        }
+
+        // A slow upload of the body does not count, or a door with a bad network could never get an answer.
+        var waited = time.GetElapsedTime(startedAt);
+        BodyLease.ChargeToDevice(http, reader);
+        var request = await RequestBodies.ReadAsync(http, RequestBodies.MaxSyncBytes, static body =>
+            SyncRequestParser.TryParse(body, out var read, out var error)
+                ? read
+                : throw new ProblemException(Problem.Invalid, Verbatim(error))
+        );
+        var reply = await sync.RunAsync(reader, request, http, waited, http.RequestAborted);
+        var recipient = SyncRecipient.Create(reader, request, reply.Outcome);
+        return TallyProblems.FromStatus(reply.Outcome.Status)?.ToResult()
+            ?? Envelope.WriteSuccess(json => SyncResponseWriter.WriteProperties(json, reply, recipient, "timestamp"));
+    }
+
+    private static Task<IResult> GetConfigurationAsync(
+        IGrainFactory grains,
+        ReaderConfiguration configurations,
+        TimeProvider time,
+        string? uuid
+    ) =>
+        WithValidReaderAsync(grains, time, uuid, async reader =>
+            Envelope.UnwrappedJson(await configurations.CreateAsync(reader))
+        );
+
+    private static Task<IResult> CertificatesAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        CertificateSecrets secrets,
+        AuditTrail audit,
+        TimeProvider time,
+        string? uuid,
+        string? cursor,
+        int? limit
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var hadData = cursor is not [CertificateResponses.CursorPrefixWithoutData, ..];
+            if (!Cursors.TryParse(cursor, out var after, CertificateResponses.GetCursorPrefix(hadData)))
+            {
+                return Problem.Invalid.ToResult(Translatable("'cursor' must be a value returned by this endpoint."));
+            }
+
+            // The cursor's prefix says whether earlier pages included the certificates' data fields. If they did not,
+            // but the reader may now download those fields, start again from the first certificate.
+            var content = await SnapshotContent.LoadAsync(reader, grains);
+            var changes = await grains
+                .GetCampaignGrain(reader.Campaign)
+                .ReadChangesAsync(
+                    content.HasNames && !hadData ? 0 : after,
+                    Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage)
+                );
+            if (content.HasNames && !changes!.Certificates.IsEmpty)
+            {
+                await audit.AddAccessAsync(reader.ToCaller(http), reader.Campaign);
+            }
+
+            var secret = (await secrets.FindAsync(reader.Campaign))!;
+            return Envelope.Success(CertificateResponses.ToChangesPage(changes!, content, secret));
+        });
+
+    private static Task<IResult> ListReaderContactsAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
+        WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var contacts = await grains.GetReaderDirectoryGrain(reader.Campaign).ReadContactsAsync();
+            return Envelope.Success(ReaderContactList.From(contacts, reader.Id));
+        });
+
+    /// <summary>
+    /// Returns the certificate with the given short code. To prevent guessing, a reader is temporarily blocked after
+    /// too many failed lookups.
+    /// </summary>
+    private static Task<IResult> FindByCodeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        GuessLimiter limiter,
+        TimeProvider time,
+        string code,
+        string? uuid
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            if (!ShortCode.TryParse(code, out var canonical))
+            {
+                return TallyProblems.CodeUnknown.ToResult();
+            }
+
+            var guess = await limiter.EvaluateAsync(
+                TallyGuesses.ShortCodes,
+                limiter.GetDeviceRequester($"reader {reader.Id:N}", http),
+                target: null,
+                FindAsync,
+                static certificate => certificate is null,
+                http.RequestAborted
+            );
+            if (guess.Value is { } match)
+            {
+                await AuditReadAsync(http, reader, match.Id);
+            }
+
+            return guess switch
+            {
+                { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
+                { Value: { } certificate } => Envelope.Success(CertificateResponses.ForReader(certificate)),
+                _ => TallyProblems.CodeUnknown.ToResult(),
+            };
+
+            async Task<CertificateInfo?> FindAsync()
+            {
+                var found = await grains.GetCampaignGrain(reader.Campaign).FindByCodeAsync(canonical);
+                // Short codes have 40 bits and can collide. An ambiguous code is treated as unknown.
+                return found.Length == 1 ? await grains.GetCertificateGrain(found[0]).GetAsync() : null;
+            }
+        });
+
+    private static Task<IResult> FindByBarcodeAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        BarcodeResolver resolver,
+        TimeProvider time,
+        string? uuid
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var body = await RequestBodies.BindAsync<BarcodeLookupRequest>(http, BarcodeLookupRequest.MaxBytes);
+            if (QrTextHint.AppliesTo(body.Barcode))
+            {
+                return TallyProblems.CodeUnknown.ToResult(Verbatim(QrTextHint.Message));
+            }
+
+            var guess = await resolver.ResolveAsync(reader, body.Barcode, !body.Immediate, http, http.RequestAborted);
+            if (guess.RetryAfter is { } wait)
+            {
+                return http.CreateTooManyAttemptsResult(wait);
+            }
+
+            var certificate = guess.Value is { } id ? await grains.GetCertificateGrain(id).GetAsync() : null;
+            if (certificate is null)
+            {
+                return TallyProblems.CodeUnknown.ToResult();
+            }
+
+            await AuditReadAsync(http, reader, certificate.Id);
+            return Envelope.Success(CertificateResponses.ForReader(certificate));
+        });
+
+    private static Task<IResult> SearchAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        ReaderSearchService searches,
+        TimeProvider time,
+        string? uuid
+    ) => WithValidReaderAsync(grains, time, uuid, async reader =>
+        {
+            var body = await RequestBodies.BindAsync<ReaderSearchRequest>(http, ReaderSearchRequest.MaxBytes);
+            var found = await searches.SearchOnReaderAsync(
+                reader.ToCaller(http),
+                reader,
+                body.Search,
+                http.RequestAborted
+            );
+            return Envelope.Success(found);
+        });
+
+    private static Task<IResult> GetMetadataAsync(
+        HttpContext http,
+        IGrainFactory grains,
+        TimeProvider time,
+        string campaign,
+        string reader,
+        string? certificate
+    ) => WithValidReaderAsync(grains, time, reader, async opened =>
+        {
+            if (opened.Campaign != campaign)
+            {
+                return TallyProblems.ReaderUnknown.ToResult();
+            }
+
+            if (!Uuids.TryParse(certificate, out var id))
+            {
+                return TallyProblems.CertificateUnknown.ToResult();
+            }
+
+            if (await http.LimitMetadataReadAsync(opened, id) is { } rejection)
+            {
+                return rejection;
+            }
+
+            var restricted = await ApplyCampaignPermissionsAsync(grains, opened);
+            var metadata = await grains
+                .GetCertificateGrain(id)
+                .ReadMetadataAsync(campaign, restricted.ReadableMetadata);
+            if (metadata is not { } pairs)
+            {
+                return TallyProblems.CertificateUnknown.ToResult();
+            }
+
+            await AuditReadAsync(http, opened, id);
+            return Envelope.Success(CertificateResponses.ToDictionary(pairs));
+        });
+
+    /// <summary>Audits a reader's read of one certificate, without the path, which can contain a code.</summary>
+    private static Task AuditReadAsync(HttpContext http, ReaderInfo reader, Guid certificate)
+    {
+        var audit = http.RequestServices.GetRequiredService<AuditTrail>();
+        return audit.AddAccessAsync(reader.ToCaller(http).WithoutPath(), reader.Campaign, $"{certificate}");
+    }
+
+    /// <summary>
+    /// Returns the reader with its permissions adjusted to the campaign's settings: which metadata it may read, and
+    /// whether it may download the attendee list.
+    /// </summary>
+    private static async Task<ReaderInfo> ApplyCampaignPermissionsAsync(IGrainFactory grains, ReaderInfo reader) =>
+        ReaderRules.ApplyCampaignPermissions(
+            reader,
+            (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors
+        );
+
+    private static async Task<IResult> WithValidReaderAsync(
+        IGrainFactory grains,
+        TimeProvider time,
+        string? uuid,
+        Func<ReaderInfo, Task<IResult>> handler
+    )
+    {
+        var (reader, problem) = await grains.FindValidReaderAsync(uuid, time);
+        return reader is null ? problem!.ToResult() : await handler(reader);
+    }
+}

@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Api.Tallying.Doors;
+
+/// <summary>Issues certificates for the walk-ins that a reader uploads.</summary>
+internal sealed partial class WalkInService(
+    IGrainFactory grains,
+    CodeMailStore mails,
+    MailServerProvider mailServer,
+    OrganisationProvider organisations,
+    AuditTrail audit,
+    RequestFailures failures,
+    TimeProvider time,
+    IOptions<TallyingOptions> options,
+    ILogger<WalkInService> logger
+)
+{
+    private const string Operation = "walk-ins";
+
+    /// <summary>Each walk-in takes several writes, which must leave database connections free for scans.</summary>
+    private const int MaxConcurrentWalkIns = 8;
+
+    /// <summary>Returns the outcomes by certificate UUID. An item that fails does not affect the others.</summary>
+    /// <param name="caller">The reader, as the audit log shows it.</param>
+    public async Task<IReadOnlyDictionary<string, WalkInOutcome>> IssueAsync(
+        Caller caller,
+        ReaderInfo reader,
+        WalkInsRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = request.WalkIns.Select(WalkInItem.Parse).OfType<WalkInItem>().DistinctBy(item => item.Key).ToList();
+        var sendsMail =
+            mailServer.Current.Host is not null
+            && reader.WalkIns is true
+            && items.Exists(item => item.Email is not null);
+        if (sendsMail)
+        {
+            await EnsureMailTemplateAsync(reader.Campaign, cancellationToken);
+        }
+
+        var outcomes = new ConcurrentDictionary<string, WalkInOutcome>();
+        var parallelism = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = MaxConcurrentWalkIns,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(items, parallelism, async (item, _) =>
+            outcomes[item.Key] = await IssueOneAsync(caller, reader, item, sendsMail)
+        );
+        return outcomes;
+    }
+
+    private async Task<WalkInOutcome> IssueOneAsync(Caller caller, ReaderInfo reader, WalkInItem item, bool sendsMail)
+    {
+        if (item.Certificate is not { } id)
+        {
+            return WalkInOutcome.Reject("uuid_invalid");
+        }
+
+        if (item.Name is not { } name)
+        {
+            return WalkInOutcome.Reject("name_invalid");
+        }
+
+        var isMailed = sendsMail && item.Email is not null && !item.IsCancelled;
+        var command = new IssueWalkIn(
+            reader.Campaign,
+            reader.Id,
+            name,
+            item.Email,
+            item.Type,
+            isMailed,
+            item.IsCancelled
+        );
+        try
+        {
+            CampaignHint.Set(id, reader.Campaign);
+            var status = await grains
+                .GetCertificateGrain(id)
+                .IssueWalkInAsync(command)
+                .WaitAsync(options.Value.CallTimeout, time);
+            if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
+            {
+                // Repeats are only counted, so that a reader cannot flood the audit log.
+                var subject = item.IsCancelled ? $"walk-in {id} cancelled" : $"walk-in {id}";
+                await audit.AddAccessAsync(caller, reader.Campaign, subject);
+            }
+
+            failures.Record(Operation, hasFailed: false);
+            return WalkInOutcome.FromStatus(status, item.Warning);
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            failures.Record(Operation, hasFailed: true);
+            LogUnconfirmed(exception, new MaskedUuid(id));
+            return WalkInOutcome.Unconfirmed;
+        }
+    }
+
+    /// <summary>Gives the campaign the default template if staff have not sent its tickets yet.</summary>
+    private async Task EnsureMailTemplateAsync(string slug, CancellationToken cancellationToken)
+    {
+        if (await mails.FindTemplateAsync(slug, cancellationToken) is not null)
+        {
+            return;
+        }
+
+        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+
+        // Never take the link's address from the request. A reader could point it to another site with its Host header.
+        var template = new CodeMailTemplate(
+            slug,
+            DefaultCodeMail.GetSubject(language),
+            DefaultCodeMail.GetText(language),
+            organisations.Current.PublicUrl ?? "",
+            language.Code
+        );
+        await mails.AddTemplateAsync(template, cancellationToken);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Walk-in {Certificate} is unconfirmed. Its reader will retry.")]
+    private partial void LogUnconfirmed(Exception exception, MaskedUuid certificate);
+}

@@ -1,6 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>A successful response of a route under <c>/qrcode/</c> or <c>/pointage/</c>.</summary>
-/// <param name="Err">Always 0.</param>
-internal sealed record Enveloped<T>(int Err, T Data)
-    where T : class;

@@ -1,5 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The progress of an attendee's erasure.</summary>
-/// <param name="CompletedAt">Null while the erasure is in progress.</param>
-public sealed record AttendeeErasureStatus(DateTimeOffset RequestedAt, DateTimeOffset? CompletedAt);

@@ -1,0 +1,296 @@
+namespace Actors.Api.Tallying.Events;
+
+/// <summary>Operations on campaigns and their scan logs, shared by the console and the HTTP API.</summary>
+internal sealed class CampaignService(
+    IGrainFactory grains,
+    CampaignStore campaigns,
+    CampaignLifecycleStore lifecycles,
+    PollCache cache,
+    AuditTrail audit
+)
+{
+    /// <param name="archived">Whether to list the archived campaigns instead of the others.</param>
+    public async Task<ListPage<CampaignLine>> ListCampaignsAsync(
+        Caller caller,
+        ListQuery query,
+        bool archived,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
+        var all = await campaigns.ListAsync(cancellationToken);
+        var readable = all.Where(line => line.IsArchived == archived && caller.HasScope(TallyScopes.Read, line.Slug));
+        return readable.Page(
+            query,
+            line => $"{line.Name} {line.Slug}",
+            ("name", line => line.Name),
+            ("createdAt", line => line.CreatedAt)
+        );
+    }
+
+    /// <summary>Creates a campaign with a slug derived from its name. Fails if the slug is in use.</summary>
+    /// <param name="checksOutNightly">Whether the main zone checks everybody out every night.</param>
+    public Task<CampaignInfo> CreateCampaignAsync(
+        Caller caller,
+        SaveCampaign campaign,
+        bool checksOutNightly = false
+    ) =>
+        audit.DoAsync(
+            caller,
+            TallyScopes.Admin,
+            about: "",
+            async () =>
+            {
+                var slug = TextRules.ToSlug(campaign.Name);
+                RouteValues.ThrowIfInvalidSlug(slug);
+                var change = ToChange(campaign);
+                var details = await ParseEventDetailsAsync(slug, campaign);
+                var created = await grains.GetCampaignGrain(slug).CreateAsync(Guid.NewGuid(), change)
+                    ?? throw new ProblemException(TallyProblems.CampaignExists);
+                Zone[]? zones = checksOutNightly
+                    ? [new(Zone.MainId, DayEnds: EventHours.SuggestDayEnd(details), CheckOut: true)]
+                    : null;
+                await UpdateEntryRulesAsync(slug, details, campaign.Capacity, zones);
+                cache.Invalidate(caller);
+                return created;
+            },
+            static created => created.Slug
+        );
+
+    /// <summary>Creates a campaign with a signing key, or updates its name and settings.</summary>
+    public Task<(CampaignInfo Campaign, bool IsNew)> SaveCampaignAsync(
+        Caller caller,
+        string slug,
+        SaveCampaign campaign
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            if (!TextRules.IsSlug(slug))
+            {
+                throw ProblemException.ForField("slug", Translatable("Use 1 to 64 characters from a-z, 0-9, - and _."));
+            }
+
+            // A limited scope can name a campaign that does not exist, for example in the setting Oidc:Roles.
+            var isNew = await GetCampaignGrain(slug).GetAsync() is null;
+            if (isNew)
+            {
+                caller.EnsureScope(TallyScopes.Admin);
+            }
+
+            var saved = await StoreAsync(slug, campaign);
+            cache.Invalidate(caller);
+            return (saved, isNew);
+        });
+
+    /// <summary>Sets what the campaign's readers may see, and leaves its name and other settings unchanged.</summary>
+    public Task<CampaignInfo> RestrictReadersAsync(
+        Caller caller,
+        string slug,
+        string[] readableMetadata,
+        bool? offlineRoster
+    ) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Admin,
+            slug,
+            slug,
+            async () =>
+            {
+                await grains.EnsureCampaignIsOpenAsync(slug);
+                var fields = ValidateFieldNames(readableMetadata);
+                return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
+                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            },
+            action: nameof(SaveCampaignAsync)
+        );
+
+    public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        return await GetCampaignOrThrowAsync(slug);
+    }
+
+    /// <summary>Returns whether a campaign exists and is not being deleted. No authorisation is required.</summary>
+    public async Task<bool> ExistsAsync(string slug) =>
+        TextRules.IsSlug(slug)
+        && await GetCampaignGrain(slug).GetAsync() is not (null or { Lifecycle.Stage: >= CampaignStage.Deleting });
+
+    /// <summary>Returns a campaign's public keys. No authorisation is required.</summary>
+    public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) =>
+        (await GetCampaignOrThrowAsync(slug)).Keys;
+
+    /// <summary>Creates a new signing key. Certificates signed with older keys remain valid.</summary>
+    public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Admin,
+            slug,
+            slug,
+            async () =>
+                await GetCampaignGrain(slug).RotateKeyAsync() switch
+                {
+                    { Status: RotateKeyStatus.Rotated, Campaign: { } campaign } => campaign,
+                    { Status: RotateKeyStatus.TooManyKeys } => throw new ProblemException(
+                        TallyProblems.TooManySigningKeys
+                    ),
+                    _ => throw new ProblemException(TallyProblems.CampaignUnknown),
+                },
+            static campaign => campaign.Keys[^1].KeyId
+        );
+
+    /// <summary>Reads a page of the campaign's scan log, in the order received.</summary>
+    /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
+    public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        await audit.AddAccessAsync(caller, slug);
+        return page;
+    }
+
+    /// <summary>Reads a page of conflicts, in the order detected. It is empty only at the end of the list.</summary>
+    /// <param name="isResolved">Whether to select the resolved conflicts or the open ones. Null selects both.</param>
+    public async Task<ConflictPage> ReadConflictsAsync(
+        Caller caller,
+        string slug,
+        bool? isResolved,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var page = new ConflictPage(after, More: true, []);
+
+        // Even without a filter, a stored page is empty if undos have removed all its conflicts.
+        while (page is { Conflicts.IsEmpty: true, More: true })
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var stored = await GetCampaignGrain(slug).ReadConflictsAsync(page.Cursor, limit)
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            page = stored with { Conflicts = [.. stored.Conflicts.Where(IsSelected)] };
+        }
+
+        await audit.AddAccessAsync(caller, slug);
+        return page;
+
+        bool IsSelected(ConflictInfo conflict) => isResolved is null || isResolved == conflict.ResolvedAt.HasValue;
+    }
+
+    /// <summary>Marks a conflict as resolved for all readers.</summary>
+    public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
+        {
+            await grains.EnsureCampaignIsOpenAsync(slug);
+            var conflict = await GetCampaignGrain(slug)
+                .ResolveConflictAsync(RouteValues.ParseUuid(eventId, TallyProblems.ConflictUnknown));
+            cache.Invalidate(caller);
+            return conflict ?? throw new ProblemException(TallyProblems.ConflictUnknown);
+        });
+
+    public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        return await GetCampaignGrain(slug).GetStatisticsAsync()
+            ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+    }
+
+    private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
+    {
+        // The lifecycle is read from its table, because it outlives a deleted campaign.
+        CampaignChecks.EnsureEditable(await lifecycles.GetAsync(slug, CancellationToken.None));
+        var change = ToChange(campaign);
+        var details = await ParseEventDetailsAsync(slug, campaign);
+        var saved = await grains.GetCampaignGrain(slug).ApplyAsync(change);
+        await UpdateEntryRulesAsync(slug, details, campaign.Capacity);
+        return saved;
+    }
+
+    /// <summary>Returns the new details of the event, or null if the request changes none of them.</summary>
+    private async Task<EventDetails?> ParseEventDetailsAsync(string slug, SaveCampaign campaign)
+    {
+        if (
+            campaign
+            is { TimeZone: null, StartDate: null, EndDate: null, Place: null }
+                and { StartTime: null, EndTime: null, Description: null }
+        )
+        {
+            return null;
+        }
+
+        var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+        return EntryRulesParser.ParseEventDetails(campaign, history.GetCurrent().Event);
+    }
+
+    /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>
+    private async Task UpdateEntryRulesAsync(string slug, EventDetails? details, int? capacity, Zone[]? zones = null)
+    {
+        if (details is null && capacity is null && zones is null)
+        {
+            return;
+        }
+
+        var change = new EntryRulesChange(zones, Event: details, MainCapacity: capacity);
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+    }
+
+    private static CampaignChange ToChange(SaveCampaign campaign)
+    {
+        ProblemException.ThrowIfInvalid(campaign);
+        var doors = new DoorSettings(
+            ValidateNames(
+                "gates",
+                campaign.Gates,
+                Translatable(
+                    "Enter at most {max} gates, each on one line of 1 to 100 characters.",
+                    SaveCampaign.MaxGatesOrMetadataKeys
+                )
+            ),
+            ValidateFieldNames(campaign.ReadableMetadata),
+            campaign.OfflineRoster,
+            campaign.OfflineGuessableBarcodes
+        );
+        return new CampaignChange(campaign.Name, campaign.Capacity, doors);
+    }
+
+    private static string[]? ValidateNames(string field, string[]? names, LocalizableText error)
+    {
+        if (names is null)
+        {
+            return null;
+        }
+
+        if (names.Length > SaveCampaign.MaxGatesOrMetadataKeys || !Array.TrueForAll(names, IsValid))
+        {
+            throw ProblemException.ForField(field, error);
+        }
+
+        return [.. names.Distinct()];
+
+        static bool IsValid(string name) => TextRules.IsValidName(name) && name.Length <= 100;
+    }
+
+    private static string[]? ValidateFieldNames(string[]? names) =>
+        ValidateNames(
+            "readableMetadata",
+            names,
+            Translatable(
+                "Enter at most {max} fields, each on one line of 1 to 100 characters.",
+                SaveCampaign.MaxGatesOrMetadataKeys
+            )
+        );
+
+    /// <exception cref="ProblemException">The slug is not valid.</exception>
+    private ICampaignGrain GetCampaignGrain(string slug)
+    {
+        RouteValues.ThrowIfInvalidSlug(slug);
+        return grains.GetCampaignGrain(slug);
+    }
+
+    private async Task<CampaignInfo> GetCampaignOrThrowAsync(string slug) =>
+        await GetCampaignGrain(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+}

@@ -1,0 +1,294 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Actors.Api.Tallying.Events;
+
+/// <summary>Endpoints for a campaign's zones, ticket types and presets, and for simulating an entry.</summary>
+internal static class EntryRulesEndpoints
+{
+    private const string ZoneExample = """
+        {"name":"VIP lounge","policy":"daily","types":["vip"],"windows":[["2027-03-03T18:00","2027-03-04T02:00"]],
+        "dayEnds":"04:00","checkOut":true,"capacity":50,"refuseWhenFull":true}
+        """;
+
+    private const string TicketTypeExample =
+        """{"name":"Day 1","colour":"#1d4ed8","windows":[["2027-03-03T04:00","2027-03-04T04:00"]]}""";
+
+    public static void MapEntryRules(this IEndpointRouteBuilder app)
+    {
+        var campaign = app.MapGroup("/api/campaigns/{slug}").WithTags("Entry rules");
+        campaign
+            .MapGet("zones", ListZonesAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("listZones")
+            .WithSummary("Lists a campaign's zones, starting with the zone `main`.");
+        campaign
+            .MapGet("zones/{zone}", GetZoneAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("getZone")
+            .WithSummary("Returns a zone.");
+        campaign
+            .MapPut("zones/{zone}", SaveZoneAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("saveZone")
+            .WithSummary("Creates or replaces a zone.")
+            .WithDescription("A zone cannot be deleted, only closed.")
+            .WithExample(ZoneExample)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapPost("zones/{zone}/close", CloseZoneAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("closeZone")
+            .WithSummary("Refuses every entry into a zone. Attendees can still check out.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapPost("zones/{zone}/reopen", ReopenZoneAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("reopenZone")
+            .WithSummary("Gives a closed zone the opening times that it had before.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapGet("ticket-types", ListTicketTypesAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("listTicketTypes")
+            .WithSummary("Lists a campaign's ticket types.");
+        campaign
+            .MapGet("ticket-types/{type}", GetTicketTypeAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("getTicketType")
+            .WithSummary("Returns a ticket type.");
+        campaign
+            .MapPut("ticket-types/{type}", SaveTicketTypeAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("saveTicketType")
+            .WithSummary("Creates or replaces a ticket type.")
+            .WithExample(TicketTypeExample)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapDelete("ticket-types/{type}", DeleteTicketTypeAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("deleteTicketType")
+            .WithSummary("Deletes a ticket type that no zone lists.")
+            .WithDescription("A type with `windows` or a `policy` is refused while an unrevoked certificate has it.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapGet("presets", ListPresetsAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("listRulePresets")
+            .WithSummary("Lists the presets of entry rules, with the changes that each would make.");
+        campaign
+            .MapPost("presets/{presetId}", ApplyPresetAsync)
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("applyRulePreset")
+            .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
+            .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
+            .MapGet("certificates/{certificateId}/admission", CheckAdmissionAsync)
+            .RequireCampaignScope(TallyScopes.Read)
+            .WithName("checkAdmission")
+            .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
+            .WithDescription(
+                "`zone` defaults to `main`. `at` is an ISO 8601 time and defaults to now. A time without an offset "
+                    + "is in the campaign's time zone."
+            );
+    }
+
+    private static async Task<ListPage<ZoneBody>> ListZonesAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        [AsParameters] PageQuery query
+    )
+    {
+        var rules = await service.GetRulesAsync(caller, slug);
+        return rules.Zones.Page(query).Select(zone => ToBody(http, rules, zone));
+    }
+
+    private static async Task<ZoneBody> GetZoneAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string zone
+    )
+    {
+        var rules = await service.GetRulesAsync(caller, slug);
+        return ToBody(http, rules, EntryRulesService.GetZoneOrThrow(rules, zone));
+    }
+
+    private static async Task<Results<Ok<ZoneBody>, Created<ZoneBody>>> SaveZoneAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string zone,
+        ZoneBody body
+    )
+    {
+        var (rules, isNew) = await service.SaveZoneAsync(caller, slug, zone, body);
+        var saved = ToBody(http, rules, rules.GetZone(zone));
+        return isNew ? TypedResults.Created($"/api/campaigns/{slug}/zones/{zone}", saved) : TypedResults.Ok(saved);
+    }
+
+    private static async Task<ZoneBody> CloseZoneAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string zone
+    )
+    {
+        var rules = await service.CloseZoneAsync(caller, slug, zone);
+        return ToBody(http, rules, rules.GetZone(zone));
+    }
+
+    private static async Task<ZoneBody> ReopenZoneAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string zone
+    )
+    {
+        var rules = await service.ReopenZoneAsync(caller, slug, zone);
+        return ToBody(http, rules, rules.GetZone(zone));
+    }
+
+    private static async Task<ListPage<TicketTypeBody>> ListTicketTypesAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        [AsParameters] PageQuery query
+    )
+    {
+        var rules = await service.GetRulesAsync(caller, slug);
+        return rules.Types.Page(query).Select(type => ToBody(http, rules, type));
+    }
+
+    private static async Task<TicketTypeBody> GetTicketTypeAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string type
+    )
+    {
+        var rules = await service.GetRulesAsync(caller, slug);
+        var found = rules.FindType(type) ?? throw new ProblemException(EntryRulesProblems.TicketTypeUnknown);
+        return ToBody(http, rules, found);
+    }
+
+    private static async Task<Results<Ok<TicketTypeBody>, Created<TicketTypeBody>>> SaveTicketTypeAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string type,
+        TicketTypeBody body
+    )
+    {
+        var (rules, isNew) = await service.SaveTicketTypeAsync(caller, slug, type, body);
+        var saved = ToBody(http, rules, rules.FindType(type)!);
+        return isNew
+            ? TypedResults.Created($"/api/campaigns/{slug}/ticket-types/{type}", saved)
+            : TypedResults.Ok(saved);
+    }
+
+    private static async Task<NoContent> DeleteTicketTypeAsync(
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string type
+    )
+    {
+        await service.DeleteTicketTypeAsync(caller, slug, type);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<ListPage<PresetView>> ListPresetsAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        [AsParameters] PageQuery query,
+        int? entries
+    )
+    {
+        var rules = await service.GetRulesAsync(caller, slug);
+        return new RulePresets(rules, entries, GetResponseLanguage(http)).Describe().Page(query);
+    }
+
+    private static async Task<EntryRulesResponse> ApplyPresetAsync(
+        HttpContext http,
+        Caller caller,
+        EntryRulesService service,
+        string slug,
+        string presetId,
+        int? entries
+    )
+    {
+        var rules = await service.ApplyPresetAsync(caller, slug, presetId, entries, GetResponseLanguage(http));
+        return new EntryRulesResponse(
+            [.. rules.Zones.Select(zone => ToBody(http, rules, zone))],
+            [.. rules.Types.Select(type => ToBody(http, rules, type))]
+        );
+    }
+
+    private static Task<AdmissionCheck> CheckAdmissionAsync(
+        HttpContext http,
+        Caller caller,
+        AdmissionCheckService service,
+        string slug,
+        string certificateId,
+        string? zone,
+        string? at
+    ) =>
+        service.CheckAdmissionAsync(
+            caller,
+            slug,
+            certificateId,
+            zone,
+            at,
+            GetResponseLanguage(http),
+            http.RequestAborted
+        );
+
+    private static Language GetResponseLanguage(HttpContext http) =>
+        http.FindRequestedLanguage(area: "console") ?? Language.English;
+
+    private static ZoneBody ToBody(HttpContext http, EntryRules rules, Zone zone) =>
+        new(
+            zone.Name,
+            WireNames.Format(zone.Policy),
+            zone.Max,
+            zone.Types,
+            ToPairs(zone.Windows),
+            zone.DayEnds.ToString(EntryRulesParser.TimeOfDayFormat, CultureInfo.InvariantCulture),
+            zone.CheckOut,
+            zone.Capacity,
+            zone.RefuseWhenFull,
+            zone.Id,
+            new RuleSentences(rules, GetResponseLanguage(http)).DescribeZone(zone)
+        );
+
+    private static TicketTypeBody ToBody(HttpContext http, EntryRules rules, TicketType type) =>
+        new(
+            type.Name,
+            type.Colour,
+            ToPairs(type.Windows),
+            type.Id,
+            new RuleSentences(rules, GetResponseLanguage(http)).DescribeTypeInFull(type),
+            type.Policy is { } policy ? WireNames.Format(policy) : null,
+            type.Max,
+            type.ValidFor,
+            type.IsPass
+        );
+
+    private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>
+        windows?.Select(window => new[] { Times.Format(window.From), Times.Format(window.Until) }).ToArray();
+}
+
+/// <summary>All zones and ticket types of a campaign.</summary>
+public sealed record EntryRulesResponse(IReadOnlyList<ZoneBody> Zones, IReadOnlyList<TicketTypeBody> TicketTypes);

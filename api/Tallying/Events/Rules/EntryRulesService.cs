@@ -1,0 +1,172 @@
+namespace Actors.Api.Tallying.Events;
+
+/// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
+internal sealed class EntryRulesService(
+    IGrainFactory grains,
+    SignUpStore signUps,
+    TicketUsageStore usages,
+    AuditTrail audit
+)
+{
+    /// <summary>Returns the rules that are in force now.</summary>
+    public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        return await ReadAsync(slug);
+    }
+
+    /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
+    /// <returns>The rules after the change, and whether the ID was unused before.</returns>
+    public Task<(EntryRules Rules, bool IsNew)> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        {
+            var before = await ReadAsync(slug);
+            var zone = EntryRulesParser.ParseZone(id, body, before);
+            var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
+            if (zone.Id == Zone.MainId)
+            {
+                // The campaign's capacity applies if the main zone has none, so it must not keep a former value.
+                await grains.GetCampaignGrain(slug).SetCapacityAsync(zone.Capacity);
+            }
+
+            return (saved, before.FindZone(id) is null);
+        });
+
+    /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
+    public Task<EntryRules> CloseZoneAsync(Caller caller, string slug, string id) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        {
+            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
+            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
+        });
+
+    /// <summary>Gives a closed zone the opening times that it had before it was closed.</summary>
+    public Task<EntryRules> ReopenZoneAsync(Caller caller, string slug, string id) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        {
+            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
+            var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+            var windows = zone.Windows is [] ? MovedRules.GetTimesForReopening(history, id) : zone.Windows;
+            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = windows }]));
+        });
+
+    /// <summary>Creates or replaces a ticket type.</summary>
+    /// <returns>The rules after the change, and whether the ID was unused before.</returns>
+    public Task<(EntryRules Rules, bool IsNew)> SaveTicketTypeAsync(
+        Caller caller,
+        string slug,
+        string id,
+        TicketTypeBody body
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        {
+            var before = await ReadAsync(slug);
+            var type = EntryRulesParser.ParseTicketType(id, body, before);
+            var saved = await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
+            return (saved, before.FindType(id) is null);
+        });
+
+    /// <summary>
+    /// Deletes a ticket type, if it exists. Certificates keep the type's ID, so it must not limit any of them.
+    /// </summary>
+    public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            if (rules.Zones.FirstOrDefault(zone => zone.Types?.Contains(id) is true) is { } user)
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable(
+                        "The zone “{zone}” admits this ticket type. Remove the type from that zone first.",
+                        user.Name ?? user.Id
+                    )
+                );
+            }
+
+            // A new type with the same ID would otherwise be public from the start.
+            var page = await signUps.FindEventAsync(slug, CancellationToken.None);
+            if (page is { IsPublic: true } && page.Settings.Types.Any(type => type.Id == id))
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable("The sign-up page offers this ticket type. Remove it from that page first.")
+                );
+            }
+
+            var hasLimits = rules.FindType(id) is { Windows: not null } or { Policy: not null };
+            if (hasLimits && (await usages.CountByTypeAsync(slug, CancellationToken.None)).ContainsKey(id))
+            {
+                throw new ProblemException(
+                    EntryRulesProblems.TicketTypeInUse,
+                    Translatable(
+                        "Tickets of this type would lose its limits. First change their type, or remove the limits."
+                    )
+                );
+            }
+
+            return await ChangeAsync(slug, new EntryRulesChange(TypesToRemove: [id]));
+        });
+
+    /// <summary>Sets the days of several ticket types as one change.</summary>
+    public Task<EntryRules> SetTypeDaysAsync(Caller caller, string slug, IReadOnlyList<TypeDaysRow> rows) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            var types = rows.Select(row => row.ToType(rules, rules.Zones[0].DayEnds));
+            return await ChangeAsync(slug, new EntryRulesChange(Types: [.. types]));
+        });
+
+    /// <summary>Applies a preset as one change.</summary>
+    /// <param name="entries">The number of entries of a multi-entry pass, or null for the default.</param>
+    /// <param name="language">The language in which new zones and ticket types are named.</param>
+    /// <param name="days">The days of the ticket types, or null to take them from their names.</param>
+    public Task<EntryRules> ApplyPresetAsync(
+        Caller caller,
+        string slug,
+        string presetId,
+        int? entries,
+        Language language,
+        IReadOnlyList<TypeDaysRow>? days = null
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, presetId, async () =>
+        {
+            var rules = await ReadAsync(slug);
+            return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId, days));
+        });
+
+    /// <exception cref="ProblemException">The zone does not exist.</exception>
+    public static Zone GetZoneOrThrow(EntryRules rules, string id) =>
+        rules.FindZone(id) ?? throw new ProblemException(EntryRulesProblems.ZoneUnknown);
+
+    private async Task<EntryRules> ReadAsync(string slug)
+    {
+        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
+        if (campaign is null)
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
+        return WithCapacity((await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent(), campaign);
+    }
+
+    /// <summary>Gives the main zone the campaign's capacity, if it has none of its own.</summary>
+    public static EntryRules WithCapacity(EntryRules rules, CampaignInfo campaign)
+    {
+        var main = rules.Zones[0];
+        return rules with
+        {
+            Zones = rules.Zones.SetItem(0, main with { Capacity = main.Capacity ?? campaign.Capacity }),
+        };
+    }
+
+    private async Task<EntryRules> ChangeAsync(string slug, EntryRulesChange change)
+    {
+        await grains.EnsureCampaignIsEditableAsync(slug);
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+
+        return outcome.Rules;
+    }
+}

@@ -1,0 +1,36 @@
+namespace Actors.Api.Tallying.Events;
+
+/// <summary>A zone and its entry rules. In a request, an omitted property has its default value.</summary>
+/// <param name="Name">The name that people see. Default: the ID.</param>
+/// <param name="Policy">
+/// How often a certificate may enter: <c>afterExit</c> (default), <c>once</c>, <c>limited</c>, <c>daily</c> or
+/// <c>unlimited</c>.
+/// </param>
+/// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
+/// <param name="Types">The IDs of the ticket types that may enter. Default: every certificate may enter.</param>
+/// <param name="Windows">
+/// The opening times, as pairs of ISO 8601 times. A pair includes its start and excludes its end. A time without an
+/// offset is in the campaign's time zone. An empty list closes the zone. Default: always open.
+/// </param>
+/// <param name="DayEnds">The local time at which a day ends, as <c>HH:mm</c>. Default: 00:00.</param>
+/// <param name="CheckOut">Whether attendees are checked out automatically at the end of the day.</param>
+/// <param name="Capacity">
+/// The number of places, or 0 for no limit. The capacity of the zone <c>main</c> is the campaign's capacity, and is
+/// kept if omitted.
+/// </param>
+/// <param name="RefuseWhenFull">Whether the capacity is enforced. By default it is only displayed.</param>
+/// <param name="Id">The zone's ID. It is ignored in a request.</param>
+/// <param name="Description">The rules in plain words. It is ignored in a request.</param>
+public sealed record ZoneBody(
+    string? Name = null,
+    string? Policy = null,
+    int? Max = null,
+    string?[]? Types = null,
+    string?[]?[]? Windows = null,
+    string? DayEnds = null,
+    bool? CheckOut = null,
+    int? Capacity = null,
+    bool? RefuseWhenFull = null,
+    string? Id = null,
+    string? Description = null
+);

@@ -1,5 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The result of copying a campaign.</summary>
-/// <param name="Slug">The slug of the copy.</param>
-public sealed record CopiedCampaign(string Slug);

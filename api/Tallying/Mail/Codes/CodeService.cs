@@ -1,0 +1,273 @@
+namespace Actors.Api.Tallying.Mail;
+
+/// <summary>Emails tickets to attendees, and reports on their delivery.</summary>
+internal sealed class CodeService(
+    IGrainFactory grains,
+    HolderStore holders,
+    CodeMailStore mails,
+    CodeMailCounter counter,
+    TicketLookup tickets,
+    EventSites sites,
+    MailServerProvider mailServer,
+    ActionLimiter actions,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    public static readonly Problem NoMailServer = new(
+        "no_mail_server",
+        409,
+        Translatable("No mail server is set up. One can be added under Settings › Email.")
+    );
+
+    public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        var sample = context.CreateLinks(Guid.Empty, caller.BaseUrl);
+        var template = await mails.FindTemplateAsync(slug, cancellationToken);
+        return new(
+            context.Campaign.Name,
+            mailServer.Current.Host is not null,
+            !mailServer.Current.Enabled,
+            template?.Subject,
+            template?.Text,
+            await counter.CountAsync(slug, context.Rules, cancellationToken),
+            template?.Language,
+            sample.Page,
+            sample.Pdf
+        );
+    }
+
+    /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
+    public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await mails.SaveTemplateAsync(template, CancellationToken.None);
+            return message;
+        });
+
+    public async Task<MailingPlan> PlanMailingAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken,
+        bool skipShopTickets = false
+    )
+    {
+        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        return await counter.PlanAsync(slug, context.Rules, cancellationToken, skipShopTickets);
+    }
+
+    /// <param name="failed">Whether to list only emails with an error, including those that will be retried.</param>
+    /// <param name="state">The only state to list, or null for all. It takes precedence over the other filter.</param>
+    public async Task<ListPage<CodeMail>> ListMailsAsync(
+        Caller caller,
+        string slug,
+        ListQuery query,
+        bool failed,
+        MailState? state,
+        CancellationToken cancellationToken
+    )
+    {
+        await AuthorizeAndGetContextAsync(caller, slug);
+        await audit.AddAccessAsync(caller, slug);
+        return state is { } only
+            ? await mails.ListInStateAsync(slug, query, only, cancellationToken)
+            : await mails.ListAsync(slug, query, failed, cancellationToken);
+    }
+
+    /// <summary>
+    /// Queues an email for every unexpired ticket that has not been sent to its current address. The operation is
+    /// idempotent and continues if the caller disconnects.
+    /// </summary>
+    public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Write,
+            slug,
+            slug,
+            async () =>
+            {
+                var context = await AuthorizeAndGetContextAsync(caller, slug);
+                var message = new TicketMessage(request.Subject, request.Text, request.Language);
+                var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
+                RequireMailServer();
+                await grains.EnsureCampaignIsEditableAsync(slug);
+                await actions.CountMailingAsync(caller, CancellationToken.None);
+                await mails.SaveTemplateAsync(template, CancellationToken.None);
+                var now = time.GetUtcNow();
+                var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
+                return MailCountResponse.From(
+                    await mails.RequestEmailsAsync(
+                        slug,
+                        people
+                            .Where(holder => holder.ValidityEnd is null || holder.ValidityEnd > now)
+                            .Where(holder => !request.SkipShopTickets || holder.Barcodes is null),
+                        request.RetryFailed ? [MailState.Failed] : [],
+                        CancellationToken.None
+                    )
+                );
+            },
+            ordered => $"{ordered.Emails} mails"
+        );
+
+    /// <summary>
+    /// Emails the tickets that were sent with another time or place again, with a notice of the change. It is
+    /// idempotent, and fails if there are such tickets but no mail server.
+    /// </summary>
+    public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var outdated = await counter.ListOutdatedAsync(slug, context.Rules, CancellationToken.None);
+            if (outdated.Count == 0)
+            {
+                return new MailCountResponse(Count: 0, Emails: 0);
+            }
+
+            RequireMailServer();
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await EnsureSavedMessageIsValidAsync(context);
+            await actions.CountMailingAsync(caller, CancellationToken.None);
+            return MailCountResponse.From(await mails.RequestOutdatedAsync(slug, outdated, CancellationToken.None));
+        });
+
+    /// <summary>
+    /// Cancels the ticket emails that have not been sent yet. The next <see cref="SendCodesAsync"/> call queues them
+    /// again.
+    /// </summary>
+    public Task<int> StopMailingAsync(Caller caller, string slug) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        {
+            await AuthorizeAndGetContextAsync(caller, slug);
+            return await mails.CancelPendingAsync(slug, CancellationToken.None);
+        });
+
+    /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
+    public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuid}", async () =>
+        {
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            ProblemException.ThrowIfInvalid(request);
+            RequireMailServer();
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await actions.CountMailingAsync(caller, CancellationToken.None);
+            var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
+            var expected = holder.Content;
+
+            // The buyer's address must not become the attendee's own just because a form repeats it.
+            if (request.Email?.Trim() is { } address && address != holder.Recipient.Trim())
+            {
+                holder = holder with { Metadata = Holder.SetField(holder.Metadata, Attendee.EmailField, address) };
+            }
+
+            if (Recipients.GetKey(holder.Recipient).Length == 0)
+            {
+                throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
+            }
+
+            await EnsureSavedMessageIsValidAsync(context);
+            var saved = await grains
+                .GetCertificateGrain(uuid)
+                .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
+            TallyProblems.ThrowIfRejected(saved);
+            return MailCountResponse.From(
+                await mails.RequestAwaitedAsync(
+                    slug,
+                    [holder],
+                    [MailState.Sent, MailState.Failed],
+                    attendeeLanguage: null,
+                    CancellationToken.None
+                )
+            );
+        });
+
+    /// <summary>
+    /// Emails the tickets of some attendees, even if they were sent before. Skips those that are unknown, revoked,
+    /// blocked, without an address or still pending.
+    /// </summary>
+    public Task<MailCountResponse> ResendCodesAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuids.Count} tickets", async () =>
+        {
+            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            RequireMailServer();
+            await grains.EnsureCampaignIsEditableAsync(slug);
+            await EnsureSavedMessageIsValidAsync(context);
+            await actions.CountMailingAsync(caller, CancellationToken.None);
+            var found = new List<Holder>();
+            foreach (var uuid in uuids.Distinct())
+            {
+                if (await holders.FindAsync(slug, uuid, CancellationToken.None) is { } holder)
+                {
+                    found.Add(holder);
+                }
+            }
+
+            MailState[] finished = [MailState.Sent, MailState.Failed];
+            var addresses = found.Select(holder => Recipients.GetKey(holder.Recipient));
+            return MailCountResponse.From(
+                addresses.Distinct(StringComparer.Ordinal).Count() == 1
+                    ? await mails.RequestAwaitedAsync(
+                        slug,
+                        found,
+                        finished,
+                        attendeeLanguage: null,
+                        CancellationToken.None
+                    )
+                    : await mails.RequestEmailsAsync(slug, found, finished, CancellationToken.None)
+            );
+        });
+
+    /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
+    public async Task EnsureCanSendAsync(Caller caller, string slug)
+    {
+        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        RequireMailServer();
+        await EnsureSavedMessageIsValidAsync(context);
+        await actions.CountMailingAsync(caller, CancellationToken.None);
+    }
+
+    private void RequireMailServer()
+    {
+        if (mailServer.Current.Host is null)
+        {
+            throw new ProblemException(NoMailServer);
+        }
+    }
+
+    private async Task<Holder> GetHolderAsync(string slug, Guid uuid, CancellationToken cancellationToken) =>
+        await holders.FindAsync(slug, uuid, cancellationToken) switch
+        {
+            null => throw new ProblemException(TallyProblems.CertificateUnknown),
+            { Erased: true } => throw new ProblemException(TallyProblems.CertificateErased),
+            { Revoked: false, Blocked: true } => throw new ProblemException(TallyProblems.CertificateBlocked),
+            var holder => holder,
+        };
+
+    private async Task<TicketContext> AuthorizeAndGetContextAsync(Caller caller, string slug)
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        return await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+    }
+
+    /// <summary>Checks the saved message, which a changed event may make invalid.</summary>
+    private async Task EnsureSavedMessageIsValidAsync(TicketContext context)
+    {
+        var saved = await mails.FindTemplateAsync(context.Campaign.Slug, CancellationToken.None)
+            ?? throw new ProblemException(
+                Problem.Conflict,
+                Translatable("Save the email on the event’s Tickets tab first.")
+            );
+        var problem = TicketPlaceholders.FindProblem(saved.Subject, context.Rules.Event)
+            ?? TicketPlaceholders.FindProblem(saved.Text, context.Rules.Event);
+        if (problem is not null)
+        {
+            throw new ProblemException(
+                Problem.Conflict,
+                Translatable("Correct the email on the event’s Tickets tab first. {problem}", problem)
+            );
+        }
+    }
+}

@@ -1,0 +1,46 @@
+namespace Actors.Api.Tallying.Mail;
+
+/// <summary>Emails one new ticket, in the default wording if staff have not written any. It checks no scope.</summary>
+internal sealed class NewTicketMailer(
+    HolderStore holders,
+    CodeMailStore mails,
+    EventSites sites,
+    MailServerProvider mailServer,
+    PublicOptions organisation
+)
+{
+    /// <summary>Queues the email once. Returns false if there is no mail server, valid ticket or address.</summary>
+    public async Task<bool> TryQueueAsync(Caller caller, string slug, Guid id)
+    {
+        var holder = await holders.FindAsync(slug, id, CancellationToken.None);
+        if (
+            mailServer.Current.Host is null
+            || holder is not { Revoked: false, Blocked: false }
+            || !MailAddresses.IsValid(holder.Recipient)
+        )
+        {
+            return false;
+        }
+
+        await EnsureMessageAsync(caller, slug);
+        await mails.RequestAwaitedAsync(
+            slug,
+            [holder],
+            statesToResend: [],
+            attendeeLanguage: null,
+            CancellationToken.None
+        );
+        return true;
+    }
+
+    /// <summary>Gives an event that has no message the default one, and a message without links an address.</summary>
+    public async Task EnsureMessageAsync(Caller caller, string slug)
+    {
+        if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null or { Site: "" })
+        {
+            var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
+            var template = DefaultCodeMail.Create(slug, await sites.ChooseAsync(caller, slug), language);
+            await mails.AddTemplateAsync(template, CancellationToken.None);
+        }
+    }
+}

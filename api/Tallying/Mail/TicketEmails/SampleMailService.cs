@@ -1,0 +1,91 @@
+namespace Actors.Api.Tallying.Mail;
+
+/// <summary>Lets staff preview and test a ticket email or a message, with a made-up attendee.</summary>
+internal sealed class SampleMailService(
+    TicketLookup tickets,
+    EventSites sites,
+    TicketMail ticketMail,
+    EventMail eventMail,
+    MailQueue queue,
+    MailServerProvider mailServer,
+    StaffAccountStore accounts,
+    ActionLimiter actions,
+    AuditTrail audit
+)
+{
+    /// <summary>The limit is low, because a test can go to any address.</summary>
+    private static readonly ActionLimit s_testLimit = ActionLimit.ForRequests("test-tickets", max: 10);
+
+    private delegate OutgoingMail Compose(string id, CodeMailTemplate template, TicketBundle bundle);
+
+    public Task<TicketMailPreview> PreviewTicketAsync(Caller caller, string slug, TicketMessage message) =>
+        PreviewAsync(caller, slug, message, ticketMail.CreateWithoutPdf);
+
+    public Task<TicketMailPreview> PreviewMessageAsync(Caller caller, string slug, TicketMessage message) =>
+        PreviewAsync(caller, slug, message, eventMail.CreateMessage);
+
+    public Task<MailCountResponse> SendTestTicketAsync(Caller caller, string slug, SendTestTicket request) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, () =>
+            SendTestAsync(caller, slug, request, ticketMail.Create)
+        );
+
+    public Task<MailCountResponse> TestAttendeeMessageAsync(Caller caller, string slug, SendTestTicket request) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, () =>
+            SendTestAsync(caller, slug, request, eventMail.CreateMessage)
+        );
+
+    /// <summary>Returns the address of the caller's account, or an empty string if the caller has none.</summary>
+    public async Task<string> GetOwnAddressAsync(Caller caller, CancellationToken cancellationToken) =>
+        (await accounts.FindAsync(caller.Id, cancellationToken))?.Email ?? "";
+
+    private async Task<TicketMailPreview> PreviewAsync(
+        Caller caller,
+        string slug,
+        TicketMessage message,
+        Compose compose
+    )
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        var context = await GetContextAsync(slug);
+        var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
+        var mail = compose("preview", template, CreateSample(context, template, "camille@example.org"));
+        return new TicketMailPreview(mail.Subject, mail.Text, MailLayout.GetStandaloneHtml(mail));
+    }
+
+    private async Task<MailCountResponse> SendTestAsync(
+        Caller caller,
+        string slug,
+        SendTestTicket request,
+        Compose compose
+    )
+    {
+        var context = await GetContextAsync(slug);
+        ProblemException.ThrowIfInvalid(request);
+        var template = request.Message.ToTemplate(
+            context,
+            await sites.ChooseAsync(caller, slug),
+            fieldPrefix: "message."
+        );
+        if (!MailAddresses.IsValid(request.To))
+        {
+            throw ProblemException.ForField("to", Translatable("The email address is not valid. Correct it."));
+        }
+
+        if (mailServer.Current.Host is null)
+        {
+            throw new ProblemException(CodeService.NoMailServer);
+        }
+
+        await actions.CountAsync(caller, s_testLimit, CancellationToken.None);
+        var id = $"{TallyingMailKinds.TestTicket.IdPrefix}{Guid.NewGuid():N}";
+        var mail = compose(id, template, CreateSample(context, template, request.To));
+        await queue.EnqueueAsync(mail, CancellationToken.None);
+        return new MailCountResponse(Count: 1, Emails: 1);
+    }
+
+    private TicketBundle CreateSample(TicketContext context, CodeMailTemplate template, string address) =>
+        new(MailAddresses.Parse(address), [context.CreateSample(eventMail.GetLanguage(template), template.Site)]);
+
+    private async Task<TicketContext> GetContextAsync(string slug) =>
+        await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+}

@@ -1,7 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The state of a campaign's latest move.</summary>
-/// <param name="IsRunning">Whether certificates or readers are still being moved.</param>
-/// <param name="OutdatedTickets">The number of tickets emailed with other times, or null while it runs.</param>
-/// <param name="TicketsWithoutAddress">The number of tickets that no email reaches, or null while it runs.</param>
-public sealed record MoveProgress(bool IsRunning, int? OutdatedTickets, int? TicketsWithoutAddress);

@@ -1,4 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>A scanner that was in use recently and has stopped synchronising.</summary>
-public sealed record OfflineScanner(string Name, DateTimeOffset LastSync);

@@ -1,0 +1,77 @@
+namespace Actors.Api.Tallying.Privacy;
+
+/// <summary>Shows staff who holds a ticket that a restore has lost.</summary>
+/// <remarks>The list spans all campaigns that the caller may read, because a campaign can be lost too.</remarks>
+internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
+{
+    public const string PagePath = "/console/lost-tickets";
+
+    /// <param name="campaign">The slug of the only campaign to list, or null.</param>
+    public async Task<ListPage<LostTicket>> ListLostTicketsAsync(
+        Caller caller,
+        string? campaign,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var page = await store.ListAsync(SelectCampaigns(caller, campaign), query, cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return page;
+    }
+
+    /// <inheritdoc cref="ListLostTicketsAsync"/>
+    public async Task<ImmutableArray<LostTicket>> ExportLostTicketsAsync(
+        Caller caller,
+        string? campaign,
+        CancellationToken cancellationToken
+    )
+    {
+        var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign), cancellationToken);
+        await audit.AddAccessAsync(caller);
+        return tickets;
+    }
+
+    /// <summary>
+    /// Empties the list for the campaigns that the caller may change. New tickets are not matched to it.
+    /// </summary>
+    public async Task ClearLostTicketsAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Write);
+        var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign: null), cancellationToken);
+        var campaigns = tickets.Select(ticket => ticket.Campaign).Distinct(StringComparer.Ordinal);
+        foreach (var slug in campaigns.Where(slug => caller.HasScope(TallyScopes.Write, slug)))
+        {
+            await audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+            {
+                await store.ClearAsync(slug, cancellationToken);
+                return true;
+            });
+        }
+    }
+
+    public async Task<bool> HasAnyAsync(Caller caller, string campaign, CancellationToken cancellationToken) =>
+        await store.HasAnyAsync(SelectCampaigns(caller, campaign), cancellationToken);
+
+    public static string DescribeOrigin(LostTicket ticket, Language language) =>
+        ticket switch
+        {
+            { ReplacedId: null } => language.L("Issued after the backup"),
+            { IsTransfer: true } => language.L("Transferred to this person. The old ticket stays revoked."),
+            _ => language.L("Replacement. The old ticket stays revoked."),
+        };
+
+    /// <returns>Null for all campaigns.</returns>
+    private static string[]? SelectCampaigns(Caller caller, string? campaign)
+    {
+        if (!string.IsNullOrEmpty(campaign))
+        {
+            caller.EnsureScope(TallyScopes.Read, campaign);
+            return [ColumnText.Truncate(campaign)];
+        }
+
+        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
+        return caller.HasScope(TallyScopes.Read)
+            ? null
+            : [.. CampaignScopes.GetCampaigns(caller.Scopes).Where(slug => caller.HasScope(TallyScopes.Read, slug))];
+    }
+}

@@ -1,4 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The credential of a connection that was authenticated with the secret UUID in a reader's link.</summary>
-internal sealed record ReaderCredential(Guid Reader) : Credential;

@@ -1,0 +1,58 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Actors.Api.Tallying.Reports;
+
+/// <summary>Endpoints that move an event to other dates.</summary>
+internal static class EventMoveEndpoints
+{
+    public static void MapEventMoves(this IEndpointRouteBuilder app)
+    {
+        var campaign = app.MapGroup("/api/campaigns/{slug}")
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithTags("Campaigns");
+        campaign
+            .MapPost("move/preview", PreviewAsync)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("previewCampaignMove")
+            .WithSummary("Returns what a change of dates, times or time zone would move. Changes nothing.");
+        campaign
+            .MapPost("move", MoveAsync)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("moveCampaign")
+            .WithSummary("Changes the dates, times or time zone, and moves what depends on them.")
+            .WithDescription(
+                "The response is 202 if the work continues in the background. The request can be repeated."
+            );
+        campaign
+            .MapGet("move", (Caller caller, EventMoveService moves, string slug, CancellationToken cancellationToken) =>
+                moves.GetProgressAsync(caller, slug, cancellationToken)
+            )
+            .WithName("getCampaignMove")
+            .WithSummary("Returns whether a move is still running.");
+    }
+
+    private static Task<MovePreview> PreviewAsync(
+        HttpContext http,
+        Caller caller,
+        EventMoveService moves,
+        string slug,
+        MoveEventRequest body
+    )
+    {
+        var language = http.FindRequestedLanguage(area: "console") ?? Language.English;
+        return moves.PreviewAsync(caller, slug, body, language, http.RequestAborted);
+    }
+
+    private static async Task<Results<Ok<MoveProgress>, Accepted<MoveProgress>>> MoveAsync(
+        Caller caller,
+        EventMoveService moves,
+        string slug,
+        MoveEventRequest body
+    )
+    {
+        var progress = await moves.MoveEventAsync(caller, slug, body);
+        return progress.IsRunning
+            ? TypedResults.Accepted($"/api/campaigns/{slug}/move", progress)
+            : TypedResults.Ok(progress);
+    }
+}

@@ -1,0 +1,135 @@
+namespace Actors.Api.Tallying.Reports;
+
+/// <summary>Changes an event's dates together with what depends on them, for the console and the HTTP API.</summary>
+internal sealed class EventMoveService(
+    IGrainFactory grains,
+    MovePlanner planner,
+    SignUpStore signUps,
+    CodeMailCounter mails,
+    EarlyEntryReadiness earlyEntries,
+    PollCache cache,
+    AuditTrail audit,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
+
+    /// <summary>Returns what <see cref="MoveEventAsync"/> would change.</summary>
+    public async Task<MovePreview> PreviewAsync(
+        Caller caller,
+        string slug,
+        MoveEventRequest request,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Admin, slug);
+        var (history, command) = await ParseAsync(slug, request);
+        var moved = MovedRules.Create(history, command);
+        var texts = new MoveTexts(history.GetCurrent(), moved, language);
+        var counts = await planner.CountAsync(slug, history, command.Schedule, cancellationToken);
+        var lockedOut =
+            command.Schedule == history.GetCurrent().Event.GetSchedule()
+                ? []
+                : await earlyEntries.FindAsync(slug, moved, time.GetUtcNow(), language, cancellationToken);
+        string[] offers = await MayShortenOffersAsync(slug, history.GetCurrent(), moved)
+            ? [language.L("Open offers to the waiting list that would end too late are shortened and emailed again.")]
+            : [];
+        return new MovePreview(
+            texts.DescribeEvent(history.GetCurrent()),
+            texts.DescribeEvent(moved),
+            [.. texts.ListTypes()],
+            [.. texts.ListZones()],
+            command.Certificates ? counts.Certificates : 0,
+            counts.PastCertificates,
+            command.Readers ? counts.Readers : 0,
+            command.PostponedUntil is { } until ? EventDays.GetDate(until, moved.Event) : null,
+            (await mails.CountAsync(slug, moved, cancellationToken)).Outdated,
+            [
+                .. texts.ListWarnings(counts.Stranded, time.GetUtcNow()),
+                .. texts.ListRevivals(counts, command),
+                .. offers,
+                .. lockedOut.Select(finding => $"{finding.Message} {language.L("You can void these scans next.")}"),
+            ],
+            command.SignUp
+        );
+    }
+
+    /// <summary>Starts a move, and waits a few seconds for it to finish. It emails no attendee.</summary>
+    public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
+    {
+        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        {
+            var (_, command) = await ParseAsync(slug, request);
+            var started = grains.GetEventMoveGrain(slug);
+            var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
+            return problem is null ? started : throw new ProblemException(problem);
+        });
+
+        var startedAt = time.GetTimestamp();
+        while (await grain.IsRunningAsync() && time.GetElapsedTime(startedAt) < s_maxWait)
+        {
+            await Task.Delay(s_pollInterval, time);
+        }
+
+        if (await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
+        {
+            // Shorten the open offers now, instead of within a minute.
+            await grains.GetSignUpGrain(slug).RefreshAsync();
+        }
+
+        cache.Invalidate(caller);
+        return await GetProgressAsync(caller, slug, CancellationToken.None);
+    }
+
+    public async Task<MoveProgress> GetProgressAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        caller.EnsureScope(TallyScopes.Admin, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        if (await grains.GetEventMoveGrain(slug).IsRunningAsync())
+        {
+            return new MoveProgress(IsRunning: true, OutdatedTickets: null, TicketsWithoutAddress: null);
+        }
+
+        var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
+        var counts = await mails.CountAsync(slug, rules, cancellationToken);
+        return new MoveProgress(IsRunning: false, counts.Outdated, counts.WithoutAddress);
+    }
+
+    private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
+        current.Event.GetSchedule() != moved.Event.GetSchedule()
+        && await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
+        && SignUpRules.GetEventWindow(moved)?.From < time.GetUtcNow().AddHours(page.Settings.OfferHours)
+        && (await grains.GetSignUpGrain(slug).GetPlacesAsync()).Total.Offered > 0;
+
+    private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(string slug, MoveEventRequest request)
+    {
+        var campaign = await grains.GetCampaignOrThrowAsync(slug);
+        CampaignChecks.EnsureEditable(campaign.Lifecycle);
+        var history = await grains.GetEntryRulesGrain(slug).GetAsync();
+        var current = history.GetCurrent().Event;
+        var schedule = request.ParseSchedule(current);
+        var command = new MoveEvent(
+            schedule,
+            request.TicketTypes,
+            request.Zones,
+            request.Certificates,
+            request.Readers,
+            PastCertificates: request.PastCertificates
+        );
+        if (request.Anonymisation && campaign.Lifecycle?.PostponedUntil is { } until)
+        {
+            var moved = MovedRules.MoveWithLastDay(until, current, schedule);
+            command = command with { PostponedUntil = moved == until ? null : moved };
+        }
+
+        if (request.SignUp && await signUps.FindEventAsync(slug, CancellationToken.None) is { } page)
+        {
+            var times = MovedSignUpTimes.Find(page, history, schedule, time.GetUtcNow());
+            command = command with { SignUp = times };
+        }
+
+        return (history, command);
+    }
+}

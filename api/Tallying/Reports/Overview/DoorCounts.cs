@@ -1,0 +1,30 @@
+namespace Actors.Api.Tallying.Reports;
+
+/// <summary>The check-outs from the main zone and the refused scans, of one day or of the whole event.</summary>
+internal sealed record DoorCounts(long Exits, long Refused)
+{
+    public static DoorCounts GetTotal(CampaignStatistics statistics)
+    {
+        var refusals = statistics.Scans.Where(count => QuarterCount.CountsAsRefused(count.Summary.Answer));
+        return new DoorCounts(statistics.Counters.Exits, refusals.Sum(count => count.Count));
+    }
+
+    /// <returns>Null if the statistics no longer have all the intervals of the day.</returns>
+    public static DoorCounts? Find(CampaignStatistics statistics, EntryRules rules, DateOnly? day)
+    {
+        if (day is not { } only)
+        {
+            return GetTotal(statistics);
+        }
+
+        var period = ZoneDays.GetPeriod(rules, rules.Zones[0], only);
+        var kept = statistics.Quarters;
+        if (kept.Length >= QuarterCount.MaxKept && period.From < kept[0].Start)
+        {
+            return null;
+        }
+
+        var quarters = kept.Where(quarter => period.From <= quarter.Start && quarter.Start < period.Until).ToList();
+        return new DoorCounts(quarters.Sum(quarter => quarter.Exits), quarters.Sum(quarter => quarter.Refused));
+    }
+}

@@ -1,0 +1,6 @@
+namespace Actors.Api.Tallying.Reports;
+
+/// <summary>The sample event, with links that let the user check a ticket in.</summary>
+/// <param name="ScannerUrl">The scanner that no simulated door uses.</param>
+/// <param name="TicketUrl">The page of a ticket that no simulated door scans.</param>
+internal sealed record SampleEventView(string ScannerUrl, string TicketUrl);

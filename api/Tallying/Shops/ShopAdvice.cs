@@ -1,8 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>A <see cref="ShopNotice"/> before its translation.</summary>
-internal sealed record ShopAdvice(string Code, LocalizableText Message, LocalizableText Remedy)
-{
-    public ShopNotice Translate(Language language) =>
-        new(Code, language.Translate(Message), language.Translate(Remedy));
-}

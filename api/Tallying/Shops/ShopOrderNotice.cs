@@ -1,4 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>An order that was skipped, or applied only in part.</summary>
-public sealed record ShopOrderNotice(string OrderCode, ShopNotice Problem);

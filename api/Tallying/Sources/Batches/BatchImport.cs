@@ -1,0 +1,133 @@
+using System.Runtime.CompilerServices;
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>
+/// Saves a batch of certificates in parts, while it is being read. To limit memory use, it keeps only the line number,
+/// UUID and QR code URL of each saved row.
+/// </summary>
+/// <param name="language">The language of the errors in the report.</param>
+internal sealed class BatchImport(
+    IGrainFactory grains,
+    CertificateSecrets secrets,
+    CertificateLinks links,
+    Caller caller,
+    Language language
+)
+{
+    private const int MaxRows = 100_000;
+    private const int FirstPartSize = 64;
+    private const int MaxReportedRejections = 1_000;
+
+    private readonly List<(int Line, BatchedSave Save)> _pending = [];
+    private readonly List<SavedLine> _savedRows = [];
+    private readonly List<RefusedLine> _rejectedRows = [];
+    private int _rejectedCount;
+    private bool _wasWholeBodyRead = true;
+
+    public bool HasSavedGuessableBarcodes { get; private set; }
+
+    /// <summary>The number of rows that are known to be saved. After a failure, others may be saved too.</summary>
+    public int SavedRowCount => _savedRows.Count;
+
+    /// <summary>
+    /// Saves all rows, and stops if storage fails. Rows that specify a UUID can be sent again without creating
+    /// duplicates.
+    /// </summary>
+    public async Task<BatchReport> RunAsync(IAsyncEnumerable<BatchRow> rows, CancellationToken cancellationToken)
+    {
+        var pendingLength = 0;
+        await foreach (var row in FilterValidRowsAsync(rows, cancellationToken))
+        {
+            var (campaign, body) = row.Request!;
+            var save = new BatchedSave(row.Id, await body.ToCommandAsync(campaign, secrets));
+            _pending.Add((row.Line, save));
+            pendingLength += CertificateBatchWriter.GetTextLength(save);
+
+            // The parts double in size, because the number of rows is not known in advance.
+            var partSize = Math.Clamp(_savedRows.Count, FirstPartSize, BulkWriteSize.Large);
+            if (_pending.Count >= partSize || pendingLength >= CertificateBatchWriter.MaxTextLength)
+            {
+                await SavePendingAsync(cancellationToken);
+                pendingLength = 0;
+            }
+        }
+
+        await SavePendingAsync(cancellationToken);
+        var lastLines = _savedRows
+            .GroupBy(line => line.Id)
+            .ToDictionary(group => group.Key, group => group.Max(line => line.Line));
+        var current = _savedRows.Where(line => line.Line == lastLines[line.Id]);
+        var replaced = _savedRows.Where(line => line.Line != lastLines[line.Id]);
+        return new BatchReport(
+            lastLines.Count,
+            _rejectedCount,
+            _wasWholeBodyRead,
+            [.. current],
+            [.. _rejectedRows.OrderBy(line => line.Line)],
+            [.. replaced.Select(line => new ReplacedLine(line.Line, line.Id, lastLines[line.Id]))]
+        );
+    }
+
+    private async IAsyncEnumerable<BatchRow> FilterValidRowsAsync(
+        IAsyncEnumerable<BatchRow> rows,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var count = 0;
+        await foreach (var row in rows.WithCancellation(cancellationToken))
+        {
+            count++;
+            if (count > MaxRows)
+            {
+                var reason = language.L(
+                    "The batch has more than {max} rows. This row and the following rows were not read.",
+                    MaxRows
+                );
+                Reject(new RefusedLine(row.Line, "too_many", reason), isComplete: false);
+                yield break;
+            }
+
+            if (row.Error is { } error)
+            {
+                var refused = new RefusedLine(row.Line, row.ErrorCode, language.Translate(error));
+                Reject(refused, isComplete: row.ErrorCode != BatchRow.MalformedErrorCode);
+                continue;
+            }
+
+            yield return row;
+        }
+    }
+
+    private async Task SavePendingAsync(CancellationToken cancellationToken)
+    {
+        var saves = _pending.ConvertAll(row => row.Save);
+        var results = await CertificateBatchWriter.SaveAsync(grains, saves, cancellationToken);
+        foreach (var (row, result) in _pending.Zip(results))
+        {
+            if (TallyProblems.FromOutcome(result.Outcome) is { } problem)
+            {
+                Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
+                continue;
+            }
+
+            var saved = result.Outcome.Certificate!;
+            var link = await links.CreateAsync(caller, saved.Campaign, saved.Id);
+            _savedRows.Add(new SavedLine(row.Line, saved.Id, link.QrCodeUrl, saved.Barcodes?.Length));
+            HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);
+        }
+
+        _pending.Clear();
+    }
+
+    private void Reject(RefusedLine line, bool isComplete)
+    {
+        _rejectedCount++;
+        _wasWholeBodyRead &= isComplete;
+        if (_rejectedRows.Count < MaxReportedRejections)
+        {
+            _rejectedRows.Add(line);
+        }
+    }
+}

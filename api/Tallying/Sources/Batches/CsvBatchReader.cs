@@ -1,0 +1,252 @@
+using System.Runtime.CompilerServices;
+using CsvHelper;
+using CsvHelper.Configuration;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>
+/// Reads a batch of certificates from CSV. The header names the columns: <c>id</c>, <c>validityStart</c>,
+/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
+/// <c>metadata.{key}</c> column per field. Empty cells are ignored.
+/// </summary>
+internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
+{
+    private const string DataPrefix = "data.";
+    private const string MetadataPrefix = "metadata.";
+    private const int MaxFieldLength = 16_384;
+
+    private static readonly string[] s_standardColumns =
+    [
+        "id",
+        "validityStart",
+        "validityEnd",
+        "type",
+        "note",
+        "blocked",
+        "barcodes",
+    ];
+    private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
+    {
+        DetectDelimiter = true,
+        DetectDelimiterValues = [",", ";", "\t"],
+    };
+
+    public async IAsyncEnumerable<BatchRow> ReadAsync(
+        Stream body,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        await using var limited = new CsvRowSizeFilter(body);
+        // Read the body as Latin-1, which preserves every byte. Each field is then decoded with the real character set,
+        // so an encoding error rejects only one row.
+        using var text = new StreamReader(
+            limited,
+            Encoding.Latin1,
+            detectEncodingFromByteOrderMarks: false,
+            leaveOpen: true
+        );
+        using var csv = new CsvParser(text, s_format, leaveOpen: true);
+        string[]? header = null;
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var (fields, fatalError) = await ReadRecordAsync(csv);
+            var isReadable = fields is null || TryDecode(fields);
+            if (header is null)
+            {
+                fields = fields?.Select(NormalizeColumn).ToArray();
+                fatalError ??= isReadable ? ValidateHeader(fields) : Charset.UnreadableMessage;
+            }
+
+            if (fatalError is not null)
+            {
+                yield return BatchRow.Invalid(GetLineNumber(csv), fatalError, BatchRow.MalformedErrorCode);
+                yield break;
+            }
+
+            if (fields is null)
+            {
+                yield break;
+            }
+
+            if (header is null)
+            {
+                header = fields;
+                continue;
+            }
+
+            yield return isReadable
+                ? ParseRow(header, fields, GetLineNumber(csv))
+                : BatchRow.Invalid(GetLineNumber(csv), Charset.UnreadableMessage);
+        }
+    }
+
+    private static async ValueTask<(string[]? Fields, LocalizableText? Error)> ReadRecordAsync(CsvParser csv)
+    {
+        try
+        {
+            var hasRecord = await csv.ReadAsync();
+            return (hasRecord ? csv.Record : null, null);
+        }
+        catch (BadDataException)
+        {
+            return (null, Translatable("The CSV cannot be read from this line on: a quotation mark is misplaced."));
+        }
+    }
+
+    private bool TryDecode(string[] fields)
+    {
+        for (var i = 0; i < fields.Length; i++)
+        {
+            if (!charset.TryConvertToUtf8(Encoding.Latin1.GetBytes(fields[i]), out var text))
+            {
+                return false;
+            }
+
+            fields[i] = Encoding.UTF8.GetString(text.Span);
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Normalises a column name. For example, <c>Validity end</c> becomes <c>validityEnd</c>, and <c>Data.name</c>
+    /// becomes <c>data.name</c>.
+    /// </summary>
+    private static string NormalizeColumn(string name) =>
+        name.Trim().Split('.', 2) is [var kind, var key]
+            ? $"{kind.ToLowerInvariant()}.{key}"
+            : Array.Find(s_standardColumns, column => NameKey.AreSame(column, name)) ?? name;
+
+    /// <summary>Returns the line on which the current record starts. A quoted field can span several lines.</summary>
+    private static int GetLineNumber(CsvParser csv) =>
+        Math.Max(1, csv.RawRow - csv.RawRecord.TrimEnd('\n').Count(c => c == '\n'));
+
+    /// <summary>Returns the error in the header row, or null if it is valid.</summary>
+    private static LocalizableText? ValidateHeader(string[]? header)
+    {
+        if (header is null)
+        {
+            return Translatable("The header row is missing.");
+        }
+
+        if (header.Distinct(StringComparer.Ordinal).Count() != header.Length)
+        {
+            return Translatable("The header row contains a duplicate column name.");
+        }
+
+        if (
+            !header.All(name =>
+                s_standardColumns.Contains(name)
+                || HasKeyAfterPrefix(name, DataPrefix)
+                || HasKeyAfterPrefix(name, MetadataPrefix)
+            )
+        )
+        {
+            return Translatable(
+                "Column names must be {standardColumns}, data.<key> or metadata.<key>.",
+                string.Join(", ", s_standardColumns)
+            );
+        }
+
+        return null;
+    }
+
+    private static bool HasKeyAfterPrefix(string column, string prefix) =>
+        column.Length > prefix.Length && column.StartsWith(prefix, StringComparison.Ordinal);
+
+    /// <summary>
+    /// Parses a cell with one barcode or a JSON array of barcodes. A barcode can contain any separator, and can start
+    /// with a bracket.
+    /// </summary>
+    private static bool TryParseBarcodes(string? cell, out string[]? barcodes)
+    {
+        barcodes = null;
+        if (string.IsNullOrWhiteSpace(cell))
+        {
+            return true;
+        }
+
+        var isArray = cell.TrimStart() is ['[', .. var rest] && rest.TrimStart() is ['"' or ']', ..];
+        try
+        {
+            barcodes = isArray ? JsonSerializer.Deserialize<string[]>(cell) : [cell];
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    private BatchRow ParseRow(string[] header, string[] fields, int line)
+    {
+        if (fields is [var only] && only.TrimEnd('\n') == RowSizeFilter.Placeholder)
+        {
+            return BatchRow.Invalid(line, BatchRow.TooLongError);
+        }
+
+        if (Array.Exists(fields, field => field.Length > MaxFieldLength))
+        {
+            return BatchRow.Invalid(line, Translatable("A value is longer than {max} characters.", MaxFieldLength));
+        }
+
+        if (fields.Length != header.Length)
+        {
+            return BatchRow.Invalid(
+                line,
+                Translatable(
+                    "The number of fields ({fields}) differs from the header row ({columns}).",
+                    fields.Length,
+                    header.Length
+                )
+            );
+        }
+
+        var given = header
+            .Zip(fields, (name, value) => new TextPair(name, value))
+            .Where(field => field.Value.Length > 0)
+            .ToList();
+        var hasId = Uuids.TryParse(Value("id")?.Trim(), out var id);
+        if (!hasId && Value("id") is not null)
+        {
+            return BatchRow.Invalid(line, BatchRow.InvalidIdError);
+        }
+
+        bool? blocked = bool.TryParse(Value("blocked"), out var isBlocked) ? isBlocked : null;
+        if (blocked is null && Value("blocked") is not null)
+        {
+            return BatchRow.Invalid(line, Translatable("'blocked' must be true or false."));
+        }
+
+        if (!TryParseBarcodes(Value("barcodes"), out var barcodes))
+        {
+            return BatchRow.Invalid(line, Translatable("'barcodes' must be one barcode or a JSON array of strings."));
+        }
+
+        var certificate = new BatchCertificate
+        {
+            Id = hasId ? id : null,
+            Data = Entries(DataPrefix),
+            Metadata = Entries(MetadataPrefix),
+            ValidityStart = Value("validityStart"),
+            ValidityEnd = Value("validityEnd"),
+            Type = Value("type")?.Trim(),
+            Note = Value("note"),
+            Blocked = blocked,
+            Barcodes = barcodes,
+        };
+        return BatchRow.From(line, certificate, campaign, zone);
+
+        string? Value(string column) => given.Find(field => field.Key == column)?.Value;
+
+        Dictionary<string, string?> Entries(string prefix) =>
+            given
+                .Where(field => HasKeyAfterPrefix(field.Key, prefix))
+                .ToDictionary(
+                    field => field.Key[prefix.Length..],
+                    string? (field) => field.Value,
+                    StringComparer.Ordinal
+                );
+    }
+}

@@ -1,0 +1,104 @@
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>Reads and saves bookings, for the console and the HTTP API.</summary>
+internal sealed class BookingService(
+    IGrainFactory grains,
+    BookingStore store,
+    BookingWriter writer,
+    CertificateSecrets secrets,
+    CodeService codes,
+    NewTicketMailer mailer,
+    PollCache cache,
+    AuditTrail audit
+)
+{
+    private static readonly Problem s_holderUnclear = new(
+        "holder_unclear",
+        409,
+        Translatable("A ticket seems to go to another person. Say whether it is a transfer or a correction.")
+    );
+
+    public static ProblemException CreateTicketListException() =>
+        ProblemException.ForField(
+            "tickets",
+            Translatable(
+                "A booking must have 1 to {max} different tickets. Import a larger one from a file.",
+                BookingRules.MaxTickets
+            )
+        );
+
+    /// <returns>Null if the booking has no unrevoked ticket.</returns>
+    public async Task<BookingView?> FindBookingAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var tickets = await store.ListTicketsAsync(slug, id, cancellationToken);
+        await audit.AddAccessAsync(caller, slug, $"{id}");
+        return tickets is [{ Booking: { } booking }, ..] ? BookingView.From(booking, tickets) : null;
+    }
+
+    /// <summary>Returns the existing booking that a request would change, or null.</summary>
+    public async Task<BookingView?> FindTargetAsync(
+        Caller caller,
+        string slug,
+        BookingRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Read, slug);
+        var secret = await secrets.FindAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        var command = request.ToCommand(slug);
+        var booking = BookingRules.Create(secret, command.Reference, command.BuyerName ?? "", command.BuyerEmail ?? "");
+        return booking is null ? null : await FindBookingAsync(caller, slug, booking.Id, cancellationToken);
+    }
+
+    /// <remarks>The audit log gets only the booking's ID, because a reference can identify a person.</remarks>
+    public Task<SaveBookingOutcome.Saved> SaveBookingAsync(Caller caller, string slug, BookingRequest request) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Write,
+            slug,
+            slug,
+            async () =>
+            {
+                var command = request.ToCommand(slug);
+                CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+                if (command.Send)
+                {
+                    await mailer.EnsureMessageAsync(caller, slug);
+                    await codes.EnsureCanSendAsync(caller, slug);
+                }
+
+                var outcome = await writer.SaveAsync(command, CancellationToken.None);
+                cache.Invalidate(caller);
+                return outcome as SaveBookingOutcome.Saved ?? throw ToException(outcome);
+            },
+            saved => $"{saved.Booking.Id}"
+        );
+
+    private static ProblemException ToException(SaveBookingOutcome outcome) =>
+        outcome switch
+        {
+            SaveBookingOutcome.Unidentified => ProblemException.ForField(
+                "reference",
+                Translatable("Enter a booking reference or a buyer.")
+            ),
+            SaveBookingOutcome.HolderUnclear unclear => new(
+                s_holderUnclear,
+                s_holderUnclear.Title,
+                ("certificateId", unclear.Ticket)
+            ),
+            SaveBookingOutcome.TicketRejected { Status: SaveCertificateStatus.TooLarge } => ProblemException.ForField(
+                "tickets",
+                TallyProblems.CertificateTooLarge.Title,
+                TallyProblems.CertificateTooLarge
+            ),
+            SaveBookingOutcome.TicketRejected rejected => new(TallyProblems.FromStatus(rejected.Status)!),
+            _ => CreateTicketListException(),
+        };
+}

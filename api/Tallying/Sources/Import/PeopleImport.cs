@@ -1,0 +1,121 @@
+using Actors.Api.Importing;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>
+/// Imports attendees from a file. Each row updates the attendee's existing certificate or creates a new one.
+/// </summary>
+internal sealed class PeopleImport(
+    IGrainFactory grains,
+    ImportPlanner planner,
+    ImportWriter writer,
+    ImportJournal journal,
+    ImportProgressStore progressStore,
+    ImportMemory memory,
+    BulkLimiter limiter,
+    GuessableBarcodeService guessable,
+    AuditTrail audit
+)
+{
+    /// <summary>Returns what an import would do, without saving anything.</summary>
+    public async Task<ImportResult> PreviewAsync(
+        Caller caller,
+        string slug,
+        ImportTable table,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        using var lease = await limiter.AcquireAsync(caller, QuantityColumn.EstimateTickets(table), cancellationToken);
+        var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
+        var isOffline = await guessable.IsCheckedOfflineAsync(slug);
+        if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
+        {
+            caller.EnsureScope(TallyScopes.Admin, slug);
+        }
+
+        await audit.AddAccessAsync(caller, slug);
+        return CreateResult(table, plan, isOffline);
+    }
+
+    /// <summary>Returns how far the campaign's latest import has got, or null if there has been none.</summary>
+    public async Task<ImportProgress?> FindProgressAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        return await progressStore.FindAsync(slug, cancellationToken);
+    }
+
+    /// <summary>Imports the rows. To resume an interrupted import, import the same file again.</summary>
+    /// <param name="progress">Receives the number of rows processed so far.</param>
+    /// <param name="cancellationToken">
+    /// Cancels the import only until the first row is saved. After that the import always finishes, so that closing the
+    /// browser tab does not leave a file half imported.
+    /// </param>
+    public Task<ImportResult> ImportPeopleAsync(
+        Caller caller,
+        string slug,
+        ImportTable table,
+        IProgress<int>? progress,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Write,
+            slug,
+            $"{table.Rows.Count} rows",
+            async () =>
+            {
+                using var lease = await limiter.AcquireAsync(
+                    caller,
+                    QuantityColumn.EstimateTickets(table),
+                    cancellationToken
+                );
+                var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
+                plan.Questions.ThrowIfOpen();
+
+                var isOffline = await guessable.IsCheckedOfflineAsync(slug);
+                var changesSetting = table.OfflineGuessableBarcodes == !isOffline;
+                if (changesSetting)
+                {
+                    caller.EnsureScope(TallyScopes.Admin, slug);
+                }
+
+                var id = await journal.StartAsync(slug, plan, changesSetting ? isOffline : null);
+
+                // Change the setting first, so that readers never receive hashes that the organiser wants to withhold.
+                if (changesSetting)
+                {
+                    await guessable.SetCheckedOfflineAsync(caller, slug, !isOffline);
+                }
+
+                if (plan.TypesToAdd.Length > 0)
+                {
+                    await writer.AddTicketTypesAsync(slug, plan.TypesToAdd);
+                }
+
+                await writer.SaveRowsAsync(caller, slug, id, plan, progress);
+                await memory.RememberAsync(slug, RememberedImport.Create(id, table, plan.Questions.Questions));
+                return CreateResult(table, plan, isOffline) with { Id = id };
+            },
+            result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
+        );
+
+    /// <param name="wasOffline">Whether guessable barcodes were checked offline before the import.</param>
+    private static ImportResult CreateResult(ImportTable table, ImportPlan plan, bool wasOffline)
+    {
+        var rows = plan.Rows;
+        var count = rows.Count(row => row is { IsImported: true, IsBarcodeLost: false, Barcode.IsGuessable: true });
+        var isOffline = table.OfflineGuessableBarcodes ?? wasOffline;
+        return new(table, rows.ConvertAll(row => row.Result))
+        {
+            GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
+            Missing = plan.Missing,
+            Questions = plan.Questions.Questions,
+        };
+    }
+}

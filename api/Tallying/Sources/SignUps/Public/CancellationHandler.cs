@@ -1,0 +1,77 @@
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>Lets attendees cancel. A ticket's link reaches that ticket, and a sign-up's link its booking.</summary>
+internal sealed class CancellationHandler(
+    EventVisitLoader visits,
+    IGrainFactory grains,
+    TicketLookup lookup,
+    OwnTicketReader tickets
+)
+{
+    /// <summary>Asks on GET, and cancels on POST.</summary>
+    public async Task<IResult> HandleTicketAsync(HttpContext http, string slug, string uuid)
+    {
+        var visit = await visits.LoadForLinkAsync(http, slug);
+        var key = http.Request.Query["key"].FirstOrDefault();
+        var ticket = await lookup.FindByLinkAsync(slug, uuid, key, visit.Language, http.RequestAborted)
+            ?? throw new ProblemException(Problem.NotFound);
+
+        // The page of a cancelled ticket says so, and makes the service worker remove the saved copy.
+        var ticketPage = Results.LocalRedirect(visit.GetUrl(ticket.Links.Page));
+        if (ticket.Status is not TicketStatus.Valid)
+        {
+            return ticketPage;
+        }
+
+        var pages = new CancellationPages(visit, ticket.Links.Cancellation, ticket.Links.Page);
+        if (!await tickets.CanCancelAsync(ticket, http.RequestAborted))
+        {
+            return pages.ShowResults([
+                (ticket, visit.IsOver ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable),
+            ]);
+        }
+
+        if (!HttpMethods.IsPost(http.Request.Method))
+        {
+            return pages.Ask(ticket);
+        }
+
+        var outcome = await CancelAsync(ticket);
+        return outcome is CancelTicketStatus.Cancelled ? ticketPage : pages.ShowResults([(ticket, outcome)]);
+    }
+
+    /// <summary>Asks on GET, and cancels the selected tickets on POST.</summary>
+    public async Task<IResult> HandleBookingAsync(HttpContext http, string slug, string token)
+    {
+        var (visit, signUp) = await visits.LoadSignUpAsync(http, slug, token);
+        var bookingPage = Results.LocalRedirect(visit.GetUrl(visit.Path));
+        if (signUp is null || await tickets.ListAsync(visit, signUp, http.RequestAborted) is not { Count: > 0 } own)
+        {
+            return bookingPage;
+        }
+
+        var pages = new CancellationPages(visit, $"{visit.Path}/cancel", visit.Path);
+        if (!HttpMethods.IsPost(http.Request.Method))
+        {
+            return pages.AskWhich(own);
+        }
+
+        var selected = (await PublicForms.ReadAsync(http))["ticket"];
+        if (selected.Count == 0)
+        {
+            var error = new PublicFormError(Field: null, visit.Language.L("Select at least one ticket."));
+            return pages.AskWhich(own, error) with { Status = StatusCodes.Status400BadRequest };
+        }
+
+        List<(IssuedTicket, CancelTicketStatus)> results = [];
+        foreach (var ticket in own.Where(ticket => selected.Contains(ticket.PublicId, StringComparer.Ordinal)))
+        {
+            results.Add((ticket, await CancelAsync(ticket)));
+        }
+
+        return results.Count == 0 ? bookingPage : pages.ShowResults(results);
+    }
+
+    private Task<CancelTicketStatus> CancelAsync(IssuedTicket ticket) =>
+        grains.GetSignUpGrain(ticket.Links.Campaign).CancelTicketAsync(ticket.Links.Certificate);
+}

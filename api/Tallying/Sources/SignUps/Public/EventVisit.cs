@@ -1,0 +1,31 @@
+using Microsoft.AspNetCore.WebUtilities;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>What each of an event's public pages needs to answer a request.</summary>
+/// <param name="Path">The page's own path with its key, if it has one. The language links and forms use it.</param>
+internal sealed record EventVisit(
+    SignUpEvent Event,
+    TicketContext Context,
+    OrganisationProfile Organisation,
+    Language Language,
+    DateTimeOffset Now,
+    string Path
+)
+{
+    public const string LanguageArea = "sign-up";
+
+    public string EventPath => SignUpLinks.GetPagePath(Event.Slug);
+
+    public string LostTicketPath => $"{EventPath}/lost-ticket";
+
+    public bool IsOver => SignUpRules.IsOver(Context.Rules, Now);
+
+    /// <summary>Returns a relative URL that keeps the language. No URL on these pages uses the Host header.</summary>
+    public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);
+
+    public string GetTypeName(string? id) => Context.Rules.FindType(id)?.Name ?? id ?? "";
+
+    public string FormatTime(DateTimeOffset time) =>
+        $"{new RuleSentences(Context.Rules, Language).FormatDateTime(time)} ({Context.Rules.Event.TimeZone})";
+}

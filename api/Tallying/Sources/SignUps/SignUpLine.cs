@@ -1,0 +1,40 @@
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>A sign-up, as staff see it.</summary>
+/// <param name="Places">The number of places asked for. Some tickets may have been cancelled since.</param>
+/// <param name="BookingId">The booking that has its tickets, or null if it has none yet.</param>
+/// <param name="ExpiresAt">When the hold or the offer ends. Null in other states.</param>
+public sealed record SignUpLine(
+    Guid Id,
+    SignUpState State,
+    string Name,
+    string Email,
+    string? Type,
+    int Places,
+    IReadOnlyList<AnsweredQuestion> Answers,
+    Guid? BookingId,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? ExpiresAt
+)
+{
+    internal static SignUpLine From(SignUp signUp, EntryRules rules) =>
+        new(
+            signUp.Id,
+            signUp.State,
+            signUp.Name,
+            signUp.Email,
+            signUp.Type,
+            signUp.Places,
+            [
+                .. signUp
+                    .Answers.Where(pair => pair.Value.Length > 0)
+                    .Select(pair => new AnsweredQuestion(pair.Key, pair.Value)),
+            ],
+            signUp.State == SignUpState.Booked ? signUp.Booking : null,
+            signUp.CreatedAt,
+            signUp.ExpiresAt is { } deadline ? SignUpRules.LimitToEvent(deadline, rules) : null
+        );
+}
+
+/// <summary>A question as it was asked, with its answer.</summary>
+public sealed record AnsweredQuestion(string Question, string Answer);

@@ -1,0 +1,103 @@
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>All sign-up settings of a campaign. An omitted member gets its default value.</summary>
+/// <param name="IsListed">Whether the public home page lists the event while it is published.</param>
+/// <param name="Limit">The number of places, or null for no limit. Tickets from all sources count.</param>
+/// <param name="MaxPlaces">The most places in one sign-up, from 1 to 20.</param>
+/// <param name="OpensAt">An ISO 8601 time, by default in the event's time zone. Null opens sign-up at once.</param>
+/// <param name="ClosesAt">A time in the same form. Sign-up closes at the latest when the event ends.</param>
+/// <param name="OfferHours">How long a place is offered to a waiting person, from 1 to 168.</param>
+/// <param name="AllowsCertificates">Whether attendees get a certificate of attendance, also without a page.</param>
+/// <param name="Types">The ticket types that the public can choose. If there are none, tickets get no type.</param>
+/// <param name="Questions">At most three questions.</param>
+public sealed record SignUpSettingsBody(
+    bool IsPublished = false,
+    bool IsListed = false,
+    int? Limit = null,
+    int MaxPlaces = 4,
+    string? OpensAt = null,
+    string? ClosesAt = null,
+    bool HasWaitingList = true,
+    int OfferHours = 24,
+    bool AllowsCertificates = false,
+    IReadOnlyList<SignUpType>? Types = null,
+    IReadOnlyList<SignUpQuestion>? Questions = null
+)
+{
+    /// <exception cref="ProblemException">A value is not valid.</exception>
+    internal SignUpSettings Parse(EntryRules rules)
+    {
+        EnsureRange("limit", Limit, min: 0, SignUpLimits.MaxLimit);
+        EnsureRange("maxPlaces", MaxPlaces, min: 1, SignUpLimits.MaxPlacesPerSignUp);
+        EnsureRange("offerHours", OfferHours, min: 1, SignUpLimits.MaxOfferHours);
+        var opensAt = ParseTime("opensAt", OpensAt, rules);
+        var closesAt = ParseTime("closesAt", ClosesAt, rules);
+        if (closesAt <= opensAt)
+        {
+            throw ProblemException.ForField("closesAt", Translatable("Sign-up must close after it opens."));
+        }
+
+        return new(IsPublished, IsListed, Limit, MaxPlaces, opensAt, closesAt, HasWaitingList, OfferHours)
+        {
+            AllowsCertificates = AllowsCertificates,
+            Types = ParseTypes(rules),
+            Questions = ParseQuestions(),
+        };
+    }
+
+    private static DateTimeOffset? ParseTime(string field, string? text, EntryRules rules) =>
+        string.IsNullOrEmpty(text) ? null : EntryRulesParser.ParseTime(field, text, rules.Event);
+
+    private static void EnsureRange(string field, int? value, int min, int max)
+    {
+        if (value < min || value > max)
+        {
+            throw ProblemException.ForField(field, Translatable("Enter a number from {min} to {max}.", min, max));
+        }
+    }
+
+    private ImmutableArray<SignUpType> ParseTypes(EntryRules rules)
+    {
+        var seen = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var (index, type) in (Types ?? []).Index())
+        {
+            if (type is null || rules.FindType(type.Id) is null || !seen.Add(type.Id))
+            {
+                throw ProblemException.ForField(
+                    $"types[{index}].id",
+                    Translatable("Choose ticket types of this event, each only once.")
+                );
+            }
+
+            EnsureRange($"types[{index}].limit", type.Limit, min: 0, SignUpLimits.MaxLimit);
+        }
+
+        return [.. Types ?? []];
+    }
+
+    private ImmutableArray<SignUpQuestion> ParseQuestions()
+    {
+        var questions = new List<SignUpQuestion>();
+        foreach (var question in Questions ?? [])
+        {
+            var text = question?.Text.Trim() ?? "";
+            var isValid = text.Length <= SignUpLimits.MaxQuestionLength && TextRules.IsValidName(text);
+            var isRepeated = questions.Exists(other => other.Text == text);
+            if (question is null || !isValid || isRepeated || questions.Count == SignUpLimits.MaxQuestions)
+            {
+                throw ProblemException.ForField(
+                    $"questions[{questions.Count}].text",
+                    Translatable(
+                        "Enter up to {max} different questions, each on one line of at most {length} characters.",
+                        SignUpLimits.MaxQuestions,
+                        SignUpLimits.MaxQuestionLength
+                    )
+                );
+            }
+
+            questions.Add(question with { Text = text });
+        }
+
+        return [.. questions];
+    }
+}

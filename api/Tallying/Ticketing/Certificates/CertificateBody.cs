@@ -1,0 +1,158 @@
+using System.Text.Json.Serialization;
+using BarcodeRules = Actors.Tallying.Ticketing.Barcodes;
+
+namespace Actors.Api.Tallying.Ticketing;
+
+/// <summary>The request body that creates or updates a certificate.</summary>
+internal sealed class CertificateBody : ValidityBody
+{
+    private const int MaxKeyLength = 100;
+
+    [JsonConverter(typeof(TextPairsConverter))]
+    public ImmutableArray<TextPair> Data { get; set; } = [];
+
+    [JsonConverter(typeof(TextPairsConverter))]
+    public ImmutableArray<TextPair> Metadata { get; set; } = [];
+
+    /// <summary>The ID of the ticket type. Null keeps the type, and an empty string removes it.</summary>
+    [KeepEmptyText]
+    public string? Type { get; set; }
+
+    /// <summary>The text that the door must confirm. Null keeps the note, and an empty string removes it.</summary>
+    [KeepEmptyText]
+    public string? Note { get; set; }
+
+    /// <summary>Whether the certificate is refused at every door, or null to keep that setting.</summary>
+    public bool? Blocked { get; set; }
+
+    /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
+    public string[]? Barcodes { get; set; }
+
+    /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
+    internal Booking? Booking { get; init; }
+
+    /// <summary>See <see cref="TicketChange.OpeningEntries"/>. It is not part of the JSON body.</summary>
+    internal int OpeningEntries { get; init; }
+
+    /// <summary>Converts a valid body to a command, which contains only the hashes of the barcodes.</summary>
+    /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
+    public async ValueTask<SaveCertificate> ToCommandAsync(
+        string campaign,
+        CertificateSecrets secrets,
+        CertificateContent? expected = null
+    )
+    {
+        BarcodeHash[]? hashes = null;
+        if (Barcodes is { } barcodes)
+        {
+            var secret = await secrets.FindAsync(campaign) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+            hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
+        }
+
+        var change = new TicketChange(
+            Type,
+            Blocked,
+            Note?.Trim(),
+            hashes,
+            Booking: Booking,
+            OpeningEntries: OpeningEntries
+        );
+        var ticket = change == new TicketChange() ? null : change;
+        return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
+    }
+
+    /// <summary>Validates everything but the validity period.</summary>
+    /// <exception cref="ProblemException">A property is not valid.</exception>
+    public void EnsureFieldsAreValid()
+    {
+        var (field, error) = GetFieldErrors().FirstOrDefault();
+        if (error is not null)
+        {
+            throw ProblemException.ForField(field, error);
+        }
+    }
+
+    /// <summary>Identifies a row of a batch. UUIDs are derived from this text, so its format must not change.</summary>
+    public string GetFingerprint(string idempotencyKey, int line) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                idempotencyKey,
+                Line = line,
+                Data,
+                Metadata,
+                Barcodes,
+                Type,
+                Note,
+                Blocked,
+                ValidityStart,
+                ValidityEnd,
+            }
+        );
+
+    protected override IEnumerable<LocalizableText> GetErrors() => GetFieldErrors().Select(found => found.Error);
+
+    private IEnumerable<(string Field, LocalizableText Error)> GetFieldErrors()
+    {
+        if (!string.IsNullOrEmpty(Type) && !TextRules.IsSlug(Type))
+        {
+            yield return ("type", Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _."));
+        }
+
+        if (Note is not null && (Note.Length > TicketChange.MaxNoteLength || !TextRules.IsSingleLine(Note)))
+        {
+            yield return (
+                "note",
+                Translatable(
+                    "'{field}' must be a single line of 1 to {max} characters.",
+                    "note",
+                    TicketChange.MaxNoteLength
+                )
+            );
+        }
+
+        if (Barcodes is { } barcodes && !AreValid(barcodes))
+        {
+            yield return (
+                "barcodes",
+                Translatable(
+                    "'barcodes' must be an array of at most {count} strings of {min} to {max} characters.",
+                    BarcodeRules.MaxPerCertificate,
+                    BarcodeRules.MinLength,
+                    BarcodeRules.MaxLength
+                )
+            );
+        }
+        else if (Barcodes is not null && Array.Exists(Barcodes, BarcodeRules.HasReservedPrefix))
+        {
+            yield return (
+                "barcodes",
+                Translatable("A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes.")
+            );
+        }
+
+        var pairs = Data.Select(pair => ("data", pair)).Concat(Metadata.Select(pair => ("metadata", pair)));
+        foreach (var (field, pair) in pairs)
+        {
+            if (pair.Key.Length is 0 or > MaxKeyLength || !TextRules.IsSingleLine(pair.Key))
+            {
+                yield return (
+                    field,
+                    Translatable(
+                        "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
+                        MaxKeyLength
+                    )
+                );
+            }
+            else if (!TextRules.IsMultilineText(pair.Value))
+            {
+                yield return (field, Translatable("{field} must not contain control characters.", $"'{pair.Key}'"));
+            }
+        }
+    }
+
+    /// <remarks>The JSON serializer does not reject null elements.</remarks>
+    private static bool AreValid(string?[] barcodes) =>
+        barcodes.Length <= BarcodeRules.MaxPerCertificate
+        && Array.TrueForAll(barcodes, barcode => barcode is not null && BarcodeRules.IsValid(barcode));
+}

@@ -1,0 +1,69 @@
+namespace Actors.Api.Tallying.Ticketing;
+
+/// <summary>The content of a certificate.</summary>
+public record CertificateRequest
+{
+    /// <summary>The fields in the QR code, such as <c>name</c>. Anyone who scans the code can read them.</summary>
+    public IReadOnlyDictionary<string, string?>? Data { get; init; }
+
+    /// <summary>The fields that are not in the QR code, such as <c>email</c>.</summary>
+    public IReadOnlyDictionary<string, string?>? Metadata { get; init; }
+
+    /// <summary>The inclusive start, in ISO 8601. Without an offset, it is in the campaign's time zone.</summary>
+    public string? ValidityStart { get; init; }
+
+    /// <summary>The exclusive end, in ISO 8601. A date without a time includes that whole day.</summary>
+    public string? ValidityEnd { get; init; }
+
+    /// <summary>The ID of the ticket type. Null keeps the type, and an empty string removes it.</summary>
+    public string? Type { get; init; }
+
+    /// <summary>The text that the door must confirm. Null keeps the note, and an empty string removes it.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>Whether the certificate is refused at every door, or null to keep that setting.</summary>
+    public bool? Blocked { get; init; }
+
+    /// <summary>Up to 5 barcodes of other ticket shops. Null keeps them, and an empty array removes them.</summary>
+    public string[]? Barcodes { get; init; }
+
+    internal static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
+        fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];
+
+    /// <param name="timeZone">The time zone for times without an offset.</param>
+    /// <exception cref="ProblemException">A property is not valid.</exception>
+    internal CertificateBody ToBody(TimeZoneInfo timeZone)
+    {
+        if (!Times.TryParse(ValidityStart, timeZone, out var start))
+        {
+            throw ProblemException.ForField("validityStart", Translatable("'validityStart' must be an ISO 8601 time."));
+        }
+
+        if (!Times.TryParseEnd(ValidityEnd, timeZone, out var end))
+        {
+            throw ProblemException.ForField("validityEnd", Translatable("'validityEnd' must be an ISO 8601 time."));
+        }
+
+        if (start >= end)
+        {
+            throw ProblemException.ForField(
+                "validityEnd",
+                Translatable("'validityEnd' must be after 'validityStart'.")
+            );
+        }
+
+        var body = new CertificateBody
+        {
+            Data = ToPairs(Data),
+            Metadata = ToPairs(Metadata),
+            ValidityStart = start,
+            ValidityEnd = end,
+            Type = Type,
+            Note = Note,
+            Blocked = Blocked,
+            Barcodes = Barcodes,
+        };
+        body.EnsureFieldsAreValid();
+        return body;
+    }
+}

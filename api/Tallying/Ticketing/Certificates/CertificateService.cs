@@ -1,0 +1,154 @@
+namespace Actors.Api.Tallying.Ticketing;
+
+/// <summary>Saves, reads and revokes certificates, for the console and the HTTP API.</summary>
+internal sealed class CertificateService(
+    IGrainFactory grains,
+    CertificateSecrets secrets,
+    CertificateLinks links,
+    HolderStore holders,
+    PollCache cache,
+    AuditTrail audit
+)
+{
+    /// <summary>Creates or updates a certificate.</summary>
+    /// <param name="expected">
+    /// The content that the user started editing. The save fails if the stored content differs. Pass null to skip this
+    /// check.
+    /// </param>
+    public Task<(CertificateInfo Certificate, CertificateLink Link)> SaveCertificateAsync(
+        Caller caller,
+        string campaign,
+        string uuid,
+        CertificateBody certificate,
+        CertificateContent? expected = null
+    ) =>
+        audit.DoCountedAsync(
+            caller.ForCampaign(TallyScopes.Write, campaign),
+            TallyScopes.Write,
+            campaign,
+            uuid,
+            async () =>
+            {
+                RouteValues.ThrowIfInvalidSlug(campaign);
+                ProblemException.ThrowIfInvalid(certificate);
+                var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+                await grains.EnsureCampaignIsEditableAsync(campaign);
+                var command = await certificate.ToCommandAsync(campaign, secrets, expected);
+                CampaignHint.Set(id, command.Campaign);
+                var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
+                cache.Invalidate(caller);
+                TallyProblems.ThrowIfRejected(outcome);
+                return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
+            }
+        );
+
+    /// <summary>
+    /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.
+    /// </summary>
+    public async Task<(CertificateInfo Certificate, CertificateLink? Link)> GetCertificateAsync(
+        Caller caller,
+        string campaign,
+        string uuid
+    )
+    {
+        var mayWrite = caller.HasScope(TallyScopes.Write, campaign);
+        if (!mayWrite)
+        {
+            caller.EnsureScope(TallyScopes.Read, campaign);
+        }
+
+        var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+        if (await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
+        {
+            throw new ProblemException(TallyProblems.CertificateUnknown);
+        }
+
+        await audit.AddAccessAsync(caller, campaign, $"{id}");
+        return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
+    }
+
+    public async Task<bool> ExistsAsync(Caller caller, string campaign, string uuid)
+    {
+        caller.EnsureScope(TallyScopes.Write, campaign);
+        return Uuids.TryParse(uuid, out var id)
+            && (await grains.GetCertificateGrain(id).GetAsync())?.Campaign == campaign;
+    }
+
+    /// <summary>Revokes a certificate permanently, with any replacement that its holder has.</summary>
+    public Task<(CertificateInfo Certificate, CertificateLink? Link)> RevokeAsync(
+        Caller caller,
+        string campaign,
+        string uuid
+    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, uuid, async () =>
+        {
+            var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+            await grains.EnsureCampaignIsOpenAsync(campaign);
+            var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
+                ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+            await holders.EnsureNotTransferredAsync(id);
+
+            // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
+            await grains.GetTicketReplacementGrain(id).RevokeAsync(campaign);
+            cache.Invalidate(caller);
+            return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
+        });
+
+    /// <summary>Saves a batch of certificates.</summary>
+    /// <param name="idempotencyKey">The Idempotency-Key header, or an empty string.</param>
+    public Task<BatchReport> ImportAsync(
+        Caller caller,
+        string slug,
+        IAsyncEnumerable<BatchRow> rows,
+        string idempotencyKey,
+        Language language,
+        CancellationToken cancellationToken
+    ) =>
+        audit.DoForCampaignAsync(
+            caller,
+            TallyScopes.Write,
+            slug,
+            slug,
+            async () =>
+            {
+                RouteValues.ThrowIfInvalidSlug(slug);
+                var campaign = await grains.GetCampaignGrain(slug).GetAsync()
+                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+                CampaignChecks.EnsureEditable(campaign.Lifecycle);
+                if (idempotencyKey.Length > 0)
+                {
+                    var secret = await secrets.FindAsync(slug)
+                        ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+                    rows = rows.Select(row => BatchRowIds.Derive(row, idempotencyKey, secret));
+                }
+
+                var import = new BatchImport(grains, secrets, links, caller, language);
+                var report = await RunBatchAsync(import, rows, cancellationToken);
+                var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
+                return report with { BarcodeHint = hint };
+            },
+            static report => $"{report.Saved} saved, {report.RefusedCount} refused"
+        );
+
+    /// <exception cref="ProblemException">An outage interrupted the batch. The problem says what was saved.</exception>
+    private static async Task<BatchReport> RunBatchAsync(
+        BatchImport import,
+        IAsyncEnumerable<BatchRow> rows,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await import.RunAsync(rows, cancellationToken);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var saved = import.SavedRowCount;
+            var detail = Translatable(
+                "An outage interrupted the batch. Rows saved: at least {saved}. Sending it again creates no duplicates "
+                    + "if every row has a UUID, or if both requests have the same Idempotency-Key header.",
+                saved
+            );
+            throw new ProblemException(Problem.Unavailable, detail, ("saved", saved)) { Cause = exception };
+        }
+    }
+}

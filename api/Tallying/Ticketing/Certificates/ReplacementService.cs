@@ -1,0 +1,70 @@
+namespace Actors.Api.Tallying.Ticketing;
+
+/// <summary>
+/// Gives a ticket a new code, because it was lost or because another person takes it over. The old code is revoked, and
+/// used entries stay used. Both operations are idempotent: a retry returns the same UUID.
+/// </summary>
+internal sealed class ReplacementService(IGrainFactory grains, HolderStore holders, PollCache cache, AuditTrail audit)
+{
+    /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
+    public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, uuid, async () =>
+        {
+            CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+            var id = (await GetHolderAsync(slug, uuid)).Id;
+            var replacement = await grains.GetTicketReplacementGrain(id).ReplaceAsync(slug)
+                ?? throw new ProblemException(TallyProblems.CertificateErased);
+            cache.Invalidate(caller);
+
+            // Checking afterwards also covers a transfer that was still in progress.
+            await holders.EnsureNotTransferredAsync(id);
+            return replacement;
+        });
+
+    /// <summary>Transfers a ticket to the person whom the fields describe, and returns the new UUID.</summary>
+    public async Task<Guid> TransferAsync(
+        Caller caller,
+        string slug,
+        string uuid,
+        ImmutableArray<TextPair> data,
+        ImmutableArray<TextPair> metadata
+    )
+    {
+        caller.EnsureScope(TallyScopes.Write, slug);
+        await grains.GetCampaignOrThrowAsync(slug);
+        var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
+        new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
+        if (Attendee.FindName(data) is null)
+        {
+            throw ProblemException.ForField("data", Translatable("Enter the name of the new attendee."));
+        }
+
+        var newHolder = new SaveCertificate(
+            slug,
+            [.. data.UnionBy(ticket.Data, pair => pair.Key)],
+            [.. metadata.UnionBy(ticket.Metadata, pair => pair.Key)],
+            ticket.ValidityStart,
+            ticket.ValidityEnd
+        );
+        return await TransferCertificateAsync(caller, ticket.Id, newHolder);
+    }
+
+    /// <summary>Transfers a ticket, and returns the new UUID. The command must have been validated.</summary>
+    public Task<Guid> TransferCertificateAsync(Caller caller, Guid certificate, SaveCertificate newHolder) =>
+        audit.DoForCampaignAsync(caller, TallyScopes.Write, newHolder.Campaign, $"{certificate}", async () =>
+        {
+            await grains.EnsureCampaignIsEditableAsync(newHolder.Campaign);
+            var outcome = await grains.GetTicketReplacementGrain(certificate).TransferAsync(newHolder);
+            cache.Invalidate(caller);
+            TallyProblems.ThrowIfRejected(outcome);
+            return outcome.Certificate!.Id;
+        });
+
+    private async Task<Holder> GetHolderAsync(string slug, string uuid)
+    {
+        var holder = Uuids.TryParse(uuid, out var id)
+            ? await holders.FindAsync(slug, id, CancellationToken.None)
+            : null;
+        return holder ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+    }
+}

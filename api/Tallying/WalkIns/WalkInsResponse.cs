@@ -1,4 +1,0 @@
-namespace Actors.Api.Tallying;
-
-/// <summary>The result for each walk-in, by certificate UUID.</summary>
-internal sealed record WalkInsResponse(IReadOnlyDictionary<string, WalkInOutcome> Outcomes);

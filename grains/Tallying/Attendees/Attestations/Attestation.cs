@@ -1,0 +1,28 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>A certificate of attendance. It has another name in the code, where a certificate is a ticket.</summary>
+/// <param name="Days">The days on which the attendee checked in, in order. There is at least one.</param>
+public sealed record Attestation(string Name, ImmutableArray<DateOnly> Days, DateOnly IssuedOn)
+{
+    /// <summary>Returns the event's hours, or an empty string. They are not the attendee's own.</summary>
+    public static string FormatHours(EntryRules rules, Language language)
+    {
+        if (new EventHours(rules).GetPeriod() is not { Start: not null } period)
+        {
+            return "";
+        }
+
+        var hours = period.HasDailyHours
+            ? EventDateTexts.FormatHours(language, period, rules.Event)
+            : EventDateTexts.FormatPeriod(language, period, rules.Event);
+        return language.L("Time of the event: {hours}", hours);
+    }
+
+    /// <summary>Returns the days, with consecutive ones as a range, such as "16–17 March 2027".</summary>
+    public IReadOnlyList<string> FormatDays(Language language) =>
+        [
+            .. Days.Index()
+                .GroupBy(day => day.Item.DayNumber - day.Index, day => day.Item)
+                .Select(run => EventDateTexts.FormatDays(language, run.First(), run.Last())),
+        ];
+}

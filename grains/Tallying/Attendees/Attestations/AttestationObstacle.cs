@@ -1,0 +1,11 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>Why a ticket has no attestation, although its event offers them.</summary>
+public enum AttestationObstacle
+{
+    NotCheckedIn,
+    DayNotOver,
+
+    /// <summary>Only the name is missing, and the holder may give it.</summary>
+    Nameless,
+}

@@ -1,0 +1,65 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>Derives an attestation from the scan log. Nothing is stored, so an undone scan counts at once.</summary>
+public sealed class AttestationReader(
+    SignUpStore signUps,
+    AttendeeRecordStore records,
+    AttendanceStore attendance,
+    TimeProvider time
+)
+{
+    /// <summary>Returns the attestation of a certificate's holder, or why there is none, or neither.</summary>
+    /// <remarks>
+    /// After a transfer, each holder gets only their own days. A lost certificate gets none, because another person
+    /// may have its link.
+    /// </remarks>
+    public async Task<(Attestation? Attestation, AttestationObstacle? Obstacle)> FindAsync(
+        string campaign,
+        Guid certificate,
+        EntryRules rules,
+        CancellationToken cancellationToken
+    )
+    {
+        // Tickets that are opened at the door need no query.
+        var now = time.GetUtcNow();
+        if (
+            now < SignUpRules.GetEventWindow(rules)?.Until
+            || await signUps.FindEventAsync(campaign, cancellationToken) is not { Settings.AllowsCertificates: true }
+        )
+        {
+            return default;
+        }
+
+        var chain = await records.ReadChainAsync(certificate, cancellationToken);
+        if (
+            chain is not [.., { Blocked: false } latest]
+            || latest.Certificate != certificate
+            || latest is { Revoked: true, IsTransferred: false }
+        )
+        {
+            return default;
+        }
+
+        var current = await attendance.FindReplacementAsync(certificate, cancellationToken) ?? certificate;
+        var rows = await attendance.ReadRowsAsync([current], cancellationToken);
+        var history = new AttendeeHistory([.. rows[current]]);
+        var own = chain.Select(ticket => ticket.Certificate).ToHashSet();
+        var entries = history
+            .GetEntries(current)
+            .Where(entry => own.Contains(history.GetScannedCertificate(entry)))
+            .ToList();
+        var days = AttestationRules.GetDays(rules, entries.Select(entry => entry.Scan.Time), now);
+        if (days.IsEmpty)
+        {
+            return (null, entries.Count == 0 ? AttestationObstacle.NotCheckedIn : AttestationObstacle.DayNotOver);
+        }
+
+        if (Attendee.FindName(latest.ToCertificate().Data) is not { } name)
+        {
+            // A transferred ticket can no longer be changed.
+            return (null, latest.Revoked ? null : AttestationObstacle.Nameless);
+        }
+
+        return (new Attestation(name, days, EventDays.GetDate(now, rules.Event)), null);
+    }
+}

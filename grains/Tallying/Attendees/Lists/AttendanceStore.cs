@@ -1,0 +1,424 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>
+/// Queries a campaign's attendees. To get up-to-date lists and counts, call
+/// <see cref="AttendanceIndex.TryCatchUpAsync"/> first.
+/// </summary>
+public sealed class AttendanceStore(Tables tables)
+{
+    /// <summary>The value of <see cref="ListQuery.Sort"/> that sorts by surname, and then by given name.</summary>
+    public const string SurnameSort = "surname";
+
+    private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
+    private const int QuarterHoursPerDay = 96;
+    private const int MetadataSampleSize = 1_000;
+
+    private string WantedIdsSql => tables.JsonRowsSql("@ids", "wanted uuid");
+
+    /// <summary>
+    /// Returns the attendees who hold the given certificates. A replaced certificate finds the holder of its
+    /// replacement. The result is always up to date, because it is read directly from the certificates and the scan
+    /// log.
+    /// </summary>
+    public async Task<List<Attendee>> FindAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
+    {
+        // The replacement is found by subqueries. With joins, a plan that PostgreSQL made while the table was nearly
+        // empty took cubic time after an import.
+        var found = await tables.ListAsync(
+            $"""
+            SELECT {CertificateRow.Columns} FROM (
+              SELECT DISTINCT coalesce(
+                (SELECT c.certificate FROM tally_certificate c
+                 WHERE c.certificate = (SELECT r.replacement FROM tally_replacement r WHERE r.certificate = wanted)),
+                wanted) AS held
+              FROM {WantedIdsSql}) AS codes
+            CROSS JOIN tally_certificate WHERE certificate = held
+            """,
+            ToIdsParameter(certificates),
+            (CertificateRow row) => row.ToCertificate(),
+            cancellationToken
+        );
+        found = found.RemoveAll(certificate => certificate.Campaign != campaign);
+        var rows = await ReadRowsAsync(found.Select(certificate => certificate.Id), cancellationToken);
+        return [.. found.Select(certificate => new Attendee(certificate, [.. rows[certificate.Id]]))];
+    }
+
+    /// <summary>Returns whether a certificate has been replaced, because it was lost or transferred.</summary>
+    public ValueTask<bool> IsReplacedAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_replacement WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+
+    /// <summary>Returns the current certificate of a replaced one, or null if it has not been replaced.</summary>
+    internal async Task<Guid?> FindReplacementAsync(Guid certificate, CancellationToken cancellationToken)
+    {
+        var found = await tables.ListAsync<Guid>(
+            "SELECT replacement FROM tally_replacement WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+        return found.IsEmpty ? null : found[0];
+    }
+
+    /// <summary>Returns the log rows of certificates and of all that they replaced, in log order.</summary>
+    internal async Task<ILookup<Guid, TallyRow>> ReadRowsAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync(
+            $"""
+            SELECT {TallyLog.Columns}, id, holder FROM (
+              SELECT wanted AS holder, wanted AS held FROM {WantedIdsSql}
+              UNION ALL SELECT replacement, certificate FROM tally_replacement
+              WHERE replacement IN (SELECT wanted FROM {WantedIdsSql})) AS codes
+            CROSS JOIN tally_event WHERE certificate = held
+            """,
+            ToIdsParameter(certificates),
+            (AttendeeEventRow row) => (row.Holder, Row: row.ToTallyRow()),
+            cancellationToken
+        );
+        return rows.OrderBy(row => row.Row.Position).ToLookup(row => row.Holder, row => row.Row);
+    }
+
+    /// <summary>
+    /// Records that a certificate has been replaced. Call this method before saving the new certificate. Otherwise,
+    /// <see cref="AttendanceIndex"/> could list the old and the new certificate as two attendees.
+    /// </summary>
+    internal async Task SaveReplacementAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            UPDATE tally_replacement SET replacement = @replacement WHERE replacement = @certificate;
+            INSERT INTO tally_replacement (certificate, replacement) VALUES (@certificate, @replacement)
+            ON CONFLICT DO NOTHING
+            """,
+            new { certificate, replacement },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Records that a replacement is for another person. Call this method after <see cref="SaveReplacementAsync"/>, and
+    /// before saving the new certificate.
+    /// </summary>
+    internal async Task SaveTransferAsync(Guid certificate, Guid replacement, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_replacement SET last_held = @certificate WHERE replacement = @replacement AND last_held IS NULL",
+            new { certificate, replacement },
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Returns the current certificates of the attendees who have a whole email address, ticket number, booking
+    /// reference or buyer's address. Leading zeros of a ticket number are ignored, because spreadsheets drop them.
+    /// </summary>
+    public ValueTask<ImmutableArray<Guid>> FindByEmailOrReferenceAsync(
+        string campaign,
+        string text,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT certificate FROM tally_attendee a
+            WHERE campaign = @campaign AND (lower(email) = lower(@contact) OR {BookingStore.HasContactSql}
+              OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@contact, '0'))))
+            ORDER BY name_key, certificate LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                contact = text,
+                contactKey = NameKey.From(text),
+                limit,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of a campaign's attendees.</summary>
+    /// <param name="certificate">The certificate to filter by, or null for all.</param>
+    public async Task<ListPage<AttendeeLine>> ListAsync(
+        string campaign,
+        ListQuery query,
+        AttendeeFilter filter,
+        Guid? certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var where = sql.Where;
+        if (certificate is { } id)
+        {
+            sql.Parameters["id"] = id;
+            where += " AND a.certificate = @id";
+        }
+
+        if (filter.EmailOrReference is { } contact)
+        {
+            sql.Parameters["contact"] = contact;
+            sql.Parameters["contactKey"] = NameKey.From(contact);
+            where += $" AND (lower(@contact) IN (lower(a.email), lower(a.reference)) OR {BookingStore.HasContactSql})";
+        }
+
+        var searched = "a.search_key";
+        if (filter.SearchesNamesOnly)
+        {
+            var bought = await new BookingStore(tables).FindByBuyerNameAsync(
+                campaign,
+                query.Search ?? "",
+                cancellationToken
+            );
+            sql.Parameters["ids"] = ColumnTypes.ToJson(bought.Select(wanted => new { wanted }));
+            searched =
+                $"(CASE WHEN a.certificate IN (SELECT wanted FROM {WantedIdsSql}) THEN a.search_key ELSE a.name_key END)";
+        }
+
+        var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = searched };
+        return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
+    }
+
+    internal static ListSql CreateListSql(AttendeeFilterSql sql, ListQuery query)
+    {
+        var columns = $"""
+            a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
+            {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
+            {WalkInStore.ReaderNameSql} AS walk_in_reader_name,
+            EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
+            a.revoked
+            """;
+
+        // The order by surname must match its index, which has no name_key.
+        var order = query.Sort == SurnameSort ? "a.certificate" : "a.name_key, a.certificate";
+        return new ListSql(columns, "tally_attendee a", order)
+        {
+            Key = "a.certificate",
+            Sorts =
+            {
+                ["name"] = "a.name_key",
+                ["status"] = sql.Status,
+                ["firstEntry"] = sql.FirstEntry,
+                ["type"] = "a.ticket_type",
+                [SurnameSort] = "a.surname_key",
+            },
+        };
+    }
+
+    /// <summary>Adds the details that the attendee index does not have to a page of attendees.</summary>
+    public async Task<ListPage<AttendeeListItem>> AddDetailsAsync(
+        ListPage<AttendeeLine> page,
+        CancellationToken cancellationToken
+    )
+    {
+        var details = await ReadDetailsAsync(page.Items.Select(line => line.Id), cancellationToken);
+        var detailsByCertificate = details.ToDictionary(row => row.Certificate);
+        return page.Select(line =>
+            detailsByCertificate.TryGetValue(line.Id, out var found)
+                ? new AttendeeListItem(
+                    line,
+                    FindCompany(found.Metadata),
+                    found.IsEmailUndelivered,
+                    found.Booking,
+                    found.ValidityEnd,
+                    found.IsSelfCancelled
+                )
+                : new AttendeeListItem(line, Company: null, IsEmailUndelivered: false)
+        );
+    }
+
+    /// <summary>Returns whether the last ticket email to an attendee's current address failed.</summary>
+    public async Task<bool> IsEmailUndeliveredAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await ReadDetailsAsync([certificate], cancellationToken) is [{ IsEmailUndelivered: true }];
+
+    /// <summary>Returns whether more attendees than this are listed, without counting all of them.</summary>
+    public async Task<bool> HasMoreThanAsync(string campaign, int count, CancellationToken cancellationToken) =>
+        await tables.FindAsync<int>(
+            "SELECT 1 FROM tally_attendee WHERE campaign = @campaign LIMIT 1 OFFSET @count",
+            new { campaign, count },
+            cancellationToken
+        ) == 1;
+
+    /// <summary>Counts the attendees by status, in one pass. The filter's own status is ignored.</summary>
+    public async Task<AttendeeStatusCounts> CountByStatusAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        // The LIMIT keeps the subquery from being merged, which would evaluate its conditions several times.
+        var sql = new AttendeeFilterSql(tables, campaign, filter with { Status = AttendeeStatuses.All });
+        var rows = await tables.ListAsync<AttendeeStatusCounts>(
+            $"""
+            SELECT count(*) AS total, count(*) FILTER (WHERE has_entered) AS came,
+              count(*) FILTER (WHERE is_inside) AS inside,
+              count(*) FILTER (WHERE has_entered AND NOT (is_inside OR is_revoked)) AS checked_out,
+              count(*) FILTER (WHERE NOT (has_entered OR is_inside OR is_revoked OR is_blocked)) AS expected,
+              count(*) FILTER (WHERE is_blocked AND NOT (has_entered OR is_inside OR is_revoked)) AS blocked,
+              count(*) FILTER (WHERE is_revoked) AS revoked
+            FROM (
+              SELECT a.revoked AS is_revoked, a.blocked AS is_blocked, {sql.HasEntered} AS has_entered,
+                {sql.IsInside} AS is_inside
+              FROM tally_attendee a WHERE {sql.Where} LIMIT {int.MaxValue}) AS attendees
+            """,
+            sql.Parameters,
+            cancellationToken
+        );
+        return rows.Single();
+    }
+
+    /// <summary>Returns the name of the reader that added a walk-in, or null for any other certificate.</summary>
+    public ValueTask<string?> FindWalkInReaderNameAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync<string>(
+            $"""
+            SELECT {WalkInStore.ReaderNameSql} AS name FROM tally_certificate a
+            WHERE a.certificate = @certificate AND a.campaign = @campaign
+            """,
+            new { campaign, certificate },
+            cancellationToken
+        );
+
+    /// <summary>Returns the attendees who match a filter, with their data and metadata.</summary>
+    /// <returns>A snapshot that the caller must dispose.</returns>
+    public Task<AttendeeSnapshot> TakeSnapshotAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    ) =>
+        AttendeeSnapshot.CreateAsync(tables, campaign, filter, AttendeeSnapshot.CreateTemporaryFile, cancellationToken);
+
+    /// <summary>
+    /// Returns the totals and the arrivals. Use <see cref="GetBreakdownAsync"/> to add the breakdown.
+    /// </summary>
+    public async Task<Attendance> GetAttendanceAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var rows = await tables.ListAsync<Totals>(
+            $"""
+            SELECT count(*) AS people, count(*) FILTER (WHERE {sql.HasEntered}) AS came,
+              count(*) FILTER (WHERE {sql.IsNoShow}) AS no_shows
+            FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected}
+            """,
+            sql.Parameters,
+            cancellationToken
+        );
+        var totals = rows.Single();
+        var newestFirst = await tables.ListAsync<FirstEntryCount>(
+            $"""
+            SELECT arrival / {TicksPerQuarterHour} * {TicksPerQuarterHour} AS start, count(*) AS count
+            FROM ({sql.SelectArrivals}) AS arrivals GROUP BY 1 ORDER BY 1 DESC LIMIT {QuarterHoursPerDay}
+            """,
+            sql.Parameters,
+            cancellationToken
+        );
+        var lastDay = newestFirst.Where(quarter => newestFirst[0].Start - quarter.Start < TimeSpan.FromDays(1));
+        return new Attendance(totals.People, totals.Came, [.. lastDay.Reverse()], totals.NoShows, Breakdown: []);
+    }
+
+    /// <summary>Returns the attendance by zone, day and ticket type. The filter's status is ignored.</summary>
+    public Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
+        string campaign,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    ) => new AttendanceBreakdown(tables, campaign, filter).ReadAsync(cancellationToken);
+
+    /// <summary>Returns a page of a campaign's unresolved conflicts, newest first.</summary>
+    public async Task<ListPage<OpenConflict>> ListConflictsAsync(
+        string campaign,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = new ListSql(
+            """
+            c.event_id, c.certificate AS certificate_id, a.name, later.reader_name, later.time, c.first_reader_name,
+            c.first_time, c.reason, c.zone
+            """,
+            """
+            tally_open_conflict c JOIN tally_attendee a ON a.certificate = c.certificate
+            JOIN tally_event later ON later.event_id = c.event_id
+            """,
+            "later.time DESC, c.event_id"
+        )
+        {
+            Where = "c.campaign = @campaign",
+            NameSearchSql = "a.search_key",
+        };
+        var page = await tables.PageAsync<OpenConflict>(list, query, new { campaign }, cancellationToken);
+        var duplicates = page.Items.Where(item => item.Reason == ScanAnswer.Duplicate).Select(item => item.EventId);
+        var earlierEntries = await new EarlierEntryReader(tables).ReadAsync(duplicates, cancellationToken);
+        return page.Select(WithCurrentEarlierEntry);
+
+        OpenConflict WithCurrentEarlierEntry(OpenConflict conflict) =>
+            earlierEntries.GetValueOrDefault(conflict.EventId) is { } earlier
+                ? conflict with
+                {
+                    FirstReaderName = earlier.ReaderName,
+                    FirstTime = earlier.Time,
+                }
+                : conflict;
+    }
+
+    /// <summary>Returns the distinct metadata keys of the 1,000 most recently changed certificates.</summary>
+    public async Task<IEnumerable<string>> ListMetadataNamesAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var keysPerCertificate = await tables.ListAsync(
+            $"SELECT metadata FROM tally_certificate WHERE campaign = @campaign ORDER BY change DESC LIMIT {MetadataSampleSize}",
+            new { campaign },
+            (string metadata) => ColumnTypes.FromJson<List<TextPair>>(metadata).ConvertAll(pair => pair.Key),
+            cancellationToken
+        );
+        return keysPerCertificate.SelectMany(keys => keys).Distinct();
+    }
+
+    private static object ToIdsParameter(IEnumerable<Guid> ids) =>
+        new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) };
+
+    private static string? FindCompany(string metadata) =>
+        ColumnTypes.FromJson<List<TextPair>>(metadata).Find(pair => pair.Key == Attendee.CompanyField)?.Value;
+
+    private ValueTask<ImmutableArray<DetailsRow>> ReadDetailsAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<DetailsRow>(
+            $"""
+            SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
+            c.validity_end, EXISTS (
+              SELECT 1 FROM tally_code_mail m
+              WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
+                AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered,
+              c.is_self_cancelled
+            FROM tally_certificate c WHERE c.certificate IN (SELECT wanted FROM {WantedIdsSql})
+            """,
+            ToIdsParameter(certificates),
+            cancellationToken
+        );
+
+    private sealed record DetailsRow(
+        Guid Certificate,
+        string Metadata,
+        string? Booking,
+        DateTimeOffset? ValidityEnd,
+        bool IsEmailUndelivered,
+        bool IsSelfCancelled
+    );
+
+    private sealed record Totals(long People, long Came, long NoShows);
+
+    private sealed record AttendeeEventRow : TallyEventRow
+    {
+        public required Guid Holder { get; init; }
+    }
+}

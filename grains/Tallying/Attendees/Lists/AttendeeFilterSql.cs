@@ -1,0 +1,238 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>
+/// The SQL expressions for an <see cref="AttendeeFilter"/>. The query must alias <c>tally_attendee</c> as <c>a</c>, and
+/// pass <see cref="Parameters"/>.
+/// </summary>
+/// <remarks>These conditions define the figures that docs/how-to/tallying.md explains.</remarks>
+internal sealed class AttendeeFilterSql
+{
+    /// <summary>The condition that the ticket is neither revoked nor blocked. Only such a ticket is expected.</summary>
+    public const string IsValid = "(NOT a.revoked AND NOT a.blocked)";
+
+    /// <summary><see cref="IsExpected"/> without a zone or day, which does not depend on the rules.</summary>
+    public const string IsExpectedAtEvent = $"({IsValid} OR a.first_entry IS NOT NULL)";
+
+    /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
+    private const string OtherTypes = "";
+
+    private readonly AttendeeFilter _filter;
+    private readonly string _isEntitled;
+    private readonly string _isSelected;
+    private readonly string _wasEntitled;
+
+    /// <summary>The condition that a row <c>e</c> of <c>tally_entry</c> is in the zone and on the day.</summary>
+    private readonly string _entryCondition;
+
+    public AttendeeFilterSql(Tables tables, string campaign, AttendeeFilter filter)
+    {
+        _filter = filter;
+        Parameters = new(StringComparer.Ordinal)
+        {
+            ["campaign"] = campaign,
+            ["now"] = ColumnTypes.ToTicks(filter.Now),
+            ["zone"] = filter.ZoneId ?? "",
+            ["type"] = filter.Type ?? "",
+        };
+        _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
+        _wasEntitled = CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod);
+        _entryCondition = CreateEntryCondition();
+        _isSelected = filter.Selection is { } selection
+            ? ReadinessStore.CreateCondition(tables, selection, Parameters)
+            : "1 = 1";
+    }
+
+    public Dictionary<string, object> Parameters { get; }
+
+    /// <summary>The condition for the whole filter.</summary>
+    public string Where => $"{CampaignAndType} AND {StatusCondition}";
+
+    /// <summary><see cref="Where"/> in a form that can use the partial index <c>tally_attendee_export</c>.</summary>
+    public string ExportWhere =>
+        _filter.Status is AttendeeStatuses.Came or AttendeeStatuses.Left
+            ? $"{Where} AND a.first_entry IS NOT NULL"
+            : Where;
+
+    public string CampaignAndType => $"{GetCampaignAndTypeCondition("a")} AND {_isSelected}";
+
+    public string Status =>
+        $"""
+            CASE WHEN {IsInside} THEN '{AttendeeStatuses.Inside}' WHEN a.revoked THEN '{AttendeeStatuses.Revoked}'
+              WHEN {HasEntered} THEN '{AttendeeStatuses.Left}' WHEN a.blocked THEN '{AttendeeStatuses.Blocked}'
+              ELSE '{AttendeeStatuses.Expected}' END
+            """;
+
+    public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
+
+    public string Gate => HasZoneOrDay ? SelectFromFirstEntry("gate") : "a.gate";
+
+    /// <summary>The condition that the attendee may enter the zone on the day.</summary>
+    public string IsEntitled => $"({IsValid} AND {_isEntitled})";
+
+    /// <summary>The condition that the attendee has arrived, or has a valid ticket for the zone and day.</summary>
+    public string IsExpected => HasZoneOrDay ? $"({IsEntitled} OR {HasEntered})" : IsExpectedAtEvent;
+
+    /// <summary>The condition that the attendee could already have entered, but has not.</summary>
+    public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
+
+    /// <summary>The condition that the attendee checked in to the zone on the day.</summary>
+    public string HasEntered =>
+        HasZoneOrDay
+            ? $"(a.first_entry IS NOT NULL AND EXISTS (SELECT 1 {FromEntries}))"
+            : "(a.first_entry IS NOT NULL)";
+
+    /// <summary>
+    /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
+    /// </summary>
+    public string SelectArrivals =>
+        HasZoneOrDay
+            ? $"""
+                SELECT min(e.time) AS arrival FROM tally_entry e
+                WHERE {GetCampaignAndTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
+                """
+            : $"SELECT first_entry AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND first_entry IS NOT NULL";
+
+    public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
+
+    private string FromEntries => $"FROM tally_entry e WHERE e.certificate = a.certificate AND ({_entryCondition})";
+
+    /// <summary>The condition that the attendee is inside the zone now, even if the ticket is revoked.</summary>
+    public string IsInside
+    {
+        get
+        {
+            var condition = "a.inside_until > @now";
+            if (_filter.ZoneId is not null)
+            {
+                condition +=
+                    " AND EXISTS (SELECT 1 FROM tally_stay s"
+                    + " WHERE s.certificate = a.certificate AND s.zone = @zone AND s.inside_until > @now)";
+            }
+
+            return _filter.Day is null ? $"({condition})" : $"({condition} AND {HasEntered})";
+        }
+    }
+
+    /// <remarks>
+    /// The conditions with <c>CASE</c> keep the query planner from using an index on <c>first_entry</c>. Only the
+    /// indexes <c>tally_attendee_name</c> and <c>tally_attendee_surname</c> have all the columns that a search reads.
+    /// </remarks>
+    private string StatusCondition =>
+        (_filter.Status, HasZoneOrDay) switch
+        {
+            (AttendeeStatuses.All, false) => "1 = 1",
+            (AttendeeStatuses.All, true) => $"((NOT a.revoked AND {_isEntitled}) OR {HasEntered})",
+            (AttendeeStatuses.Blocked, false) => $"{Status} = '{AttendeeStatuses.Blocked}'",
+            (AttendeeStatuses.Blocked, true) => $"{Status} = '{AttendeeStatuses.Blocked}' AND {_isEntitled}",
+            (AttendeeStatuses.Came, _) => $"CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1",
+            (AttendeeStatuses.Inside, _) => IsInside,
+            (AttendeeStatuses.Left, _) => $"{Status} = '{AttendeeStatuses.Left}'",
+            (AttendeeStatuses.Revoked, false) => "a.revoked",
+            (AttendeeStatuses.Revoked, true) => $"a.revoked AND {HasEntered}",
+            (AttendeeStatuses.Expected, false) => $"{Status} = '{AttendeeStatuses.Expected}'",
+            (AttendeeStatuses.Expected, true) => $"{IsEntitled} AND NOT {HasEntered}",
+            (AttendeeStatuses.NoShow, _) => IsNoShow,
+            _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
+        };
+
+    private string GetCampaignAndTypeCondition(string row) =>
+        _filter.Type is null
+            ? $"{row}.campaign = @campaign"
+            : $"{row}.campaign = @campaign AND {row}.ticket_type = @type";
+
+    private string SelectFromFirstEntry(string column) =>
+        $"(SELECT e.{column} {FromEntries} ORDER BY e.time, e.event_id LIMIT 1)";
+
+    /// <summary>Creates one alternative for each zone, because each zone has its own end of the day.</summary>
+    private string CreateEntryCondition()
+    {
+        var alternatives = new List<string>();
+        foreach (var (index, zone) in _filter.Zones.Index())
+        {
+            var period = _filter.GetPeriod(zone);
+            Parameters[$"zone{index}"] = zone.Id;
+            Parameters[$"from{index}"] = ColumnTypes.ToTicks(period.From);
+            Parameters[$"until{index}"] = ColumnTypes.ToTicks(period.Until);
+            alternatives.Add($"(e.zone = @zone{index} AND e.time >= @from{index} AND e.time < @until{index})");
+        }
+
+        return string.Join(" OR ", alternatives);
+    }
+
+    /// <param name="name">The prefix of the condition's parameters.</param>
+    private string CreateEntitlementCondition(Tables tables, string name, Func<Zone, TimeWindow> getPeriod)
+    {
+        var limited = _filter
+            .Zones.Where(zone => _filter.Day is not null && AllowanceSql.IsLimited(_filter.Rules, zone))
+            .ToList();
+        var others = _filter.Zones.Except(limited).ToList();
+        List<string> alternatives =
+            others.Count == 0 && limited.Count > 0 ? [] : [CreateWindowCondition(tables, name, others, getPeriod)];
+        foreach (var (index, zone) in limited.Index())
+        {
+            var isOpen = CreateWindowCondition(tables, $"{name}{index}", [zone], getPeriod);
+            alternatives.Add($"({isOpen} AND {CreateEntriesLeftCondition($"limited{index}", zone)})");
+        }
+
+        return $"({string.Join(" OR ", alternatives)})";
+    }
+
+    /// <summary>Creates the condition that earlier days have not used up the ticket's entries to a zone.</summary>
+    private string CreateEntriesLeftCondition(string name, Zone zone)
+    {
+        Parameters[$"{name}Zone"] = zone.Id;
+        Parameters[$"{name}From"] = ColumnTypes.ToTicks(_filter.GetPeriod(zone).From);
+        return $"""
+            (a.first_entry IS NULL OR a.first_entry >= @{name}From OR (
+              SELECT count(*) FROM tally_entry used
+              WHERE used.certificate = a.certificate AND used.zone = @{name}Zone AND used.time < @{name}From
+            ) < {AllowanceSql.Create(_filter.Rules, zone, Parameters)})
+            """;
+    }
+
+    private string CreateWindowCondition(Tables tables, string name, List<Zone> zones, Func<Zone, TimeWindow> getPeriod)
+    {
+        var rules = _filter.Rules;
+        var namedTypes = rules
+            .Types.Where(type => type.Windows is not null)
+            .Select(type => type.Id)
+            .Union(_filter.Zones.SelectMany(zone => zone.Types ?? []), StringComparer.Ordinal)
+            .ToList();
+        var windowsByType = namedTypes
+            .Append(OtherTypes)
+            .ToDictionary(type => type, GetWindows, StringComparer.Ordinal);
+        if (windowsByType[OtherTypes] is [var shared] && windowsByType.Values.All(all => all.SequenceEqual([shared])))
+        {
+            Parameters[$"{name}Opens"] = ColumnTypes.ToTicks(shared.From);
+            Parameters[$"{name}Closes"] = ColumnTypes.ToTicks(shared.Until);
+            return $"(@{name}Opens < a.valid_until AND a.valid_from < @{name}Closes)";
+        }
+
+        Parameters["named"] = ColumnTypes.ToJson(namedTypes);
+        Parameters[$"{name}Windows"] = ColumnTypes.ToJson(
+            windowsByType.SelectMany(
+                pair => pair.Value,
+                (pair, window) =>
+                    new
+                    {
+                        TicketType = pair.Key,
+                        Opens = ColumnTypes.ToTicks(window.From),
+                        Closes = ColumnTypes.ToTicks(window.Until),
+                    }
+            )
+        );
+
+        // MATERIALIZED makes the database parse the JSON once, instead of once for each attendee.
+        return $"""
+            EXISTS (
+              WITH allowed AS MATERIALIZED (
+                SELECT * FROM {tables.JsonRowsSql($"@{name}Windows", "ticket_type text, opens bigint, closes bigint")})
+              SELECT 1 FROM allowed WHERE allowed.opens < a.valid_until AND a.valid_from < allowed.closes
+                AND allowed.ticket_type = CASE WHEN a.ticket_type IN {tables.JsonValuesSql("@named")}
+                  THEN a.ticket_type ELSE '{OtherTypes}' END)
+            """;
+
+        List<TimeWindow> GetWindows(string type) =>
+            Entitlements.Merge(zones.SelectMany(zone => Entitlements.GetWindows(rules, zone, type, getPeriod(zone))));
+    }
+}

@@ -1,0 +1,31 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>
+/// An item in the list of a campaign's attendees. If the list is filtered by zone or day, the status, the first entry
+/// and the gate refer to that zone and day.
+/// </summary>
+/// <param name="Id">The UUID of the attendee's certificate.</param>
+/// <param name="Status">
+/// <c>expected</c> or <c>blocked</c> (both never checked in), <c>inside</c>, <c>left</c> or <c>revoked</c>.
+/// </param>
+/// <param name="FirstEntry">The time of the first check-in, or null if the attendee has not checked in.</param>
+/// <param name="Gate">The gate of the first check-in, or null.</param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Blocked">Whether staff have blocked the certificate.</param>
+/// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
+/// <param name="Erased">Whether the attendee's personal data has been erased.</param>
+/// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
+public sealed record AttendeeLine(
+    Guid Id,
+    string Name,
+    string? Email,
+    string? Reference,
+    string Status,
+    DateTimeOffset? FirstEntry,
+    string? Gate,
+    string? Type,
+    bool Blocked,
+    string? WalkInReaderName,
+    bool Erased,
+    bool Revoked
+);

@@ -1,0 +1,50 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>A campaign with the facts that tell whether it is upcoming, running or finished.</summary>
+/// <param name="LastScanAt">When the latest scan was uploaded, or null if the scan log has none.</param>
+public sealed record CampaignSchedule(
+    string Slug,
+    string Name,
+    DateTimeOffset CreatedAt,
+    CampaignStage Stage,
+    bool IsArchived,
+    EventDetails Details,
+    DateTimeOffset? LastScanAt
+)
+{
+    /// <summary>How long a campaign counts as running after a scan, unless that was a rehearsal.</summary>
+    public static TimeSpan ActivityWindow { get; } = TimeSpan.FromHours(4);
+
+    public CampaignPhase GetPhase(DateTimeOffset now)
+    {
+        if (IsArchived)
+        {
+            return CampaignPhase.Archived;
+        }
+
+        if (Stage != CampaignStage.Open)
+        {
+            return CampaignPhase.Finished;
+        }
+
+        var hours = new EventHours(Details, dayEnds: TimeOnly.MinValue);
+        if (now - LastScanAt < ActivityWindow && !(LastScanAt < EarlyEntry.GetCutoff(hours)))
+        {
+            return CampaignPhase.Running;
+        }
+
+        if ((Details.StartDate ?? Details.EndDate) is not { } first)
+        {
+            return LastScanAt is null ? CampaignPhase.Upcoming : CampaignPhase.Finished;
+        }
+
+        var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, TimeZones.Find(Details.TimeZone)).DateTime);
+        if (today < first)
+        {
+            return CampaignPhase.Upcoming;
+        }
+
+        var end = hours.GetPeriod()?.End;
+        return today <= (Details.EndDate ?? first) || now < end ? CampaignPhase.Running : CampaignPhase.Finished;
+    }
+}

@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>The number of attendees who checked in for the first time during a 15-minute interval.</summary>
-public sealed record FirstEntryCount(DateTimeOffset Start, long Count);

@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>A number of tickets, and of the emails that carry them. An invalid address gets no email.</summary>
-public sealed record MailingSize(int Tickets, int Emails);

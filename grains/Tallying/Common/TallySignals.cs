@@ -1,0 +1,14 @@
+namespace Actors.Tallying.Common;
+
+/// <summary>The names of this module's signals in the <see cref="SignalBus"/>.</summary>
+public static class TallySignals
+{
+    /// <summary>Rows were appended to the scan log.</summary>
+    public const string Scans = "scans";
+
+    /// <summary>Certificates were created or changed.</summary>
+    public const string Certificates = "certificates";
+
+    /// <summary>Ticket emails were requested.</summary>
+    public const string CodeMails = "code-mails";
+}

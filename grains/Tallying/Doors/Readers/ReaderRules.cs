@@ -1,0 +1,116 @@
+namespace Actors.Tallying.Doors;
+
+/// <summary>Rules for a reader's public ID, permissions and validity.</summary>
+public static class ReaderRules
+{
+    /// <summary>No scan is older than its reader, so those of the sample event are backdated for its past.</summary>
+    internal static DateTimeOffset GetCreationTime(ReaderInfo reader, DateTimeOffset now) =>
+        SampleIds.IsSample(reader.Campaign) ? now.AddHours(-3) : now;
+
+    /// <summary>
+    /// Returns a reader's public ID, which is a hash of its UUID. The UUID is the reader's credential, so it must not
+    /// be shown to other readers.
+    /// </summary>
+    /// <param name="viewer">
+    /// The UUID of the reader to which the ID will be shown. A reader sees its own UUID instead of the hash.
+    /// </param>
+    public static Guid GetPublicId(Guid reader, Guid viewer = default)
+    {
+        if (reader == viewer)
+        {
+            return viewer;
+        }
+
+        const int PrefixLength = 7;
+        const int UuidLength = 36;
+        Span<byte> text = stackalloc byte[PrefixLength + UuidLength];
+        "reader:"u8.CopyTo(text);
+        reader.TryFormat(text[PrefixLength..], out _);
+        return HashedUuid.Create(text);
+    }
+
+    /// <summary>
+    /// Returns a copy of the reader with its effective permissions. A reader that follows its campaign gets the
+    /// campaign's permissions. Any other reader keeps only those of its own permissions that the campaign allows.
+    /// </summary>
+    public static ReaderInfo ApplyCampaignPermissions(ReaderInfo reader, DoorSettings? doors) =>
+        reader with
+        {
+            ReadableMetadata = doors?.ReadableMetadata is { } allowed
+                ? [.. reader.FollowsCampaign ? allowed : reader.ReadableMetadata.Intersect(allowed)]
+                : reader.ReadableMetadata,
+            OfflineRoster = GetNameSearch(reader, doors) == NameSearch.Offline,
+            NameSearch = GetNameSearch(reader, doors),
+        };
+
+    /// <summary>Returns whether the reader may search offline, only online, or not at all.</summary>
+    public static NameSearch GetNameSearch(ReaderInfo reader, DoorSettings? doors)
+    {
+        var hasRoster = reader.OfflineRoster || (reader.FollowsCampaign && doors?.OfflineRoster is true);
+        return reader.NameSearch switch
+        {
+            _ when doors?.OfflineRoster is false => NameSearch.None,
+            NameSearch.OnlyWithRoster => hasRoster ? NameSearch.Offline : NameSearch.None,
+            NameSearch.AtLeastOnline => hasRoster ? NameSearch.Offline : NameSearch.Online,
+            var chosen => chosen,
+        };
+    }
+
+    /// <summary>Returns a copy of the reader with the changed settings.</summary>
+    public static ReaderInfo Apply(ReaderInfo reader, ReaderChange change)
+    {
+        var gate = change.Gate ?? reader.Gate;
+        return reader with
+        {
+            Name = change.Name ?? reader.Name,
+            Gate = string.IsNullOrWhiteSpace(gate) ? null : gate,
+            Direction = change.Direction ?? reader.Direction,
+            Zone = change.Zone ?? reader.Zone,
+            Supervisor = change.Supervisor ?? reader.Supervisor,
+            WalkIns = change.WalkIns ?? reader.WalkIns,
+            Tally = change.Tally ?? reader.Tally,
+            ValidityStart = change.ValidityStart is { } start ? start.Time : reader.ValidityStart,
+            ValidityEnd = change.ValidityEnd is { } end ? end.Time : reader.ValidityEnd,
+            FollowsCampaign = change.FollowsCampaign ?? reader.FollowsCampaign,
+            ReadableMetadata = change.ReadableMetadata is { } keys ? [.. keys] : reader.ReadableMetadata,
+            OfflineRoster = change.OfflineRoster ?? reader.OfflineRoster,
+            NameSearch = change.NameSearch ?? reader.NameSearch,
+        };
+    }
+
+    /// <summary>Returns the reader with its validity on the event's latest dates.</summary>
+    /// <remarks>
+    /// A move never reopens a reader, which may have been closed because it was stolen. Nor does it close one, because
+    /// moving back could not undo that.
+    /// </remarks>
+    internal static ReaderInfo Move(ReaderInfo reader, EventTimeline timeline, DateTimeOffset now)
+    {
+        var setAt = reader.ValidityChangedAt ?? reader.CreatedAt ?? DateTimeOffset.UnixEpoch;
+        var own = new OwnValidity(reader.ValidityStart, reader.ValidityEnd);
+        var (start, end) = OwnValidity.From(timeline.Move(MovedItem.Reader, [new(setAt, [own.ToWindow()])])[0]);
+        return own.End <= now || end <= now ? reader : reader with { ValidityStart = start, ValidityEnd = end };
+    }
+
+    internal static DateTimeOffset? GetValidityChangedAt(ReaderInfo? stored, ReaderInfo next, DateTimeOffset now) =>
+        stored is null || (stored.ValidityStart, stored.ValidityEnd) == (next.ValidityStart, next.ValidityEnd)
+            ? stored?.ValidityChangedAt
+            : now;
+
+    /// <summary>Returns whether the reader exists and is within its validity period.</summary>
+    public static ReaderStatus GetValidityStatus(ReaderInfo? reader, DateTimeOffset now) =>
+        reader switch
+        {
+            null => ReaderStatus.Unknown,
+            _ when now >= reader.ValidityEnd => ReaderStatus.Expired,
+            _ when now < reader.ValidityStart => ReaderStatus.Early,
+            _ => ReaderStatus.Usable,
+        };
+
+    /// <summary>Checks whether the reader may record scans.</summary>
+    public static ReaderStatus CheckCanRecordScans(ReaderInfo? reader, DateTimeOffset now) =>
+        GetValidityStatus(reader, now) switch
+        {
+            ReaderStatus.Usable when !reader!.Tally => ReaderStatus.NotTallying,
+            var status => status,
+        };
+}

@@ -1,0 +1,168 @@
+namespace Actors.Tallying.Events;
+
+/// <summary>
+/// Stores the lists of campaigns and readers, and when each reader was last online. Each campaign or reader grain
+/// copies its own settings, without private keys, into its list.
+/// </summary>
+public sealed class CampaignStore(Tables tables)
+{
+    internal const string PutReaderSql = """
+        INSERT INTO tally_reader_list (reader, campaign, version, settings)
+        VALUES (@id, @campaign, @version, @settings)
+        ON CONFLICT (reader) DO UPDATE SET version = excluded.version, settings = excluded.settings
+        WHERE tally_reader_list.version < excluded.version
+        """;
+
+    private const string ContactColumns = "reader uuid, seen_at bigint, unsent int";
+
+    private static readonly JsonStateSerializer s_serializer = new();
+
+    /// <summary>Returns all campaigns, including archived ones, newest first.</summary>
+    public async Task<IEnumerable<CampaignLine>> ListAsync(CancellationToken cancellationToken) =>
+        await tables.ListAsync<CampaignLine>(
+            """
+            SELECT slug, name, capacity, created_at, coalesce(stage, 0) AS stage,
+              coalesce(is_archived, FALSE) AS is_archived, anonymise_at
+            FROM tally_campaign_list LEFT JOIN tally_campaign_lifecycle ON campaign = slug
+            ORDER BY created_at DESC, slug
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    public async Task<IEnumerable<ReaderInfo>> ListReadersAsync(string campaign, CancellationToken cancellationToken) =>
+        await tables.ListAsync(
+            "SELECT reader, settings FROM tally_reader_list WHERE campaign = @campaign",
+            new { campaign },
+            (ReaderRow row) => row.ToReader(),
+            cancellationToken
+        );
+
+    internal async Task<string?> FindCampaignOfReaderAsync(Guid reader) =>
+        await tables.FindAsync<string>(
+            "SELECT campaign FROM tally_reader_list WHERE reader = @reader",
+            new { reader },
+            CancellationToken.None
+        );
+
+    /// <summary>
+    /// Adds or updates a campaign's row in the campaign list, unless the row has this version or a newer one.
+    /// </summary>
+    /// <param name="version">The version of the grain state, which is its ETag.</param>
+    internal async Task PutCampaignAsync(
+        string slug,
+        CampaignState campaign,
+        long version,
+        CancellationToken cancellationToken
+    )
+    {
+        var isCurrent = await tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_campaign_list WHERE slug = @slug AND version >= @version",
+            new { slug, version },
+            cancellationToken
+        );
+        if (isCurrent)
+        {
+            return;
+        }
+
+        await tables.WriteAsync(
+            """
+            INSERT INTO tally_campaign_list (slug, version, name, capacity, created_at)
+            VALUES (@slug, @version, @name, @capacity, @createdAt)
+            ON CONFLICT (slug) DO UPDATE
+            SET version = excluded.version, name = excluded.name, capacity = excluded.capacity
+            WHERE tally_campaign_list.version < excluded.version
+            """,
+            new
+            {
+                slug,
+                version,
+                name = campaign.Name,
+                capacity = campaign.Capacity,
+                createdAt = ColumnTypes.ToTicks(campaign.Keys[0].CreatedAt),
+            },
+            cancellationToken
+        );
+    }
+
+    internal async Task DeleteCampaignAsync(string slug, CancellationToken cancellationToken) =>
+        await tables.WriteAsync("DELETE FROM tally_campaign_list WHERE slug = @slug", new { slug }, cancellationToken);
+
+    /// <summary>
+    /// Adds or updates a reader's row in the reader list, unless the row has this version or a newer one.
+    /// </summary>
+    /// <param name="reader">The reader, with its ID set.</param>
+    /// <param name="version">The version of the grain state, which is its ETag.</param>
+    internal async Task PutReaderAsync(ReaderInfo reader, long version, CancellationToken cancellationToken)
+    {
+        var isCurrent = await tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_reader_list WHERE reader = @id AND version >= @version",
+            new { id = reader.Id, version },
+            cancellationToken
+        );
+        if (isCurrent)
+        {
+            return;
+        }
+
+        await tables.WriteAsync(PutReaderSql, ToReaderParameters(reader, version), cancellationToken);
+    }
+
+    /// <summary>Returns the parameters of <see cref="PutReaderSql"/>.</summary>
+    internal static object ToReaderParameters(ReaderInfo reader, long version) =>
+        new
+        {
+            id = reader.Id,
+            campaign = reader.Campaign,
+            version,
+            settings = s_serializer.Serialize(reader).ToString(),
+        };
+
+    /// <summary>Stores when each reader was last online, unless a later time is already stored.</summary>
+    internal async Task SaveContactsAsync(string campaign, IEnumerable<ReaderContact> contacts) =>
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO tally_contact (campaign, reader, seen_at, unsent)
+            SELECT @campaign, item.* FROM {tables.JsonRowsSql("@contacts", ContactColumns)} WHERE true
+            ON CONFLICT (campaign, reader) DO UPDATE SET seen_at = excluded.seen_at, unsent = excluded.unsent
+            WHERE tally_contact.seen_at <= excluded.seen_at
+            """,
+            new
+            {
+                campaign,
+                contacts = ColumnTypes.ToJson(
+                    contacts.Select(contact => new
+                    {
+                        contact.Reader,
+                        SeenAt = ColumnTypes.ToTicks(contact.At),
+                        contact.Unsent,
+                    })
+                ),
+            },
+            CancellationToken.None
+        );
+
+    /// <summary>Returns when each reader was last online. The reader names are not stored, so they are empty.</summary>
+    public ValueTask<ImmutableArray<ReaderContact>> ListContactsAsync(
+        string campaign,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            "SELECT reader, seen_at, unsent FROM tally_contact WHERE campaign = @campaign",
+            new { campaign },
+            (ContactRow row) => new ReaderContact(row.Reader, "", row.SeenAt, row.Unsent),
+            cancellationToken
+        );
+
+    private sealed record ContactRow(Guid Reader, DateTimeOffset SeenAt, int? Unsent);
+
+    private sealed record ReaderRow(Guid Reader, string Settings)
+    {
+        public ReaderInfo ToReader() =>
+            s_serializer.Deserialize<ReaderInfo>(BinaryData.FromString(Settings)) with
+            {
+                Id = Reader,
+            };
+    }
+}

@@ -1,0 +1,332 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
+namespace Actors.Tallying.Events;
+
+/// <inheritdoc cref="ITallyLog"/>
+internal sealed class TallyLog : ITallyLog, IDisposable
+{
+    private const int MaxPageSize = 1_000;
+    private const int DeleteBatchSize = 1_000;
+
+    private const string RowColumnDefinitions =
+        "certificate uuid, number int, event_id uuid, campaign text, type int, related_event uuid, reader uuid, "
+        + "reader_name text, gate text, offline boolean, reader_time bigint, clock_offset bigint, not_before bigint, "
+        + "received_at bigint, time bigint, effect int, first text, displaced text, "
+        + "zone text, answer int, terms text, waived text, state text, counts text, conflicts text";
+
+    public const string ColumnDefinitions = RowColumnDefinitions + ", passage int";
+
+    /// <summary>
+    /// How much history a client receives when it reads the log without a cursor. A day covers the current event, and
+    /// bounds the first sync of a campaign that runs for years.
+    /// </summary>
+    public static readonly TimeSpan RecentWindow = TimeSpan.FromHours(24);
+
+    /// <summary>
+    /// Selects the <c>campaign</c> and last <c>place</c> of each campaign in the log. The query jumps from campaign to
+    /// campaign in the index (a skip scan), instead of reading every row.
+    /// </summary>
+    public const string SelectCampaignEndsSql = """
+        WITH RECURSIVE found (campaign) AS (
+          SELECT min(campaign) FROM tally_event
+          UNION ALL SELECT (SELECT min(campaign) FROM tally_event e WHERE e.campaign > found.campaign)
+          FROM found WHERE found.campaign IS NOT NULL)
+        SELECT campaign, (SELECT max(id) FROM tally_event e WHERE e.campaign = found.campaign) AS place
+        FROM found WHERE campaign IS NOT NULL
+        """;
+
+    public static readonly string Columns = Tables.GetColumnNames(RowColumnDefinitions);
+
+    /// <summary>The JSON of the states that grains have cached. A refusal stores the same state again.</summary>
+    private static readonly ConditionalWeakTable<AdmissionState, string> s_stateJson = [];
+
+    private readonly Tables _tables;
+    private readonly ChangedCampaigns _changed;
+    private readonly TimeProvider _time;
+    private readonly LogTailCache _tails;
+    private readonly ConcurrentDictionary<string, LogWriter> _writers = new(StringComparer.Ordinal);
+    private readonly Lock _createLock = new();
+
+    public TallyLog(Tables tables, ChangedCampaigns changed, TimeProvider time)
+    {
+        _tables = tables;
+        _changed = changed;
+        _time = time;
+        _tails = new(tables, time, LogTailCache.GetMaxRows(MemoryBudget.ForCurrentProcess()));
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>
+    /// Rows are written in batches by a single writer, which is the bottleneck. To spare it work, the row is serialized
+    /// here, before it is queued.
+    /// </remarks>
+    public Task<long?> AppendAsync(TallyRow row) => GetWriter(row.Scan.Campaign).AppendAsync(row, ToColumnValues(row));
+
+    public async Task<TallyRow?> FindAsync(Guid eventId) =>
+        await _tables.FindAsync(
+            $"SELECT {Columns}, id FROM tally_event WHERE event_id = @eventId",
+            new { eventId },
+            (TallyEventRow row) => row.ToTallyRow(),
+            CancellationToken.None
+        );
+
+    public async Task SaveLastSyncAsync(Guid reader, DateTimeOffset at) =>
+        await _tables.WriteAsync(
+            """
+            INSERT INTO tally_reader (reader, synced_at) VALUES (@reader, @at)
+            ON CONFLICT (reader) DO UPDATE SET synced_at = excluded.synced_at,
+              synced_before_epoch = CASE WHEN tally_reader.synced_at <= (SELECT max(started_at) FROM storage_epoch)
+                THEN tally_reader.synced_at ELSE tally_reader.synced_before_epoch END
+            WHERE tally_reader.synced_at < excluded.synced_at OR tally_reader.synced_at > @misdated
+            """,
+            new
+            {
+                reader,
+                at,
+                misdated = at + ClockSkew.Tolerance,
+            },
+            CancellationToken.None
+        );
+
+    public async Task<DateTimeOffset?> FindLastSyncAsync(Guid reader) =>
+        await _tables.FindAsync<DateTimeOffset?>(
+            "SELECT synced_at FROM tally_reader WHERE reader = @reader",
+            new { reader },
+            CancellationToken.None
+        );
+
+    public Task<EventPage> ReadAsync(string campaign, long after, int limit, CancellationToken cancellationToken) =>
+        ReadPageAsync(campaign, after, limit, LogSource.Cache, cancellationToken);
+
+    public Task<EventPage> ReadFromAsync(LogSource source, string campaign, long after, int limit) =>
+        ReadPageAsync(campaign, after, limit, source, CancellationToken.None);
+
+    public async Task<bool> IsBeyondEndAsync(string campaign, long position)
+    {
+        var tail = GetTail(campaign);
+        if (position <= Math.Max(tail.EndPosition, tail.CounterPosition))
+        {
+            return false;
+        }
+
+        var last = await GetLastPositionAsync(campaign, CancellationToken.None);
+        tail.CounterPosition = last;
+        return position > last;
+    }
+
+    public LogTail GetTail(string campaign) => _tails.GetTail(campaign);
+
+    public Task FillTailAsync(string campaign) => _tails.FillAsync(campaign);
+
+    public async Task<long> GetLastPositionAsync(string campaign, CancellationToken cancellationToken) =>
+        await _tables.FindAsync<long>(TallyCounters.SelectLogEndSql, new { campaign }, cancellationToken);
+
+    public async Task<long> DeleteBeforeAsync(
+        DateTimeOffset before,
+        Func<string, Task<int>> getHighestLimit,
+        CancellationToken cancellationToken
+    )
+    {
+        var deleted = 0L;
+        foreach (var campaign in await ListCampaignsAsync(cancellationToken))
+        {
+            var from = 0L;
+            while (
+                await FindDeleteBatchEndAsync(
+                    campaign,
+                    from,
+                    LogPositionCounter.GetPositionAt(before),
+                    cancellationToken
+                )
+                    is { } to
+            )
+            {
+                var expired = await _tables.ListAsync<Guid>(
+                    $"""
+                    SELECT event_id FROM tally_event
+                    WHERE campaign = @campaign AND id > @from AND id <= @to AND {RetentionSql.CanDelete}
+                    """,
+                    new
+                    {
+                        campaign,
+                        from,
+                        to,
+                        cutoff = before,
+                        limit = await getHighestLimit(campaign),
+                        staff = Guid.Empty,
+                    },
+                    cancellationToken
+                );
+                await DeleteAsync(expired, cancellationToken);
+                deleted += expired.Length;
+                from = to;
+            }
+        }
+
+        return deleted;
+    }
+
+    /// <summary>Flushes the pending appends.</summary>
+    public void Dispose()
+    {
+        foreach (var writer in _writers.Values)
+        {
+            writer.Dispose();
+        }
+
+        _tails.Dispose();
+    }
+
+    /// <summary>
+    /// On PostgreSQL, each campaign has a writer, so that it never waits for another campaign's lock. SQLite runs one
+    /// transaction at a time, so there all campaigns share a writer and its commits.
+    /// </summary>
+    private LogWriter GetWriter(string campaign)
+    {
+        var ownCampaign = _tables.IsPostgres ? campaign : null;
+        var key = ownCampaign ?? "";
+        if (_writers.TryGetValue(key, out var known))
+        {
+            return known;
+        }
+
+        lock (_createLock)
+        {
+            if (!_writers.TryGetValue(key, out var writer))
+            {
+                writer = new LogWriter(ownCampaign, _tables, _tails, _changed, _time);
+                _writers[key] = writer;
+            }
+
+            return writer;
+        }
+    }
+
+    private async Task<EventPage> ReadPageAsync(
+        string campaign,
+        long after,
+        int limit,
+        LogSource source,
+        CancellationToken cancellationToken
+    )
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(limit, 1);
+        limit = Math.Min(limit, MaxPageSize);
+        if (
+            source != LogSource.Database
+            && await _tails.ReadAsync(campaign, after, limit, source, cancellationToken) is { } page
+        )
+        {
+            return page;
+        }
+
+        var rows = await _tables.ListAsync<TallyEventRow>(
+            $"""
+            SELECT {Columns}, id FROM tally_event
+            WHERE campaign = @campaign AND id > @after ORDER BY id LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
+            cancellationToken
+        );
+        var more = rows.Length > limit;
+        rows = more ? rows[..limit] : rows;
+        return new EventPage(
+            rows is [.., var last] ? last.Id : after,
+            more,
+            [.. rows.SelectMany(row => row.ToEvents())]
+        );
+    }
+
+    internal static object?[] ToColumnValues(TallyRow row)
+    {
+        var scan = row.Scan;
+        var state = row.State is null ? null : s_stateJson.GetValue(row.State, ColumnTypes.ToJson);
+        var isIndexedPassage = scan.IsPassage && row.Counts is not null;
+        return
+        [
+            row.Certificate,
+            row.SequenceNumber,
+            scan.EventId,
+            scan.Campaign,
+            (int)scan.Type,
+            scan.RelatedEventId,
+            scan.ReaderId,
+            scan.ReaderName,
+            scan.Gate,
+            scan.Offline,
+            ColumnTypes.ToTicks(scan.ReaderTime),
+            scan.Offset.Ticks,
+            ColumnTypes.ToTicks(scan.NotBefore),
+            ColumnTypes.ToTicks(scan.ReceivedAt),
+            ColumnTypes.ToTicks(scan.Time),
+            (int)row.Decision.Effect,
+            Json(row.Decision.First),
+            Json(row.Decision.Displaced),
+            scan.ZoneId,
+            (int?)scan.Answer,
+            Json(scan.Terms),
+            Json(scan.Override),
+            state,
+            Json(row.Counts),
+            Json(row.Conflicts),
+            isIndexedPassage ? (int)scan.Type : null,
+        ];
+
+        static string? Json<T>(T? value) => value is null ? null : ColumnTypes.ToJson(value);
+    }
+
+    private ValueTask<ImmutableArray<string>> ListCampaignsAsync(CancellationToken cancellationToken) =>
+        _tables.ListAsync<string>(
+            $"SELECT campaign FROM ({SelectCampaignEndsSql}) AS ends",
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Deletes rows, together with the entries and conflicts that the attendee list derived from them.</summary>
+    private async Task DeleteAsync(ImmutableArray<Guid> eventIds, CancellationToken cancellationToken)
+    {
+        if (eventIds.IsEmpty)
+        {
+            return;
+        }
+
+        var isExpired = $"event_id IN (SELECT wanted FROM {_tables.JsonRowsSql("@ids", "wanted uuid")})";
+        await _tables.WriteAsync(
+            $"""
+            {_tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            DELETE FROM tally_entry WHERE {isExpired};
+            DELETE FROM tally_open_conflict WHERE {isExpired};
+            DELETE FROM tally_event WHERE {isExpired}
+            """,
+            new { ids = ColumnTypes.ToJson(eventIds.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+    }
+
+    private ValueTask<long?> FindDeleteBatchEndAsync(
+        string campaign,
+        long from,
+        long before,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.FindAsync<long?>(
+            $"""
+            SELECT max(id) FROM (
+              SELECT id FROM tally_event WHERE campaign = @campaign AND id > @from AND id < @before
+              ORDER BY id LIMIT {DeleteBatchSize}) AS step
+            """,
+            new
+            {
+                campaign,
+                from,
+                before,
+            },
+            cancellationToken
+        );
+}

@@ -1,0 +1,19 @@
+namespace Actors.Tallying.Events;
+
+/// <summary>The names of zones, ticket types and answers, as staff see them.</summary>
+public static class AdmissionTexts
+{
+    public static string GetZoneName(Language language, EntryRules rules, string zoneId) =>
+        rules.FindZone(zoneId)?.Name ?? (zoneId == Zone.MainId ? language.L("Main entrance") : zoneId);
+
+    public static string GetTypeName(EntryRules rules, string typeId) => rules.FindType(typeId)?.Name ?? typeId;
+
+    public static string GetAnswerLabel(Language language, ScanAnswer answer) =>
+        language.Translate(ScanAnswerTexts.Describe(answer));
+
+    /// <param name="isUsedUp">Whether the ticket is a card without entries, which explains a duplicate better.</param>
+    public static string GetAnswerLabel(Language language, ScanAnswer answer, bool isUsedUp) =>
+        isUsedUp && answer == ScanAnswer.Duplicate
+            ? language.P("scan result", "No entries left")
+            : GetAnswerLabel(language, answer);
+}

@@ -1,0 +1,78 @@
+namespace Actors.Tallying.Events;
+
+/// <summary>Formats the dates of an event.</summary>
+public static class EventDateTexts
+{
+    /// <summary>Returns the dates and times, such as "16 March 2027, 19:30–22:00", or null without dates.</summary>
+    public static string? FormatRange(Language language, EventDetails details) =>
+        new EventHours(details, dayEnds: TimeOnly.MinValue).GetPeriod() is { } period
+            ? FormatPeriod(language, period, details)
+            : null;
+
+    /// <summary>Returns the days of a period and, unless it lasts all day, its times.</summary>
+    public static string FormatPeriod(Language language, TicketPeriod period, EventDetails details)
+    {
+        var days = FormatDays(language, period.FirstDay, period.LastDay);
+        if (period.Start is not { } start)
+        {
+            return days;
+        }
+
+        var hours = FormatHours(language, period, details);
+        if (period.HasDailyHours || period.End is not { } end)
+        {
+            return $"{days}, {hours}";
+        }
+
+        var first = FormatDays(language, period.FirstDay, period.FirstDay);
+        if (end - start < TimeSpan.FromDays(1))
+        {
+            return $"{first}, {hours}";
+        }
+
+        var lastDate = EventDays.GetDate(end.AddTicks(-1), details);
+        var startTime = language.FormatTime(GetTimeOfDay(start, details));
+        var endTime = language.FormatEndTime(GetTimeOfDay(end, details));
+        return $"{first}, {startTime} – {FormatDays(language, lastDate, lastDate)}, {endTime}";
+    }
+
+    /// <summary>Returns the times of day of a period, such as "19:30–24:00", or an empty string.</summary>
+    public static string FormatHours(Language language, TicketPeriod period, EventDetails details)
+    {
+        var from = period.Start is { } start ? language.FormatTime(GetTimeOfDay(start, details)) : "";
+        return period.End is { } end ? $"{from}–{language.FormatEndTime(GetTimeOfDay(end, details))}" : from;
+    }
+
+    /// <summary>Returns a range of days, such as "16–17 March 2027".</summary>
+    public static string FormatDays(Language language, DateOnly first, DateOnly last)
+    {
+        var end = $"{FormatDayAndMonth(language, last)} {last.Year}";
+        if (first == last)
+        {
+            return end;
+        }
+
+        if (first.Year != last.Year)
+        {
+            return $"{FormatDayAndMonth(language, first)} {first.Year} – {end}";
+        }
+
+        return first.Month == last.Month
+            ? $"{language.FormatDayOfMonth(first)}–{end}"
+            : $"{FormatDayAndMonth(language, first)} – {end}";
+    }
+
+    /// <summary>Returns the dates and the place, or null if the event has neither.</summary>
+    public static string? FormatRangeAndPlace(Language language, EventDetails details)
+    {
+        string?[] parts = [FormatRange(language, details), details.Place];
+        var text = string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
+        return text.Length == 0 ? null : text;
+    }
+
+    public static string FormatDayAndMonth(Language language, DateOnly date) =>
+        $"{language.FormatDayOfMonth(date)} {date.ToString("MMMM", language.Culture)}";
+
+    private static TimeOnly GetTimeOfDay(DateTimeOffset time, EventDetails details) =>
+        TimeOnly.FromDateTime(TimeZones.Find(details.TimeZone).ToLocalTime(time));
+}

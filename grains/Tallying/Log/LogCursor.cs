@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>A position in one campaign's scan log.</summary>
-public sealed record LogCursor(string Campaign, long Position);

@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>A row of the scan log in a <see cref="LogTail"/>, converted to its events.</summary>
-internal sealed record LogTailRow(long Position, ImmutableArray<TallyEvent> Events);

@@ -1,0 +1,188 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Tallying.Mail;
+
+/// <summary>Counts a campaign's tickets by the status of their email.</summary>
+public sealed class CodeMailCounter(Tables tables, TimeProvider time)
+{
+    private const int NoAddress = -2;
+    private const int Unsent = CodeMailStore.CancelledState;
+    private const string TimesColumns =
+        "c.ticket_type, c.validity_start, c.validity_end, "
+        + $"CASE WHEN m.state > 0 AND {OutboxSql.IsCurrentAddress} THEN m.times "
+        + $"ELSE {CodeMailStore.KnownTimesSql} END AS times";
+
+    private const string FromTicketsSql =
+        "FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate "
+        + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
+
+    /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
+    internal static readonly string StateSql =
+        $"CASE WHEN {OutboxSql.IsCurrentAddress} THEN m.state "
+        + $"WHEN {OutboxSql.HasAddress} THEN {Unsent} ELSE {NoAddress} END";
+
+    private readonly ConcurrentDictionary<string, CachedCounts> _cache = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the counts. Counting 100,000 tickets takes a second, so they are kept until a change.</summary>
+    /// <param name="rules">The rules, current or planned, that decide which tickets are outdated.</param>
+    public async Task<CodeMailCounts> CountAsync(string campaign, EntryRules rules, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var version = await tables.FindAsync<VersionRow>(
+            """
+            SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign) AS change,
+              (SELECT revision FROM tally_letter WHERE campaign = @campaign) AS revision
+            """,
+            new { campaign },
+            cancellationToken
+        );
+        if (
+            _cache.TryGetValue(campaign, out var known)
+            && known.Version == version
+            && now < known.NextExpiry
+            && EntryRulesEditor.AreEqual(known.Rules, rules)
+        )
+        {
+            return known.Counts;
+        }
+
+        var groups = await tables.ListAsync<CountRow>(
+            $"""
+            SELECT {StateSql} AS state, {TimesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
+            {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
+            """,
+            new { campaign },
+            cancellationToken
+        );
+        var written = groups.Where(group => group.State is Unsent or (int)MailState.Queued or (int)MailState.Sent);
+        var expired = groups
+            .Where(group => group.State == Unsent && group.ValidityEnd <= now)
+            .Sum(group => group.Count);
+        var counts = new CodeMailCounts(
+            WithoutAddress: CountIn(NoAddress),
+            Unsent: CountIn(Unsent) - expired,
+            Queued: CountIn(CodeMailStore.RequestedState) + CountIn((int)MailState.Queued),
+            Sent: CountIn((int)MailState.Sent),
+            Failed: CountIn((int)MailState.Failed)
+        )
+        {
+            Expired = expired,
+            FromShop = groups
+                .Where(group => group.State == Unsent && (group.ValidityEnd is null || group.ValidityEnd > now))
+                .Sum(group => group.FromShop),
+            Outdated = SelectOutdated(written, rules).Sum(group => group.Count),
+        };
+        var nextExpiry = groups.Where(group => group.ValidityEnd > now).Min(group => group.ValidityEnd);
+        _cache[campaign] = new(version, rules, counts, nextExpiry ?? DateTimeOffset.MaxValue);
+        return counts;
+
+        int CountIn(int state) => groups.Where(group => group.State == state).Sum(group => group.Count);
+    }
+
+    /// <summary>Counts what would be sent. It parses every address, so do not poll it.</summary>
+    public async Task<MailingPlan> PlanAsync(
+        string campaign,
+        EntryRules rules,
+        CancellationToken cancellationToken,
+        bool skipShopTickets = false
+    )
+    {
+        var unsent = await ListRecipientsAsync(campaign, Unsent, skipShopTickets, cancellationToken);
+        var failed = await ListRecipientsAsync(campaign, (int)MailState.Failed, skipShopTickets, cancellationToken);
+        var outdated = await ListOutdatedAsync(campaign, rules, cancellationToken);
+        return new(
+            Recipients.Measure(unsent),
+            Recipients.Measure([.. unsent, .. failed]),
+            Recipients.Measure([.. outdated.Select(ticket => ticket.Recipient)])
+        );
+    }
+
+    /// <summary>Returns the tickets that <see cref="CodeMailCounts.Outdated"/> counts.</summary>
+    public async Task<IReadOnlyList<OutdatedTicket>> ListOutdatedAsync(
+        string campaign,
+        EntryRules rules,
+        CancellationToken cancellationToken
+    )
+    {
+        var written = await tables.ListAsync<WrittenRow>(
+            $"SELECT m.certificate, m.mail, m.recipient, {TimesColumns} {FromTicketsSql} AND {StateSql} IN (1, 2)",
+            new { campaign },
+            cancellationToken
+        );
+        var unsent = await tables.ListAsync<UnsentRow>(
+            $"""
+            SELECT {AddressRow.Columns}, {TimesColumns} {FromTicketsSql}
+              AND {StateSql} = {Unsent} AND {CodeMailStore.KnownTimesSql} IS NOT NULL
+            """,
+            new { campaign },
+            cancellationToken
+        );
+        return
+        [
+            .. SelectOutdated(written, rules)
+                .Select(row => new OutdatedTicket(row.Certificate, row.Mail, row.Recipient)),
+            .. SelectOutdated(unsent, rules)
+                .Select(row => new OutdatedTicket(
+                    row.Certificate,
+                    Mail: null,
+                    Recipients.GetKey(AddressRow.GetAddress(row.Metadata, row.BuyerEmail))
+                )),
+        ];
+    }
+
+    private static IEnumerable<T> SelectOutdated<T>(IEnumerable<T> rows, EntryRules rules)
+        where T : TimesRow =>
+        rows.GroupBy(row => (row.TicketType, row.ValidityStart, row.ValidityEnd, row.Times))
+            .Where(alike => alike.First().IsOutdated(rules))
+            .SelectMany(alike => alike);
+
+    private ValueTask<ImmutableArray<string>> ListRecipientsAsync(
+        string campaign,
+        int state,
+        bool skipShopTickets,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state
+              AND (c.validity_end IS NULL OR c.validity_end > @now) {(skipShopTickets ? "AND c.barcodes IS NULL" : "")}
+            """,
+            new
+            {
+                campaign,
+                state,
+                now = ColumnTypes.ToTicks(time.GetUtcNow()),
+            },
+            (AddressRow row) => Recipients.GetKey(row.GetAddress()),
+            cancellationToken
+        );
+
+    private sealed record CachedCounts(
+        VersionRow? Version,
+        EntryRules Rules,
+        CodeMailCounts Counts,
+        DateTimeOffset NextExpiry
+    );
+
+    private sealed record VersionRow(long? Change, long? Revision);
+
+    private abstract record TimesRow
+    {
+        public required string? TicketType { get; init; }
+
+        public required DateTimeOffset? ValidityStart { get; init; }
+
+        public required DateTimeOffset? ValidityEnd { get; init; }
+
+        public required string? Times { get; init; }
+
+        public bool IsOutdated(EntryRules rules) =>
+            Times is not null && Times != TicketTimes.For(rules, TicketType, ValidityStart, ValidityEnd).Fingerprint;
+    }
+
+    private sealed record CountRow(int State, int Count, int FromShop) : TimesRow;
+
+    private sealed record UnsentRow(Guid Certificate, string Metadata, string? BuyerEmail) : TimesRow;
+
+    private sealed record WrittenRow(Guid Certificate, string Mail, string Recipient) : TimesRow;
+}

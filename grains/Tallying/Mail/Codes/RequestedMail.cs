@@ -1,0 +1,24 @@
+namespace Actors.Tallying.Mail;
+
+/// <summary>An email that was requested but is not in the mail queue yet. It has at least one ticket.</summary>
+public sealed record RequestedMail(CodeMailTemplate Template, ImmutableArray<RequestedTicket> Tickets)
+{
+    /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
+    public bool IsAwaited { get; init; }
+
+    /// <summary>The language that the recipient used, or null for that of the template.</summary>
+    public string? Language => Tickets.Select(ticket => ticket.Language).FirstOrDefault(code => code is not null);
+
+    /// <summary>Returns whether the recipient got any of the tickets with other times before.</summary>
+    public bool ChangesTimes(EntryRules rules) =>
+        Tickets.Any(ticket => ticket.SentTimes is not null && ticket.SentTimes != ticket.GetTimes(rules));
+}
+
+/// <summary>A ticket of a <see cref="RequestedMail"/>.</summary>
+/// <param name="SentTimes">The fingerprint of the times that the recipient last got, or null.</param>
+/// <param name="Language">The language that the attendee used, or null.</param>
+public sealed record RequestedTicket(Holder Holder, string? SentTimes, string? Language = null)
+{
+    internal string GetTimes(EntryRules rules) =>
+        TicketTimes.For(rules, Holder.Type, Holder.ValidityStart, Holder.ValidityEnd).Fingerprint;
+}

@@ -1,0 +1,230 @@
+namespace Actors.Tallying.Mail;
+
+/// <summary>Stores the messages that staff write to attendees, with their recipients.</summary>
+public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
+{
+    private const string Columns = "id, subject, body, audience, created_at, state";
+    private const string IsListedSql = "campaign = @campaign AND state <> 0";
+
+    private string LockSql => tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId);
+
+    /// <summary>Returns the tickets of an attendee list that may be written to, even without an address.</summary>
+    /// <param name="certificate">The certificate to filter by, or null for all.</param>
+    public async Task<IReadOnlyList<Addressee>> ListAddresseesAsync(
+        string campaign,
+        AttendeeFilter filter,
+        string? search,
+        Guid? certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        sql.Parameters["isForBlocked"] = filter.Status == AttendeeStatuses.Blocked;
+        sql.Parameters["isForInside"] = filter.Status == AttendeeStatuses.Inside;
+        var mayBeWrittenTo = MayBeWrittenToSql("@isForBlocked", "@isForInside");
+        var list = new ListSql(AddressRow.Columns, "tally_attendee a CROSS JOIN tally_certificate c", "a.certificate")
+        {
+            Where = $"c.certificate = a.certificate AND {sql.Where} AND {mayBeWrittenTo}",
+            NameSearchSql = "a.search_key",
+        };
+        var rows = await tables.SearchAsync<AddressRow>(list, search, sql.Parameters, cancellationToken);
+        return
+        [
+            .. rows.Where(row => certificate is null || row.Certificate == certificate)
+                .Select(row => new Addressee(row.Certificate, row.GetAddress())),
+        ];
+    }
+
+    /// <summary>
+    /// Stores a message, and releases it once all its recipients are stored. A repeated call finishes an interrupted
+    /// one, and adds no recipient to a released message.
+    /// </summary>
+    /// <returns>False if another message has this ID.</returns>
+    public async Task<bool> AddAsync(
+        Guid id,
+        CodeMailTemplate template,
+        MessageAudience audience,
+        IEnumerable<Addressee> addressees,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ColumnTypes.ToJson(
+            new
+            {
+                id,
+                template = template with
+                {
+                    Site = "",
+                },
+                audience,
+            }
+        );
+        var fingerprint = TextHash.ToHex(request);
+        var search = string.IsNullOrWhiteSpace(audience.Search) ? null : "…";
+        var stored = await tables.WriteAsync<string>(
+            """
+            INSERT INTO tally_message
+              (id, campaign, subject, body, site, language, audience, is_for_blocked, is_for_inside,
+               fingerprint, state, created_at)
+            VALUES (@id, @Campaign, @Subject, @Text, @Site, @Language, @audience, @isForBlocked, @isForInside,
+              @fingerprint, 0, @now)
+            ON CONFLICT DO NOTHING;
+            SELECT fingerprint FROM tally_message WHERE id = @id
+            """,
+            new
+            {
+                id,
+                template.Campaign,
+                template.Subject,
+                template.Text,
+                template.Site,
+                template.Language,
+                audience = ColumnTypes.ToJson(audience with { Search = search }),
+                isForBlocked = audience.Status == AttendeeStatuses.Blocked,
+                isForInside = audience.Status == AttendeeStatuses.Inside,
+                fingerprint,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+        if (stored[0] != fingerprint)
+        {
+            return false;
+        }
+
+        await AddRecipientsAsync(id, addressees, cancellationToken);
+        await ReleaseAsync(id, MessageState.Preparing, cancellationToken);
+        return true;
+    }
+
+    /// <summary>Holds a message's emails. <see cref="MessageQueueStore"/> then takes back the queued ones.</summary>
+    public async Task StopAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"{LockSql} UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    public Task ResumeAsync(Guid id, CancellationToken cancellationToken) =>
+        ReleaseAsync(id, MessageState.Stopped, cancellationToken);
+
+    public async Task<AttendeeMessage?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken)
+    {
+        var row = await tables.FindAsync<MessageRow>(
+            $"SELECT {Columns} FROM tally_message WHERE id = @id AND {IsListedSql}",
+            new { campaign, id },
+            cancellationToken
+        );
+        return row is null ? null : await AddCountsAsync(row, cancellationToken);
+    }
+
+    /// <summary>Returns a page of a campaign's messages, newest first.</summary>
+    public async Task<ListPage<AttendeeMessage>> ListAsync(
+        string campaign,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = new ListSql(Columns, "tally_message", "created_at DESC, id") { Where = IsListedSql };
+        var page = await tables.PageAsync<MessageRow>(list, query, new { campaign }, cancellationToken);
+        List<AttendeeMessage> messages = [];
+        foreach (var row in page.Items)
+        {
+            messages.Add(await AddCountsAsync(row, cancellationToken));
+        }
+
+        return new([.. messages], page.Total);
+    }
+
+    public Task<ListPage<MessageFailure>> ListFailuresAsync(
+        Guid id,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Failures =
+            "(SELECT DISTINCT recipient, error FROM tally_message_mail WHERE message = @id AND state = 3) AS failures";
+        var list = new ListSql("recipient AS email, error", Failures, "recipient");
+        return tables.PageAsync<MessageFailure>(list, query, new { id }, cancellationToken);
+    }
+
+    /// <summary>Returns the condition that the holder of a certificate <c>c</c> may get a message.</summary>
+    internal static string MayBeWrittenToSql(string isForBlocked, string isForInside) =>
+        $"(NOT c.erased AND (({isForInside} AND NOT c.deleted) OR (NOT c.revoked AND c.blocked = {isForBlocked})))";
+
+    private async Task AddRecipientsAsync(
+        Guid id,
+        IEnumerable<Addressee> addressees,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Types = "certificate uuid, recipient text, address text, entry text";
+        var rows = addressees
+            .Where(to => to.Recipient.Length > 0)
+            .Select(to => new
+            {
+                to.Certificate,
+                to.Recipient,
+                to.Address,
+                Entry = OutboxSql.ToEntry(to.Address),
+            });
+        foreach (var batch in Recipients.Batch(rows, row => row.Recipient))
+        {
+            await tables.WriteAsync(
+                $"""
+                {LockSql}
+                INSERT INTO tally_message_mail (message, state, {Tables.GetColumnNames(Types)})
+                SELECT @id, 0, {Tables.GetColumnNames(Types)} FROM {tables.JsonRowsSql("@rows", Types)}
+                WHERE EXISTS (SELECT 1 FROM tally_message WHERE id = @id AND state = {(int)MessageState.Preparing})
+                  AND EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
+                ON CONFLICT DO NOTHING
+                """,
+                new { id, rows = ColumnTypes.ToJson(batch) },
+                cancellationToken
+            );
+        }
+    }
+
+    private async Task ReleaseAsync(Guid id, MessageState expected, CancellationToken cancellationToken) =>
+        await tables.WriteAndSignalAsync(
+            [TallySignals.CodeMails],
+            $"""
+            {LockSql}
+            UPDATE tally_message SET state = {(int)MessageState.Released} WHERE id = @id AND state = {(int)expected}
+            """,
+            new { id },
+            cancellationToken
+        );
+
+    private async Task<AttendeeMessage> AddCountsAsync(MessageRow row, CancellationToken cancellationToken)
+    {
+        var counts = await tables.ListAsync<MessageCounts>(
+            """
+            SELECT count(*) FILTER (WHERE state IN (0, 1)) AS waiting, count(*) FILTER (WHERE state = 2) AS sent,
+              count(*) FILTER (WHERE state = 3) AS failed, count(*) FILTER (WHERE state = -1) AS skipped
+            FROM (SELECT max(state) AS state FROM tally_message_mail WHERE message = @Id GROUP BY recipient) AS emails
+            """,
+            new { row.Id },
+            cancellationToken
+        );
+        var audience = ColumnTypes.FromJson<MessageAudience>(row.Audience);
+        return new(
+            row.Id,
+            row.Subject,
+            row.Body,
+            audience,
+            row.CreatedAt,
+            row.State is MessageState.Stopped,
+            counts[0]
+        );
+    }
+
+    private sealed record MessageRow(
+        Guid Id,
+        string Subject,
+        string Body,
+        string Audience,
+        DateTimeOffset CreatedAt,
+        MessageState State
+    );
+}

@@ -1,7 +1,0 @@
-using Orleans.Placement;
-
-namespace Actors.Tallying;
-
-/// <summary>Activates a grain on the home silo of its campaign.</summary>
-[AttributeUsage(AttributeTargets.Class)]
-internal sealed class CampaignPlacementAttribute() : PlacementAttribute(new CampaignPlacement());

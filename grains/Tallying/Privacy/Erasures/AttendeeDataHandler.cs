@@ -1,0 +1,182 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Finds, exports and erases an attendee: a certificate together with its chain of replacements.</summary>
+/// <remarks>
+/// The UUID of any certificate of the chain is accepted as the ID. <see cref="AttendeeErasures"/> explains why the
+/// first one is preferred.
+/// </remarks>
+internal sealed class AttendeeDataHandler(
+    AttendeeRecordStore records,
+    AttendanceStore attendance,
+    AttendanceIndex index,
+    CertificateEraser eraser,
+    BuyerDataHandler buyers,
+    SignUpDataHandler signUps,
+    LostTicketStore lostTickets,
+    CertificateSecrets secrets,
+    IGrainFactory grains
+) : IPersonalDataHandler
+{
+    private const int MaxErasuresPerCall = 100;
+
+    public string Kind => AttendeeErasures.Kind;
+
+    public LocalizableText Title { get; } = Translatable("Attendee");
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        var matches = records.SearchAsync(new PersonMatch(query.Text), cancellationToken);
+        if (Guid.TryParse(query.Text, out var uuid))
+        {
+            matches = matches.Prepend(uuid);
+        }
+
+        var found = new List<PersonalRecord>();
+        var seen = new HashSet<Guid>();
+        await foreach (var certificate in matches.WithCancellation(cancellationToken))
+        {
+            if (seen.Contains(certificate))
+            {
+                continue;
+            }
+
+            var chain = await records.ReadChainAsync(certificate, cancellationToken);
+            seen.UnionWith(chain.Select(ticket => ticket.Certificate));
+            if (HasPersonalData(chain))
+            {
+                found.Add(ToRecord(chain));
+            }
+
+            if (found.Count > IPersonalDataHandler.MaxResults)
+            {
+                break;
+            }
+        }
+
+        return found;
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(string id, CancellationToken cancellationToken)
+    {
+        var chain = await ReadChainAsync(id, cancellationToken);
+        if (!HasPersonalData(chain))
+        {
+            return null;
+        }
+
+        // The rows include those of the ticket's former holders.
+        var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
+        var rows = await attendance.ReadRowsAsync(ids, cancellationToken);
+        var distinctRows = rows.SelectMany(group => group)
+            .Where(row => ids.Contains(row.Certificate))
+            .DistinctBy(row => row.Scan.EventId);
+        var messages = await records.ListMessagesAsync(ids, cancellationToken);
+        var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
+        return [.. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages), .. signUp];
+    }
+
+    /// <remarks>
+    /// There are no audit traces, because the audit log names a ticket only by its UUID. Queued emails are left to
+    /// <see cref="CertificateEraser"/>, because other tickets can share them.
+    /// </remarks>
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken)
+    {
+        var chain = await ReadChainAsync(id, cancellationToken);
+        var addresses = chain
+            .SelectMany(ticket => new[] { new Attendee(ticket.ToCertificate(), []).Email, ticket.MailAddress })
+            .OfType<string>();
+        return new RecordTraces
+        {
+            MailRecipients = [.. addresses.Distinct()],
+            Webhooks = [.. chain.Select(ticket => new WebhookTrace("tally.", "certificate", $"{ticket.Certificate}"))],
+        };
+    }
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        var chain = await ReadChainAsync(id, cancellationToken);
+        if (chain.IsEmpty)
+        {
+            return true;
+        }
+
+        await lostTickets.EraseAsync(chain.Select(ticket => ticket.Certificate), cancellationToken);
+        await signUps.EraseForAttendeeAsync(chain, cancellationToken);
+        if (!await buyers.EraseIfAttendeeAsync(chain[^1].ToCertificate(), cancellationToken))
+        {
+            return false;
+        }
+
+        var campaign = chain[0].Campaign;
+        var remaining = chain.RemoveAll(IsClosed);
+        if (remaining.Length > MaxErasuresPerCall)
+        {
+            await EraseTicketsAsync(remaining[..MaxErasuresPerCall], cancellationToken);
+            return false;
+        }
+
+        // Include the erased certificates, because an earlier call may have ended before it reached their copies.
+        await EraseTicketsAsync(chain, cancellationToken);
+        await FinishReplacementsAsync(chain);
+        var current = await ReadChainAsync(id, cancellationToken);
+        return current.All(IsClosed) && await index.TryCatchUpAsync(campaign, cancellationToken);
+    }
+
+    private static bool IsClosed(AttendeeTicket ticket) => ticket is { Erased: true, Revoked: true };
+
+    private static bool HasPersonalData(ImmutableArray<AttendeeTicket> chain) => chain.Any(ticket => !ticket.Erased);
+
+    private static PersonalRecord ToRecord(ImmutableArray<AttendeeTicket> chain)
+    {
+        var newestFirst = chain.Where(ticket => !ticket.Erased).Reverse().ToList();
+        var attendees = newestFirst.ConvertAll(ticket => new Attendee(ticket.ToCertificate(), []));
+        var names = attendees.Select(attendee => attendee.Name).Distinct().ToList();
+        var identifiers = attendees
+            .SelectMany(attendee => new[] { attendee.Email, attendee.Reference })
+            .Concat(newestFirst.Select(ticket => ticket.MailAddress))
+            .OfType<string>()
+            .Where(identifier => !string.IsNullOrWhiteSpace(identifier))
+            .Distinct()
+            .ToList();
+
+        // List the earlier names too, because the search may have matched one of them.
+        return new PersonalRecord(
+            chain[0].Certificate.ToString(),
+            names[0],
+            [chain[0].CampaignName, .. names.Skip(1), .. identifiers],
+            identifiers
+        );
+    }
+
+    private async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(string id, CancellationToken cancellationToken) =>
+        Guid.TryParse(id, out var certificate) ? await records.ReadChainAsync(certificate, cancellationToken) : [];
+
+    private async Task EraseTicketsAsync(ImmutableArray<AttendeeTicket> tickets, CancellationToken cancellationToken)
+    {
+        foreach (var ticket in tickets)
+        {
+            await eraser.EraseAsync(ticket.Campaign, ticket.Certificate, revoke: true, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Waits for a replacement that started before the erasure, and may have copied the data. No other one can start,
+    /// because an erased certificate cannot be replaced. The ticket of a later holder is left alone.
+    /// </summary>
+    private async Task FinishReplacementsAsync(ImmutableArray<AttendeeTicket> chain)
+    {
+        var campaign = chain[0].Campaign;
+        if (chain[0].IsTransferred || await secrets.FindAsync(campaign) is not { } secret)
+        {
+            return;
+        }
+
+        var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
+        foreach (var newest in ids.Where(certificate => !ids.Contains(secret.GetReplacementId(certificate))))
+        {
+            await grains.GetTicketReplacementGrain(newest).RevokeAsync(campaign);
+        }
+    }
+}

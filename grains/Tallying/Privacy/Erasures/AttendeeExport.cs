@@ -1,0 +1,161 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Builds the export of an attendee's data. It omits the QR code, which would admit its bearer.</summary>
+internal static class AttendeeExport
+{
+    /// <param name="tickets">The attendee's certificates, oldest first.</param>
+    /// <param name="rows">The log rows of all these certificates, oldest first.</param>
+    public static IReadOnlyList<PersonalDataSection> Create(
+        ImmutableArray<AttendeeTicket> tickets,
+        IEnumerable<TallyRow> rows,
+        IEnumerable<ReceivedMessage> messages
+    )
+    {
+        var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
+        var extensions = (certificates.LastOrDefault()?.Pass ?? Pass.Empty).Extensions;
+        PersonalDataSection[] pass = extensions.IsEmpty
+            ? []
+            : [CreateSection("extensions", Translatable("Top-ups and renewals"), extensions.Select(DescribeExtension))];
+        var oldValues = CreateSection(
+            "oldValues",
+            Translatable("Values before the last import"),
+            tickets.Select(ticket => DescribeFields([.. ticket.ListOldValues().DistinctBy(pair => pair.Key)]))
+        );
+        PersonalDataSection[] imported = oldValues.Items.Count == 0 ? [] : [oldValues];
+        return
+        [
+            CreateSection(
+                "tickets",
+                Translatable("Tickets"),
+                certificates.Select(
+                    (certificate, index) =>
+                        DescribeTicket(
+                            certificate,
+                            tickets[index].CampaignName,
+                            certificates.ElementAtOrDefault(index + 1)
+                        )
+                )
+            ),
+            CreateSection(
+                "data",
+                Translatable("Fields in the QR code"),
+                certificates.Select(certificate => DescribeFields(certificate.Data))
+            ),
+            CreateSection(
+                "metadata",
+                Translatable("Fields for staff"),
+                certificates.Select(certificate => DescribeFields(certificate.Metadata))
+            ),
+            .. pass,
+            .. imported,
+            CreateSection(
+                "scans",
+                Translatable("Scans"),
+                rows.Where(row => row.Scan.Type != TallyEventType.Revoked).Select(DescribeScan)
+            ),
+            CreateSection(
+                "emails",
+                Translatable("Ticket emails"),
+                tickets.Where(ticket => ticket.MailAddress is not null).Select(DescribeMail)
+            ),
+            CreateSection("messages", Translatable("Messages"), messages.Select(DescribeMessage)),
+        ];
+    }
+
+    private static PersonalDataSection CreateSection(
+        string name,
+        LocalizableText title,
+        IEnumerable<PersonalDataField[]> items
+    )
+    {
+        var all = items.Where(fields => fields.Length > 0).ToList();
+        IReadOnlyList<PersonalDataField>[] newest = [.. all.TakeLast(PersonalDataSection.MaxItems)];
+        return new PersonalDataSection(name, title, newest, IsTruncated: newest.Length < all.Count);
+    }
+
+    private static PersonalDataField[] DescribeTicket(
+        CertificateInfo certificate,
+        string campaignName,
+        CertificateInfo? replacement
+    ) =>
+        [
+            new("certificate", Translatable("Ticket"), certificate.Id.ToString()),
+            new("campaign", Translatable("Event"), campaignName),
+            new("type", Translatable("Ticket type"), certificate.Type),
+            new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
+            new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
+            new("bookingReference", Translatable("Booking reference"), certificate.Booking?.Reference),
+            new("note", Translatable("Note for the door"), certificate.Note),
+            new("blocked", Translatable("Ticket blocked"), certificate.Blocked),
+            new("revoked", Translatable("Ticket revoked"), certificate.Revoked),
+            new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),
+            new("barcodeCount", Translatable("Barcodes of other ticket shops"), certificate.Barcodes?.Length ?? 0),
+        ];
+
+    private static PersonalDataField[] DescribeExtension(PassExtension extension) =>
+        [
+            new("time", Translatable("When"), extension.Time),
+            new("entries", Translatable("Number of entries"), extension.Entries),
+            new("validityEnd", Translatable("Valid until"), extension.ValidityEnd),
+            new("undone", Translatable("Taken back"), extension.IsUndone),
+        ];
+
+    private static PersonalDataField[] DescribeFields(ImmutableArray<TextPair> pairs) =>
+        [.. pairs.Select(pair => new PersonalDataField(pair.Key, Label: null, pair.Value))];
+
+    /// <remarks>The reader is identified by name, because its UUID is a credential.</remarks>
+    private static PersonalDataField[] DescribeScan(TallyRow row) =>
+        [
+            new("certificate", Translatable("Ticket"), row.Certificate.ToString()),
+            new("time", Translatable("When"), row.Scan.Time),
+            new("type", Translatable("What"), FormatName(row.Scan.Type), DescribeType(row.Scan.Type)),
+            DescribeAnswer(row.Scan.Answer),
+            new("zone", Translatable("Zone"), row.Scan.ZoneId),
+            new("readerName", Translatable("Scanner"), row.Scan.ReaderName),
+            new("gate", Translatable("Gate"), row.Scan.Gate),
+        ];
+
+    private static LocalizableText DescribeType(TallyEventType type) =>
+        type switch
+        {
+            TallyEventType.Seen or TallyEventType.Reorder => Translatable("Entry scan"),
+            TallyEventType.Exit => Translatable("Exit scan"),
+            TallyEventType.Undo => Translatable("Scan undone"),
+            TallyEventType.Refused => TranslatableIn("scan result", "Refused"),
+            TallyEventType.Resolve => Translatable("Conflict dealt with"),
+            _ => Translatable("unknown"),
+        };
+
+    private static PersonalDataField DescribeAnswer(ScanAnswer? answer)
+    {
+        var field = new PersonalDataField("answer", Translatable("Answer at the door"), Value: null);
+        return answer is { } given
+            ? field with
+            {
+                Value = FormatName(given),
+                ValueLabel = ScanAnswerTexts.Describe(given),
+            }
+            : field;
+    }
+
+    private static PersonalDataField[] DescribeMail(AttendeeTicket ticket) =>
+        [
+            new("certificate", Translatable("Ticket"), ticket.Certificate.ToString()),
+            new("email", Translatable("Email"), ticket.MailAddress),
+            new("sent", Translatable("Email sent"), ticket.MailStatus == (int)MailState.Sent),
+            new("error", Translatable("Delivery error"), ticket.MailError),
+        ];
+
+    private static PersonalDataField[] DescribeMessage(ReceivedMessage message) =>
+        [
+            new("time", Translatable("When"), message.CreatedAt),
+            new("subject", Translatable("Subject"), message.Subject),
+            new("email", Translatable("Email"), message.Address),
+            new("sent", Translatable("Email sent"), message.IsSent),
+            new("error", Translatable("Delivery error"), message.Error),
+        ];
+
+    private static string FormatName(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
+}

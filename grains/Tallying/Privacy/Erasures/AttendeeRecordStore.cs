@@ -1,0 +1,168 @@
+using System.Runtime.CompilerServices;
+using Actors.Privacy;
+
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Finds and reads attendees in all campaigns, for data-subject requests.</summary>
+/// <remarks>
+/// It reads the certificates and not the attendee list, which lags behind and lacks replaced certificates and long
+/// values.
+/// </remarks>
+public sealed class AttendeeRecordStore(Tables tables)
+{
+    private const int RowsPerRead = 1_000;
+
+    /// <summary>Returns the UUIDs of the certificates that match. One that changes meanwhile can be repeated.</summary>
+    /// <remarks>A buyer's request must not export or revoke the tickets of the buyer's guests.</remarks>
+    public async IAsyncEnumerable<Guid> SearchAsync(
+        PersonMatch match,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var campaign = "";
+        var change = 0L;
+        while (true)
+        {
+            var page = await tables.ListAsync<SearchRow>(
+                $"""
+                SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
+                  (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate
+                    AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))
+                    AND (c.booking IS NULL OR {OutboxSql.HasOwnAddress})) AS address
+                FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
+                ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
+                """,
+                new { campaign, change },
+                cancellationToken
+            );
+            foreach (var row in page.Where(candidate => match.IsMatch(candidate.GetValues())))
+            {
+                yield return row.Certificate;
+            }
+
+            if (page.Length < RowsPerRead)
+            {
+                yield break;
+            }
+
+            campaign = page[^1].Campaign;
+            change = page[^1].Change;
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        }
+    }
+
+    /// <summary>
+    /// Returns a certificate with the earlier and later ones of the same holder, oldest first. A transfer starts a new
+    /// chain. The result is empty if the certificate does not exist.
+    /// </summary>
+    public async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(
+        Guid certificate,
+        CancellationToken cancellationToken
+    )
+    {
+        const string FromOwnRow = "FROM tally_replacement WHERE certificate = @certificate";
+        const string Newest = $"coalesce((SELECT replacement {FromOwnRow}), @certificate)";
+        const string LastHeld = $"coalesce((SELECT coalesce(last_held, replacement) {FromOwnRow}), @certificate)";
+        const string FromMail = "FROM tally_code_mail m WHERE m.certificate = c.certificate";
+        var tickets = await tables.ListAsync<AttendeeTicket>(
+            $"""
+            SELECT {CertificateRow.Columns}, change, before_import,
+              coalesce((SELECT l.name FROM tally_campaign_list l WHERE l.slug = c.campaign), campaign) AS campaign_name,
+              (SELECT m.address {FromMail}) AS mail_address,
+              (SELECT CAST(m.state AS integer) {FromMail}) AS mail_status, (SELECT m.error {FromMail}) AS mail_error,
+              EXISTS (SELECT 1 {FromOwnRow} AND last_held IS NOT NULL) AS is_transferred
+            FROM tally_certificate c WHERE c.certificate IN (
+              SELECT {LastHeld} UNION SELECT r.certificate FROM tally_replacement r
+              WHERE r.replacement = {Newest} AND coalesce(r.last_held, r.replacement) = {LastHeld})
+            """,
+            new { certificate },
+            cancellationToken
+        );
+
+        // A certificate is revoked before its replacement is created. After that, only an erasure changes it, and that
+        // works in this order too. The erased ones therefore precede the others, although they changed later.
+        return
+        [
+            .. tickets
+                .OrderByDescending(ticket => ticket.Erased)
+                .ThenByDescending(ticket => ticket.Revoked)
+                .ThenBy(ticket => ticket.Change),
+        ];
+    }
+
+    /// <summary>Returns the messages that were written to the holder of some certificates, oldest first.</summary>
+    internal ValueTask<ImmutableArray<ReceivedMessage>> ListMessagesAsync(
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<ReceivedMessage>(
+            $"""
+            SELECT l.created_at, l.subject, m.address, m.state = {(int)MailState.Sent} AS is_sent, m.error
+            FROM tally_message_mail m JOIN tally_message l ON l.id = m.message
+            WHERE m.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+            ORDER BY l.created_at
+            """,
+            new { ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
+    /// <summary>Removes the personal fields from the attendee list.</summary>
+    public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
+    {
+        var name = Attendee.GetDisplayName(certificate, data: []);
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            UPDATE tally_attendee
+            SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
+              search_key = @nameKey
+            WHERE certificate = @certificate AND campaign = @campaign;
+            UPDATE tally_shop_ticket SET person = NULL WHERE certificate = @certificate
+            """,
+            new
+            {
+                campaign,
+                certificate,
+                name,
+                nameKey = NameKey.From(name),
+            },
+            cancellationToken
+        );
+    }
+
+    private sealed record SearchRow(
+        string Campaign,
+        long Change,
+        Guid Certificate,
+        string Data,
+        string Metadata,
+        string? BeforeImport,
+        string? Note,
+        string? Address
+    )
+    {
+        public string[] GetValues() =>
+            [
+                .. ParseValues(Data),
+                .. ParseValues(Metadata),
+                .. TicketBeforeImport.ParseFields(BeforeImport).Select(pair => pair.Value),
+                Note ?? "",
+                Address ?? "",
+            ];
+
+        private static string[] ParseValues(string json)
+        {
+            try
+            {
+                return [.. TextPairColumn.Parse(json).Select(pair => pair.Value)];
+            }
+            catch (JsonException)
+            {
+                // One corrupt certificate must not make every search fail.
+                return [];
+            }
+        }
+    }
+}

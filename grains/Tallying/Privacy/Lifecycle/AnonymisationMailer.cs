@@ -1,0 +1,72 @@
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Warns a campaign's administrators and coordinators by email that retention will anonymise it.</summary>
+internal sealed class AnonymisationMailer(
+    StaffAccountStore accounts,
+    MailQueue mails,
+    MailServerProvider mailServer,
+    IOptions<PublicOptions> organisation,
+    OrganisationProvider organisations,
+    TimeProvider time
+)
+{
+    private const string CoordinatorRole = "tallying";
+
+    /// <summary>Queues the emails, if mail is configured. It is idempotent for a given campaign and day.</summary>
+    public async Task SendAsync(CampaignLine campaign, DateTimeOffset anonymiseAt, CancellationToken cancellationToken)
+    {
+        if (!mailServer.Current.IsSendingEnabled)
+        {
+            return;
+        }
+
+        var day = DateOnly.FromDateTime(organisation.Value.Zone.ToLocalTime(anonymiseAt));
+        var offset = 0;
+        ListPage<StaffAccount> page;
+        do
+        {
+            page = await accounts.ListAsync(new ListQuery(Offset: offset), cancellationToken);
+            foreach (var account in page.Items.Where(candidate => IsRecipient(candidate, campaign.Slug)))
+            {
+                await mails.EnqueueAsync(CreateMail(account, campaign, day), cancellationToken);
+            }
+
+            offset += page.Items.Count;
+        } while (page.Items.Count > 0 && offset < page.Total);
+    }
+
+    private bool IsRecipient(StaffAccount account, string campaign) =>
+        account.IsActive
+        && MailAddresses.IsValid(account.Email)
+        && account.Roles.Any(role =>
+            role.Role is StaffAccount.AdminRole or CoordinatorRole
+            && (role.ExpiresAt is null || role.ExpiresAt > time.GetUtcNow())
+            && (role.Campaigns.Count == 0 || role.Campaigns.Contains(campaign, StringComparer.Ordinal))
+        );
+
+    private OutgoingMail CreateMail(StaffAccount account, CampaignLine campaign, DateOnly day)
+    {
+        var language = organisations.Current.DefaultLanguage;
+        List<string> paragraphs =
+        [
+            language.L("Hello {name},", account.Name),
+            language.L(
+                "The event “{name}” is unused. On {date}, its attendees will be anonymised for good, except those "
+                    + "whose tickets are still valid. You can postpone that in the event’s settings.",
+                campaign.Name,
+                language.FormatLongDate(day)
+            ),
+        ];
+        if (organisations.Current.PublicUrl is { } url)
+        {
+            paragraphs.Add($"{url}/console/campaigns/{campaign.Slug}/settings");
+        }
+
+        return new OutgoingMail(
+            $"{StaffAccount.GetNoticeMailIdPrefix(account.Id)}anonymisation:{campaign.Slug}:{day.DayNumber}",
+            [new MailParty(account.Email, account.Name)],
+            language.L("The event “{name}” will be anonymised", campaign.Name),
+            string.Join("\n\n", paragraphs)
+        );
+    }
+}

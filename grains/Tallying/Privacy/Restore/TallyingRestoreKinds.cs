@@ -1,0 +1,207 @@
+namespace Actors.Tallying.Privacy;
+
+/// <summary>What a restore keeps and counts of events, tickets and scanners.</summary>
+internal static class TallyingRestoreKinds
+{
+    public static readonly ComparedTable Certificates = new(
+        "tally_certificate",
+        "certificate",
+        "campaign, code, version, revoked, validity_start, validity_end, data, metadata, qr_text, revision, "
+            + "ticket_type, blocked, note, past_terms, barcodes, erased, booking, booking_reference, buyer_name, "
+            + "buyer_email, pass, extra_entries, deleted, is_self_cancelled"
+    );
+    public static readonly ComparedTable Readers = ComparedTable.ForState("reader");
+    public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
+
+    private static readonly ComparedTable s_shops = ComparedTable.ForState(ShopState.Name);
+    private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
+    private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
+    private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
+    private static readonly ComparedTable s_pages = new("tally_sign_up_page", "campaign", "settings");
+    private static readonly ComparedTable s_replacements = new(
+        "tally_replacement",
+        "certificate",
+        "replacement, last_held"
+    );
+    private static readonly ComparedTable s_lifecycles = new(
+        "tally_campaign_lifecycle",
+        "campaign",
+        "stage, is_archived, postponed_until"
+    );
+    private static readonly ComparedTable s_scans = new("tally_event", "campaign, id", "type")
+    {
+        Filter = "id > @backupPosition",
+    };
+    private static readonly ComparedTable s_lostTickets = new(
+        "tally_lost_ticket",
+        "certificate",
+        LostTicketStore.ValueColumns
+    )
+    {
+        IsOptional = true,
+    };
+
+    public static IReadOnlyList<RestoreKind> Withdrawals { get; } =
+    [
+        new(
+            "revoked-tickets",
+            Translatable("revoked, replaced or deleted tickets"),
+            [Certificates],
+            TicketWithdrawals.KeepRevocationsAsync
+        ),
+        new("blocked-tickets", Translatable("blocked tickets"), [Certificates], TicketWithdrawals.KeepBlocksAsync),
+        new(
+            "removed-barcodes",
+            Translatable("tickets with a removed barcode"),
+            [Certificates],
+            TicketWithdrawals.KeepRemovedBarcodesAsync
+        )
+        {
+            IsInferred = true,
+        },
+        new("ended-readers", Translatable("ended scanners"), [Readers], ReaderWithdrawals.KeepEndsAsync),
+        new(
+            "restricted-readers",
+            Translatable("scanners with fewer rights"),
+            [Readers, Campaigns],
+            ReaderWithdrawals.KeepRestrictionsAsync
+        )
+        {
+            IsInferred = true,
+        },
+        new(
+            "restricted-campaigns",
+            Translatable("events whose scanners may download less"),
+            [Campaigns],
+            ReaderWithdrawals.KeepDownloadLimitsAsync
+        )
+        {
+            IsInferred = true,
+        },
+        RestoreKind.FromSql(
+            "archived-campaigns",
+            Translatable("archived events"),
+            s_lifecycles,
+            """
+            INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived)
+            SELECT campaign, 0, TRUE FROM replaced.tally_campaign_lifecycle
+            WHERE is_archived AND campaign IN (SELECT slug FROM main.tally_campaign_list)
+            ON CONFLICT (campaign) DO UPDATE SET is_archived = TRUE WHERE NOT is_archived
+            """
+        ),
+        RestoreKind.FromSql(
+            "postponed-anonymisations",
+            Translatable("postponed anonymisations"),
+            s_lifecycles,
+            """
+            INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived, postponed_until)
+            SELECT campaign, 0, FALSE, postponed_until FROM replaced.tally_campaign_lifecycle
+            WHERE postponed_until > @now AND campaign IN (SELECT slug FROM main.tally_campaign_list)
+            ON CONFLICT (campaign) DO UPDATE SET postponed_until = excluded.postponed_until, anonymise_at = NULL
+            WHERE coalesce(postponed_until, 0) < excluded.postponed_until
+            """
+        ),
+        new("unpublished-pages", Translatable("unpublished sign-up pages"), [s_pages], KeepUnpublishedPagesAsync)
+        {
+            IsInferred = true,
+        },
+        // An erased sign-up is left to the erasure job, which needs its address to find the copies.
+        RestoreKind.FromSql(
+            "withdrawn-sign-ups",
+            Translatable("withdrawn or expired sign-ups"),
+            s_signUps,
+            $"""
+            DELETE FROM tally_sign_up
+            WHERE state < {(int)SignUpState.Issuing} AND id NOT IN (SELECT id FROM replaced.tally_sign_up)
+              AND campaign || ':' || lower(hex(id)) NOT IN (
+                SELECT coalesce(record_id, '') FROM erasure WHERE kind = '{SignUpDataHandler.KindName}')
+            """
+        ) with
+        {
+            IsInferred = true,
+        },
+        new("disconnected-shops", Translatable("disconnected ticket shops"), [s_shops], KeepDisconnectedShopsAsync)
+        {
+            IsInferred = true,
+        },
+    ];
+
+    public static IReadOnlyList<RestoreKind> Losses { get; } =
+    [
+        RestoreKind.FromAdditions("campaigns", Translatable("events"), s_campaignList),
+        new(
+            "tickets",
+            Translatable("tickets"),
+            [Certificates, s_replacements, s_lifecycles, s_lostTickets],
+            LostTicketFinder.ListAsync
+        ),
+        new(
+            "replacement-tickets",
+            Translatable("tickets among them that replace a revoked one"),
+            [s_replacements],
+            LostTicketFinder.CountReplacementsAsync
+        ),
+        RestoreKind.FromAdditions(
+            "waiting-sign-ups",
+            Translatable("entries on waiting lists"),
+            s_signUps,
+            $"state IN ({(int)SignUpState.Waiting}, {(int)SignUpState.Offered})"
+        ),
+        RestoreKind.FromAdditions("readers", Translatable("scanners"), s_readerList),
+        RestoreKind.FromAdditions("scans", Translatable("scans"), s_scans, $"type <> {(int)TallyEventType.Revoked}"),
+    ];
+
+    private static async Task<int> KeepUnpublishedPagesAsync(RestoreComparison comparison)
+    {
+        var pages = await comparison.ListAsync<PageRow>(
+            """
+            SELECT campaign, own.settings, other.settings AS later_settings
+            FROM tally_sign_up_page own JOIN replaced.tally_sign_up_page other USING (campaign)
+            WHERE own.settings <> other.settings
+            """
+        );
+        var count = 0;
+        foreach (var page in pages)
+        {
+            var settings = ColumnTypes.FromJson<SignUpSettings>(page.Settings);
+            var later = comparison.DecodeOrNull(() => ColumnTypes.FromJson<SignUpSettings>(page.LaterSettings));
+            if (settings.IsPublished && later is { IsPublished: false })
+            {
+                count += await comparison.ExecuteAsync(
+                    "UPDATE tally_sign_up_page SET settings = @json, is_listed = FALSE WHERE campaign = @Campaign",
+                    new { page.Campaign, json = ColumnTypes.ToJson(settings with { IsPublished = false }) }
+                );
+            }
+        }
+
+        return count;
+    }
+
+    private static async Task<int> KeepDisconnectedShopsAsync(RestoreComparison comparison)
+    {
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<ShopState>(s_shops))
+        {
+            if (pair.Restored is not { Access: not null } shop)
+            {
+                continue;
+            }
+
+            var keepsDevice = pair.Replaced?.Access?.Token == shop.Access.Token;
+            var source = shop.Subscription?.Source;
+            if (keepsDevice && (source is null || source == pair.Replaced?.Subscription?.Source))
+            {
+                continue;
+            }
+
+            var next = keepsDevice ? shop : shop with { Access = null, CodeHash = null };
+            await comparison.WriteStateAsync(s_shops, pair.Key, next with { Subscription = null });
+            await comparison.ExecuteAsync(ShopTicketStore.UnsubscribeSql, new { campaign = pair.Id });
+            count++;
+        }
+
+        return count;
+    }
+
+    private sealed record PageRow(string Campaign, string Settings, string LaterSettings);
+}

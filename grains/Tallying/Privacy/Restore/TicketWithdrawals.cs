@@ -1,0 +1,213 @@
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Repeats the later withdrawals of tickets in a backup that is being restored.</summary>
+/// <remarks>
+/// Each ticket gets a new revision and a new change position, from which phones and the attendee list follow.
+/// </remarks>
+internal static class TicketWithdrawals
+{
+    public static async Task<int> KeepRevocationsAsync(RestoreComparison comparison)
+    {
+        var revoked = await ChangeAsync(
+            comparison,
+            "(other.revoked AND NOT own.revoked) OR (other.deleted AND NOT own.deleted)",
+            (ticket, later) =>
+                later.Deleted ? CertificateEdits.Delete(ticket, comparison.Now) : ticket with { Revoked = true }
+        );
+        await comparison.ExecuteAsync(
+            """
+            UPDATE tally_certificate SET is_self_cancelled = TRUE
+            WHERE certificate IN (SELECT certificate FROM replaced.tally_certificate WHERE is_self_cancelled)
+            """
+        );
+        return revoked + await AddRevokedAsync(comparison);
+    }
+
+    public static Task<int> KeepBlocksAsync(RestoreComparison comparison) =>
+        ChangeAsync(comparison, "other.blocked AND NOT own.blocked AND NOT own.revoked", (ticket, _) =>
+            ticket with
+            {
+                Blocked = true,
+            }
+        );
+
+    public static Task<int> KeepRemovedBarcodesAsync(RestoreComparison comparison) =>
+        ChangeAsync(comparison, "own.barcodes <> coalesce(other.barcodes, '') AND NOT own.revoked", (ticket, later) =>
+        {
+            BarcodeHash[] kept = [.. ticket.Barcodes!.Intersect(later.Barcodes ?? [])];
+            return kept.Length == ticket.Barcodes!.Length ? ticket : ticket with { Barcodes = kept };
+        });
+
+    /// <summary>
+    /// Adds the revoked tickets that the backup lacks. An offline phone would otherwise admit their signed codes, and
+    /// an import or a replacement would issue the same codes again.
+    /// </summary>
+    private static async Task<int> AddRevokedAsync(RestoreComparison comparison)
+    {
+        const string FromSql = """
+            FROM replaced.tally_certificate
+            WHERE revoked AND certificate NOT IN (SELECT certificate FROM main.tally_certificate)
+              AND campaign IN (SELECT slug FROM main.tally_campaign_list)
+            """;
+        var count = (await comparison.ListAsync<int>($"SELECT count(*) {FromSql}"))[0];
+        if (count == 0)
+        {
+            return 0;
+        }
+
+        // Its barcodes may belong to another ticket of the backup.
+        var columns = $"certificate, {TallyingRestoreKinds.Certificates.Columns}".Replace(
+            "barcodes, ",
+            "",
+            StringComparison.Ordinal
+        );
+        return await comparison.ExecuteAsync(
+            $"""
+            INSERT OR IGNORE INTO tally_certificate (change, {columns})
+            SELECT @last + 1 - row_number() OVER (), {columns} {FromSql}
+            """,
+            new { last = await comparison.ReservePositionsAsync(TallyCounters.Certificates, count) }
+        );
+    }
+
+    /// <param name="condition">Selects the tickets, by their rows <c>own</c> and, when replaced, <c>other</c>.</param>
+    /// <param name="withdraw">Returns the ticket with the withdrawal of its later version, or else unchanged.</param>
+    private static async Task<int> ChangeAsync(
+        RestoreComparison comparison,
+        string condition,
+        Func<CertificateInfo, CertificateInfo, CertificateInfo> withdraw
+    )
+    {
+        var ids = await comparison.ListAsync<Guid>(
+            $"""
+            SELECT certificate FROM tally_certificate own JOIN replaced.tally_certificate other USING (certificate)
+            WHERE {condition}
+            """
+        );
+        var count = 0;
+        foreach (var id in ids)
+        {
+            var ticket = (await ReadAsync(comparison, "main", id)).ToCertificate();
+            var row = await ReadAsync(comparison, "replaced", id);
+
+            // The flags are enough for a revocation, even if the row's JSON is damaged.
+            var later = comparison.DecodeOrNull(row.ToCertificate) ?? ticket with { Deleted = row.Deleted };
+            var next = withdraw(ticket, later);
+            if (!ReferenceEquals(next, ticket))
+            {
+                // Phones send the lost scans again, and those from before the withdrawal must stay admitted.
+                var changedAt = later.GetTermsChangedAt();
+                var isKnown = changedAt > ticket.GetTermsChangedAt() && changedAt < comparison.Now;
+                next = CertificateEdits.CreateRevision(ticket, next, isKnown ? changedAt : comparison.Now);
+                await WriteAsync(
+                    comparison,
+                    ticket,
+                    next with
+                    {
+                        Revision = Math.Max(next.Revision, row.Revision + 1),
+                    }
+                );
+                count++;
+            }
+        }
+
+        return count;
+    }
+
+    private static async Task<CertificateRow> ReadAsync(RestoreComparison comparison, string database, Guid id)
+    {
+        var rows = await comparison.ListAsync<CertificateRow>(
+            $"SELECT {CertificateRow.Columns} FROM {database}.tally_certificate WHERE certificate = @id",
+            new { id }
+        );
+        return rows[0];
+    }
+
+    private static async Task WriteAsync(RestoreComparison comparison, CertificateInfo previous, CertificateInfo next)
+    {
+        await comparison.ExecuteAsync(
+            """
+            UPDATE tally_certificate SET change = @change, version = @Version, revision = @Revision, revoked = @Revoked,
+              blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes
+            WHERE certificate = @Id;
+            DELETE FROM tally_barcode
+            WHERE certificate = @Id AND hash NOT IN (SELECT value FROM json_each(@hashes))
+            """,
+            new
+            {
+                next.Id,
+                change = await comparison.ReservePositionsAsync(TallyCounters.Certificates, count: 1),
+                next.Version,
+                next.Revision,
+                next.Revoked,
+                next.Blocked,
+                pastTerms = next.PastTerms is null ? null : ColumnTypes.ToJson(next.PastTerms),
+                barcodes = BarcodeStore.ToColumnValue(next.Barcodes),
+                hashes = ColumnTypes.ToJson((next.Barcodes ?? []).Select(barcode => barcode.Value)),
+            }
+        );
+        if (next.Deleted)
+        {
+            await DeletePersonalDataAsync(comparison, next.Id);
+        }
+
+        if (next.Revoked && !previous.Revoked)
+        {
+            await LogRevocationAsync(comparison, next);
+        }
+    }
+
+    /// <summary>Does what <see cref="TicketDeleter"/> does. An email that other tickets share stays.</summary>
+    private static Task<int> DeletePersonalDataAsync(RestoreComparison comparison, Guid id) =>
+        comparison.ExecuteAsync(
+            $"""
+            UPDATE tally_certificate SET {CertificateRow.ErasePersonalDataSql}, import_baseline = NULL,
+              erased = TRUE, deleted = TRUE
+            WHERE certificate = @id;
+            DELETE FROM mail WHERE id IN (
+              SELECT own.mail FROM tally_code_mail own WHERE own.certificate = @id AND NOT EXISTS (
+                SELECT 1 FROM tally_code_mail other WHERE other.state = own.state AND other.campaign = own.campaign
+                  AND other.recipient = own.recipient AND other.mail = own.mail AND other.certificate <> @id));
+            DELETE FROM tally_code_mail WHERE certificate = @id;
+            DELETE FROM tally_message_mail WHERE certificate = @id
+            """,
+            new { id }
+        );
+
+    /// <summary>Appends the row that <see cref="CertificateGrain"/> logs for a revocation.</summary>
+    private static async Task LogRevocationAsync(RestoreComparison comparison, CertificateInfo ticket)
+    {
+        var rows = await comparison.ListAsync<NewestRow>(
+            """
+            SELECT number, state FROM tally_event WHERE certificate = @Id AND number IS NOT NULL
+            ORDER BY number DESC LIMIT 1
+            """,
+            new { ticket.Id }
+        );
+        var newest = rows.FirstOrDefault();
+        var state = ColumnTypes.FromJsonOrNull<AdmissionState>(newest?.State) ?? AdmissionState.Empty;
+        var now = TimeCorrection.TruncateToMicroseconds(comparison.Now);
+        var row = new TallyRow(
+            ticket.Id,
+            (newest?.Number ?? 0) + 1,
+            Scan.CreateForStaff(Guid.NewGuid(), ticket.Campaign, TallyEventType.Revoked, now),
+            ScanDecisions.None,
+            state with
+            {
+                Revoked = true,
+            }
+        );
+        var values = Tables
+            .GetColumnNames(TallyLog.ColumnDefinitions)
+            .Split(", ")
+            .Zip(TallyLog.ToColumnValues(row))
+            .ToDictionary(StringComparer.Ordinal);
+        values["id"] = await comparison.ReservePositionsAsync(PartitionedLog.Counter, count: 1);
+        await comparison.ExecuteAsync(
+            $"INSERT INTO tally_event ({string.Join(", ", values.Keys)}) VALUES (@{string.Join(", @", values.Keys)})",
+            values
+        );
+    }
+
+    private sealed record NewestRow(int Number, string? State);
+}

@@ -1,0 +1,110 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Finds, exports and erases a sign-up in any state. Its tickets are records of their own.</summary>
+internal sealed class SignUpDataHandler(
+    SignUpStore signUps,
+    SignUpRecordStore records,
+    ErasureStore erasures,
+    MailStore mails,
+    TimeProvider time
+) : IPersonalDataHandler
+{
+    public const string KindName = "sign-up";
+
+    public string Kind => KindName;
+
+    public LocalizableText Title => SignUpDataExport.Title;
+
+    public async Task<IReadOnlyList<PersonalRecord>> FindAsync(PersonQuery query, CancellationToken cancellationToken)
+    {
+        List<PersonalRecord> found = [];
+        var matches = await records.SearchAsync(new PersonMatch(query.Text), cancellationToken);
+        foreach (var signUp in matches.Take(IPersonalDataHandler.MaxResults + 1))
+        {
+            var eventName = await GetEventNameAsync(signUp, cancellationToken);
+            found.Add(new(GetId(signUp), signUp.Name, [eventName, signUp.Email], [signUp.Email]));
+        }
+
+        return found;
+    }
+
+    public async Task<IReadOnlyList<PersonalDataSection>?> ExportAsync(
+        string id,
+        CancellationToken cancellationToken
+    ) =>
+        await ReadAsync(id, cancellationToken) is { } signUp
+            ? SignUpDataExport.Create(signUp, await GetEventNameAsync(signUp, cancellationToken))
+            : null;
+
+    public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken) =>
+        new()
+        {
+            MailIdPrefixes = Parse(id) is { } key ? [SignUpNotice.GetIdPrefix(key.Campaign, key.SignUp)] : [],
+            MailRecipients = await ReadAsync(id, cancellationToken) is { } signUp ? [signUp.Email] : [],
+        };
+
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken) =>
+        await ReadAsync(id, cancellationToken) is not { } signUp
+        || await records.TryDeleteAsync(signUp.Id, cancellationToken);
+
+    /// <summary>Returns the sign-up that an attendee filled in. A guest's export has none.</summary>
+    public async Task<IReadOnlyList<PersonalDataSection>> ExportForAttendeeAsync(
+        ImmutableArray<AttendeeTicket> chain,
+        CancellationToken cancellationToken
+    ) =>
+        await FindSourceAsync(chain, cancellationToken) is { } signUp && IsAuthor(chain, signUp)
+            ? SignUpDataExport.Create(signUp, chain[0].CampaignName)
+            : [];
+
+    /// <summary>Erases the sign-up that an attendee filled in, or whose last ticket the attendee has.</summary>
+    public async Task EraseForAttendeeAsync(ImmutableArray<AttendeeTicket> chain, CancellationToken cancellationToken)
+    {
+        if (await FindSourceAsync(chain, cancellationToken) is not { } signUp)
+        {
+            return;
+        }
+
+        var ownCount = chain.Count(ticket => ticket.Booking == signUp.Booking);
+        if (IsAuthor(chain, signUp) || await records.CountCertificatesAsync(signUp, cancellationToken) == ownCount)
+        {
+            await EraseForBookingAsync(signUp.Campaign, signUp.Booking, cancellationToken);
+        }
+    }
+
+    /// <summary>Erases the sign-up that a booking comes from, if there is one.</summary>
+    /// <remarks>It gets an erasure of its own, because a backup can have it without its tickets.</remarks>
+    public async Task EraseForBookingAsync(string campaign, Guid booking, CancellationToken cancellationToken)
+    {
+        if (await signUps.FindByBookingAsync(campaign, booking, cancellationToken) is { } signUp)
+        {
+            await erasures.RequestAsync(Kind, GetId(signUp), cancellationToken);
+            var prefix = SignUpNotice.GetIdPrefix(campaign, signUp.Id);
+            await mails.EraseAsync(ids: [], [prefix], time.GetUtcNow(), cancellationToken);
+            await records.TryDeleteAsync(signUp.Id, cancellationToken);
+        }
+    }
+
+    private static string GetId(SignUp signUp) => $"{signUp.Campaign}:{signUp.Id:N}";
+
+    private static (string Campaign, Guid SignUp)? Parse(string id) =>
+        id.Split(':') is [var campaign, var uuid] && Guid.TryParse(uuid, out var signUp) ? (campaign, signUp) : null;
+
+    private static bool IsAuthor(ImmutableArray<AttendeeTicket> chain, SignUp signUp) =>
+        chain.Any(ticket => NameKey.AreSame(Attendee.FindName(ticket.ToCertificate().Data) ?? "", signUp.Name));
+
+    private async Task<SignUp?> ReadAsync(string id, CancellationToken cancellationToken) =>
+        Parse(id) is { } key ? await signUps.FindAsync(key.Campaign, key.SignUp, cancellationToken) : null;
+
+    private async Task<SignUp?> FindSourceAsync(
+        ImmutableArray<AttendeeTicket> chain,
+        CancellationToken cancellationToken
+    ) =>
+        chain.FirstOrDefault(ticket => ticket.Booking is not null) is { Booking: { } booking } first
+            ? await signUps.FindByBookingAsync(first.Campaign, booking, cancellationToken)
+            : null;
+
+    private async Task<string> GetEventNameAsync(SignUp signUp, CancellationToken cancellationToken) =>
+        (await signUps.FindEventAsync(signUp.Campaign, cancellationToken))?.Name ?? signUp.Campaign;
+}

@@ -1,0 +1,95 @@
+using Actors.Privacy;
+
+namespace Actors.Tallying.Privacy;
+
+/// <summary>Finds and deletes sign-ups in all campaigns, for data-subject requests and retention.</summary>
+internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
+{
+    private const int BatchSize = 1_000;
+
+    /// <summary>Returns the sign-ups that match. It stops once there are more than a search can show.</summary>
+    public async Task<List<SignUp>> SearchAsync(PersonMatch match, CancellationToken cancellationToken)
+    {
+        List<SignUp> found = [];
+        ImmutableArray<SignUp> page = [];
+        do
+        {
+            page = await tables.ListAsync(
+                $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE s.id > @after ORDER BY s.id LIMIT {BatchSize}",
+                new { after = page.LastOrDefault()?.Id ?? Guid.Empty },
+                (SignUpRow row) => row.ToSignUp(),
+                cancellationToken
+            );
+
+            // Answers are not searched, because a person whom they mention must not get another person's record.
+            found.AddRange(page.Where(signUp => match.IsMatch([signUp.Name, signUp.Email])));
+
+            // SQLite's driver completes synchronously. Let waiting scans use this thread.
+            await Task.Yield();
+        } while (page.Length == BatchSize && found.Count <= IPersonalDataHandler.MaxResults);
+
+        return found;
+    }
+
+    /// <summary>Counts a sign-up's certificates that are not erased, including revoked ones.</summary>
+    public ValueTask<int> CountCertificatesAsync(SignUp signUp, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            "SELECT count(*) FROM tally_certificate WHERE campaign = @Campaign AND booking = @Booking",
+            new { signUp.Campaign, signUp.Booking },
+            cancellationToken
+        );
+
+    /// <summary>Deletes a sign-up, unless its tickets are being created. Until then, it stands for its places.</summary>
+    public async Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"DELETE FROM tally_sign_up WHERE id = @id AND state <> {(int)SignUpState.Issuing}",
+            new { id },
+            cancellationToken
+        ) > 0;
+
+    /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>
+    /// <param name="waitingCutoff">Entries that have been on a waiting list since before this time are deleted.</param>
+    public Task<int> DeleteObsoleteAsync(DateTimeOffset waitingCutoff, CancellationToken cancellationToken)
+    {
+        var unconfirmedCutoff = time.GetUtcNow() - SignUpLimits.UnconfirmedLifetime;
+        var isObsolete = $"""
+            ((s.state <= {(int)SignUpState.Held} AND s.created_at < @unconfirmedCutoff)
+              OR (s.state = {(int)SignUpState.Waiting} AND s.created_at < @waitingCutoff)
+              OR (s.state = {(int)SignUpState.Booked} AND NOT EXISTS (
+                SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
+            """;
+        return Tables.DeleteInBatchesAsync(async limit =>
+        {
+            // Search outside the write, which makes scans wait on SQLite.
+            var rows = await tables.ListAsync(
+                $"SELECT s.id FROM tally_sign_up s WHERE {isObsolete} LIMIT @limit",
+                new
+                {
+                    unconfirmedCutoff,
+                    waitingCutoff,
+                    limit,
+                },
+                (Guid wanted) => new { wanted },
+                cancellationToken
+            );
+            if (rows.IsEmpty)
+            {
+                return 0;
+            }
+
+            return await tables.WriteAsync(
+                $"""
+                DELETE FROM tally_sign_up AS s
+                WHERE s.id IN (SELECT wanted FROM {tables.JsonRowsSql("@rows", "wanted uuid")}) AND {isObsolete}
+                """,
+                new
+                {
+                    unconfirmedCutoff,
+                    waitingCutoff,
+                    rows = ColumnTypes.ToJson(rows),
+                },
+                cancellationToken
+            );
+        });
+    }
+}

@@ -1,6 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>The tickets that have the same type and validity, and so get the same answers at the door.</summary>
-/// <param name="ValidFrom">The start of their own validity, or the Unix epoch.</param>
-/// <param name="ValidUntil">The exclusive end of their own validity, or the latest possible time.</param>
-public sealed record TicketClass(string? Type, DateTimeOffset ValidFrom, DateTimeOffset ValidUntil, int Count);

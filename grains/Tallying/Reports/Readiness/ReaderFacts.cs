@@ -1,0 +1,20 @@
+namespace Actors.Tallying.Reports;
+
+/// <summary>What the readiness check needs to know about a reader.</summary>
+/// <param name="Id">The reader's public ID.</param>
+/// <param name="Tally">Whether the reader records scans.</param>
+public sealed record ReaderFacts(
+    Guid Id,
+    string Name,
+    string Zone,
+    ReaderDirection Direction,
+    bool Tally,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    bool WasOpened,
+    bool HasScanned
+)
+{
+    internal TimeWindow Validity =>
+        new(ValidityStart ?? Entitlements.Always.From, ValidityEnd ?? Entitlements.Always.Until);
+}

@@ -1,4 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>A shop's ticket and its current certificate, which can be revoked or erased, but not deleted.</summary>
-internal sealed record LinkedShopTicket(ShopTicket Ticket, Guid Certificate);

@@ -1,6 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>The positions from which a phone follows the changes after it has stored a snapshot.</summary>
-/// <param name="Log">The position of the campaign's newest row in the scan log, or 0 if there is none.</param>
-/// <param name="Feed">The position of the campaign's newest certificate change, or 0 if there is none.</param>
-public sealed record SnapshotCursors(long Log, long Feed);

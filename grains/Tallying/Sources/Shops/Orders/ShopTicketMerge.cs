@@ -1,0 +1,298 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Merges a shop's ticket into its certificate, without undoing what staff have changed (ADR 96).</summary>
+internal sealed class ShopTicketMerge
+{
+    private readonly ShopTicketMatch _match;
+    private readonly CertificateInfo? _current;
+    private readonly ShopBaseline _before;
+    private readonly ShopBaseline _during;
+    private readonly ShopBaseline _after;
+    private readonly bool _isTransfer;
+
+    /// <summary>Whether staff transferred the ticket, so that the shop's values are a former holder's.</summary>
+    private readonly bool _namesFormerHolder;
+
+    /// <summary>The first certificate of the person whom the shop now names. An erasure is looked up by it.</summary>
+    private readonly Guid _firstCertificate;
+
+    public ShopTicketMerge(CertificateSecret secret, ShopTicketMatch match, ShopTicketValues wanted)
+    {
+        _match = match;
+        _current = match.Current?.Ticket;
+        _before = ShopBaseline.From(secret, match.Row);
+        _during = ShopBaseline.From(secret, match.Row);
+        _after = ShopBaseline.From(secret, match.Row);
+        var isSuccessor = _before.Has(ShopField.Successor, $"{match.CertificateId}");
+        var isPassedOn =
+            match.WasTransferred
+            && !isSuccessor
+            && !NameKey.AreSame(Attendee.FindName(_current?.Data ?? []) ?? "", wanted.Name ?? "");
+        var mayTransfer = !isPassedOn || (wanted.Name is { } name && IsNews(ShopField.Name, name));
+        _isTransfer =
+            _current is not null && !match.Ticket.IsPartial && mayTransfer && DetectTransfer(_current, wanted);
+        _namesFormerHolder = isPassedOn && !_isTransfer;
+        _firstCertificate = isSuccessor ? match.CertificateId : match.Row.Certificate;
+        _after.Remove(ShopField.Successor);
+        if (_isTransfer)
+        {
+            _firstCertificate = secret.GetReplacementId(match.CertificateId);
+            _during.Add(ShopField.Successor, $"{_firstCertificate}");
+        }
+
+        if (wanted.OrderCode is { } code)
+        {
+            _after.Set(ShopField.Order, code);
+        }
+
+        Edit = CreateEdit(wanted);
+    }
+
+    /// <summary>The change to save, or null if there is none.</summary>
+    public BookedTicketEdit? Edit { get; }
+
+    /// <summary>
+    /// The change to save before a transfer, or null. It frees the shop's former barcode, which the revoked certificate
+    /// would keep even if the shop returned to it.
+    /// </summary>
+    public BookedTicketEdit? Release { get; private set; }
+
+    public ShopProblemKind? Problem { get; private set; }
+
+    /// <summary>The row to store before the edit. It is right whether or not a crash prevents the edit.</summary>
+    public ShopTicketRow RowBeforeEdit => _during.WriteTo(_match.Row);
+
+    public ShopTicketRow RowAfterEdit => _after.WriteTo(_match.Row with { Certificate = _firstCertificate });
+
+    /// <summary>Returns whether the buyer that a ticket got from the shop has been removed here.</summary>
+    public static bool HasLostBuyer(CertificateSecret secret, ShopTicketMatch match)
+    {
+        var baseline = ShopBaseline.From(secret, match.Row);
+        return match.Current?.Ticket.Booking is { BuyerName: "", BuyerEmail: "" } booking
+            && baseline.Knows(ShopField.Booking)
+            && !baseline.Has(ShopField.Booking, Format(booking));
+    }
+
+    private static string Format(Booking? booking) =>
+        booking is null ? "" : $"{booking.Reference}\n{booking.BuyerName}\n{booking.BuyerEmail}";
+
+    private static string Format(DateTimeOffset? start, DateTimeOffset? end) =>
+        (start ?? end) is null
+            ? ""
+            : string.Create(CultureInfo.InvariantCulture, $"{start?.ToUnixTimeSeconds()}/{end?.ToUnixTimeSeconds()}");
+
+    private static Holder ToHolder(CertificateInfo ticket) =>
+        new(
+            ticket.Id,
+            ticket.Data,
+            ticket.Metadata,
+            ticket.ValidityStart,
+            ticket.ValidityEnd,
+            ticket.Revoked,
+            Code: "",
+            ticket.QrText,
+            Change: 0
+        );
+
+    /// <summary>Returns the owner with those of the shop's values that apply.</summary>
+    private static TicketOwner Follow(
+        TicketOwner owner,
+        ShopTicketValues wanted,
+        Func<ShopField, string, string, bool> applies
+    ) =>
+        new(
+            wanted.Name is { } name && applies(ShopField.Name, owner.Name, name) ? name : owner.Name,
+            wanted.Email is { } email && applies(ShopField.Email, owner.Email, email) ? email : owner.Email,
+            wanted.Booking is { } booking && applies(ShopField.Booking, Format(owner.Booking), Format(booking))
+                ? booking
+                : owner.Booking
+        );
+
+    /// <summary>Returns whether the shop has given the ticket to another person.</summary>
+    /// <remarks>
+    /// A change is a transfer if an import would suggest that, or if it is doubtful and the barcode is new too. Those
+    /// two can arrive in different polls, so each is remembered for as long as the certificate is the current one.
+    /// </remarks>
+    private bool DetectTransfer(CertificateInfo ticket, ShopTicketValues wanted)
+    {
+        var id = $"{ticket.Id}";
+        var owner = TicketOwner.From(ToHolder(ticket)) with { Booking = ticket.Booking };
+
+        // A name that the shop has removed stays on the ticket, but may no longer be its holder's.
+        var name = wanted.Name ?? (_before.Has(ShopField.Name, owner.Name) ? "" : null);
+        if (BookingRules.MayBeAnotherPerson(owner, Follow(owner, wanted with { Name = name }, IsChangedInShop)))
+        {
+            Remember(ShopField.Renamed);
+        }
+
+        if (_match.Barcode is { } barcode && !(ticket.Barcodes ?? []).Contains(barcode))
+        {
+            Remember(ShopField.Reissued);
+        }
+
+        var next = Follow(owner, wanted, MayOverwrite);
+        var keepsName = owner.ShownName.Length > 0 && NameKey.AreSame(owner.ShownName, next.ShownName);
+        return (_during.Has(ShopField.Renamed, id) && _during.Has(ShopField.Reissued, id))
+            || (!keepsName && BookingRules.Classify(owner, next) >= HolderChange.LikelyTransfer);
+
+        void Remember(ShopField field)
+        {
+            _during.Set(field, id);
+            _after.Set(field, id);
+        }
+
+        bool IsChangedInShop(ShopField field, string current, string value) =>
+            MayOverwrite(field, current, value) || IsNews(field, value);
+    }
+
+    private BookedTicketEdit? CreateEdit(ShopTicketValues wanted)
+    {
+        var holder = _current is null ? null : ToHolder(_current);
+        var validity = Merge(
+            ShopField.Validity,
+            Format(_current?.ValidityStart, _current?.ValidityEnd),
+            wanted.Validity is null ? null : Format(wanted.Validity.Start, wanted.Validity.End)
+        );
+        var booking = Merge(
+            ShopField.Booking,
+            Format(_current?.Booking),
+            wanted.Booking is null ? null : Format(wanted.Booking)
+        );
+
+        // A resold ticket stays in its order, whose buyer can download it from the shop anyway.
+        var keptBooking = _isTransfer ? _current?.Booking : null;
+        var unchanged = new BookedTicket(_match.CertificateId, Change: new TicketChange(), IsTransfer: false);
+        var ticket = unchanged with
+        {
+            Name = MergePersonal(ShopField.Name, holder?.NameOrEmpty, wanted.Name),
+            Email = _namesFormerHolder ? null : MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
+            Validity = validity is null ? null : wanted.Validity,
+            Change = new TicketChange(
+                Type: Merge(ShopField.Type, _current?.Type, wanted.Type),
+                Note: MergePersonal(ShopField.Note, _current?.Note, wanted.Note),
+                Blocked: MergeBlock(wanted.State),
+                Barcodes: _match.Ticket.IsPartial || _namesFormerHolder ? null : MergeBarcodes(),
+                Booking: booking is null ? keptBooking : wanted.Booking
+            ),
+        };
+        return ticket == unchanged
+            ? null
+            : new(ticket, holder, Booking: null, WasTransferred: false) { ForcesTransfer = _isTransfer };
+    }
+
+    /// <summary>A new holder gets only the shop's value, because an edit by staff was about the former one.</summary>
+    private string? MergePersonal(ShopField field, string? current, string? wanted) =>
+        _isTransfer ? Overwrite(field, current ?? "", wanted ?? "") : Merge(field, current, wanted);
+
+    /// <returns>The value to write, or null to keep the current one.</returns>
+    private string? Merge(ShopField field, string? current, string? wanted)
+    {
+        current ??= "";
+        if (wanted is null)
+        {
+            return null;
+        }
+
+        if (current != wanted && MayOverwrite(field, current, wanted))
+        {
+            return Overwrite(field, current, wanted);
+        }
+
+        if (current != wanted && IsNews(field, wanted))
+        {
+            Problem ??= ShopProblemKind.EditKept;
+            return null;
+        }
+
+        _during.Set(field, wanted);
+        _after.Set(field, wanted);
+        return null;
+    }
+
+    private string Overwrite(ShopField field, string current, string wanted)
+    {
+        _during.Add(field, current);
+        _during.Add(field, wanted);
+        _after.Set(field, wanted);
+        return wanted;
+    }
+
+    private bool IsNews(ShopField field, string wanted) =>
+        _before.Knows(field)
+            ? !_before.Has(field, wanted)
+            : wanted.Length > 0 && field is not (ShopField.Type or ShopField.Booking);
+
+    private bool MayOverwrite(ShopField field, string current, string wanted)
+    {
+        if (_before.Knows(field))
+        {
+            return _before.Has(field, current);
+        }
+
+        // The shop is newer than a file that was exported from it, but staff chose the types when they imported it.
+        var isAsImported = _current is { Revision: 1 } && _current.Id == _match.Row.Certificate;
+        return current.Length == 0 || (isAsImported && wanted.Length > 0 && field != ShopField.Type);
+    }
+
+    private bool? MergeBlock(ShopTicketState state)
+    {
+        var isBlocked = _current is { Blocked: true };
+        var isOurBlock = isBlocked && (_before.Knows(ShopField.Block) || _match.IsBlockedByImport);
+        var blocks = state != ShopTicketState.Valid;
+        var isNewState = !_before.Has(ShopField.State, $"{state}");
+        if (isNewState)
+        {
+            _during.Remove(ShopField.State);
+        }
+
+        _after.Set(ShopField.State, $"{state}");
+        _after.Remove(ShopField.Block);
+        var isStaffDecision = isBlocked ? !isOurBlock : blocks && !isNewState;
+        if (isStaffDecision)
+        {
+            if (isBlocked != blocks)
+            {
+                Problem = isBlocked ? ShopProblemKind.RefusedHere : ShopProblemKind.EditKept;
+            }
+
+            return null;
+        }
+
+        if (blocks || isBlocked)
+        {
+            _during.Add(ShopField.Block, "");
+        }
+
+        if (blocks)
+        {
+            _after.Add(ShopField.Block, "");
+        }
+
+        return blocks == isBlocked ? null : blocks;
+    }
+
+    /// <summary>
+    /// Replaces the shop's former barcode. Those that staff added, such as a wristband, stay with their holder.
+    /// </summary>
+    private BarcodeHash[]? MergeBarcodes()
+    {
+        var current = _current?.Barcodes ?? [];
+        var next = current.Where(barcode => !_before.Has(ShopField.Barcode, barcode.Value)).ToList();
+        if (_isTransfer)
+        {
+            var release = new BookedTicket(_match.CertificateId, Change: new(Barcodes: [.. next]));
+            Release = new(release, ToHolder(_current!), Booking: null, WasTransferred: false);
+            next.Clear();
+        }
+
+        _after.Remove(ShopField.Barcode);
+        if (_match.Barcode is { } wanted)
+        {
+            next.Add(wanted);
+            _during.Add(ShopField.Barcode, wanted.Value);
+            _after.Add(ShopField.Barcode, wanted.Value);
+        }
+
+        return !_isTransfer && Barcodes.AreSame([.. next], current) ? null : [.. next.Distinct()];
+    }
+}

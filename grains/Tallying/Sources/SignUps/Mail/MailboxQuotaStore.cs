@@ -1,0 +1,113 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Limits the emails that strangers can have sent to one mailbox, across all campaigns and silos.</summary>
+/// <remarks>
+/// A stranger who uses up the quota must not lock its owner out. Each sign-up email therefore has a key that resets the
+/// count. One such email a day is reserved for the address without a tag, because tagged ones may never arrive.
+/// </remarks>
+public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
+{
+    internal const int MaxPerCampaign = 3;
+    internal const int MaxInTotal = 6;
+
+    private const int AdvisoryLockId = 47;
+
+    private DateTimeOffset WindowStart => time.GetUtcNow().AddDays(-1);
+
+    /// <summary>Counts an email about a sign-up, once for each ID.</summary>
+    /// <returns>The key for <see cref="ResetAsync(Guid, CancellationToken)"/>, or null if it must not be sent.</returns>
+    internal Task<Guid?> TryCountAsync(
+        string campaign,
+        string address,
+        string mailId,
+        CancellationToken cancellationToken
+    )
+    {
+        var isTagged = address.Contains('+', StringComparison.Ordinal);
+        return TryAddAsync(campaign, address, mailId, reserve: isTagged ? "" : Hash("untagged"), cancellationToken);
+    }
+
+    /// <summary>Counts an email with lost tickets. Their holder can always get them once a day.</summary>
+    internal async Task<bool> TryCountTicketsAsync(string campaign, string address, CancellationToken cancellationToken)
+    {
+        var reserve = Hash($"{campaign}:{Recipients.GetKey(address)}");
+        return await TryAddAsync(campaign, address, $"{Guid.NewGuid()}", reserve, cancellationToken) is not null;
+    }
+
+    /// <summary>Resets the count of the mailbox that got a key. Returns false if the key is not in use.</summary>
+    public async Task<bool> ResetAsync(Guid key, CancellationToken cancellationToken)
+    {
+        var mailbox = await tables.FindAsync<string>(
+            "SELECT mailbox FROM tally_mailbox_quota WHERE reset_key = @key",
+            new { key },
+            cancellationToken
+        );
+        if (mailbox is not null)
+        {
+            await DeleteAsync(mailbox, cancellationToken);
+        }
+
+        return mailbox is not null;
+    }
+
+    /// <summary>Resets the count of a mailbox whose owner has confirmed a sign-up.</summary>
+    internal Task ResetAsync(string address, CancellationToken cancellationToken) =>
+        DeleteAsync(Hash(SignUpRules.GetMailbox(address)), cancellationToken);
+
+    internal Task<int> DeleteExpiredAsync(CancellationToken cancellationToken) =>
+        Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM tally_mailbox_quota WHERE reset_key IN (
+                  SELECT reset_key FROM tally_mailbox_quota WHERE created_at <= @WindowStart LIMIT @limit)
+                """,
+                new { WindowStart, limit },
+                cancellationToken
+            )
+        );
+
+    private static string Hash(string text) => TextHash.ToHex(text, bytes: 12);
+
+    private async Task DeleteAsync(string mailbox, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "DELETE FROM tally_mailbox_quota WHERE mailbox = @mailbox",
+            new { mailbox },
+            cancellationToken
+        );
+
+    /// <param name="reserve">Unless it is empty, the day's first email with this value may exceed the limits.</param>
+    private async Task<Guid?> TryAddAsync(
+        string campaign,
+        string address,
+        string mailId,
+        string reserve,
+        CancellationToken cancellationToken
+    )
+    {
+        const string FromRecent = "FROM tally_mailbox_quota WHERE mailbox = @mailbox AND created_at > @WindowStart";
+        var keys = await tables.WriteAsync<Guid>(
+            $"""
+            {tables.AdvisoryLockSql(AdvisoryLockId)}
+            INSERT INTO tally_mailbox_quota (mailbox, mail, campaign, reserve, reset_key, created_at)
+            SELECT @mailbox, @mail, @campaign, @reserve, @key, @now
+            WHERE EXISTS (SELECT 1 {FromRecent} AND mail = @mail)
+              OR (@reserve <> '' AND NOT EXISTS (SELECT 1 {FromRecent} AND reserve = @reserve))
+              OR ((SELECT count(*) {FromRecent}) < {MaxInTotal}
+                AND (SELECT count(*) {FromRecent} AND campaign = @campaign) < {MaxPerCampaign})
+            ON CONFLICT (mailbox, mail) DO UPDATE SET campaign = excluded.campaign RETURNING reset_key
+            """,
+            new
+            {
+                mailbox = Hash(SignUpRules.GetMailbox(address)),
+                mail = Hash(mailId),
+                campaign,
+                reserve,
+                key = Guid.NewGuid(),
+                now = time.GetUtcNow(),
+                WindowStart,
+            },
+            cancellationToken
+        );
+        return keys.IsEmpty ? null : keys[0];
+    }
+}

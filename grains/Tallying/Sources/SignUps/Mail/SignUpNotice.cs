@@ -1,0 +1,21 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>An email about a sign-up that has a link instead of a ticket.</summary>
+/// <param name="Until">The deadline that the email states, or after which it is no longer worth sending.</param>
+internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recipient, string Path, DateTimeOffset Until)
+{
+    /// <summary>Tells apart the emails of one kind and sign-up.</summary>
+    public long Number { get; init; } = Until.ToUnixTimeSeconds();
+
+    /// <summary>The key that resets the mailbox's quota, or null if the email does not count against it.</summary>
+    public Guid? ResetKey { get; init; }
+
+    /// <summary>When the hold of an unconfirmed sign-up ends, or null if it has none.</summary>
+    public DateTimeOffset? HeldUntil { get; init; }
+
+    public string MailId => $"{GetIdPrefix(Recipient.Campaign, Recipient.SignUp)}{Kind}:{Number}";
+
+    public static string GetIdPrefix(string campaign) => $"sign-up:{campaign}:";
+
+    public static string GetIdPrefix(string campaign, Guid signUp) => $"{GetIdPrefix(campaign)}{signUp:N}:";
+}

@@ -1,0 +1,106 @@
+using Orleans.Storage;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>
+/// Applies one grain's commands to the stored places in order. Commands that arrive during a write share the next one.
+/// </summary>
+/// <remarks>Unlike <see cref="Batcher{TItem, TResult}"/>, it stays on the grain's scheduler.</remarks>
+/// <param name="beforeWrite">Runs after each batch is decided, and never concurrently.</param>
+internal sealed class PlaceTransactions(
+    string campaign,
+    PlaceStore store,
+    EntryRulesCache rules,
+    TimeProvider time,
+    Func<PlaceLedger, Task> beforeWrite
+)
+{
+    private const int MaxAttempts = 5;
+    private static readonly TimeSpan s_maxAge = TimeSpan.FromSeconds(5);
+
+    private List<Action<PlaceLedger>> _pending = [];
+    private Task _lastBatch = Task.CompletedTask;
+    private TicketCensus? _tickets;
+    private SignUpPlaces? _places;
+    private long _countedAt;
+
+    /// <summary>The places after the last batch, or null if that was too long ago.</summary>
+    public SignUpPlaces? RecentPlaces => time.GetElapsedTime(_countedAt) < s_maxAge ? _places : null;
+
+    /// <summary>Returns a command's result once its changes are durable. After a conflict, it runs again.</summary>
+    public async Task<T> DecideAsync<T>(Func<PlaceLedger, T> command)
+    {
+        T result = default!;
+        await ApplyAsync(ledger => result = command(ledger));
+        return result;
+    }
+
+    public Task ApplyAsync(Action<PlaceLedger> command)
+    {
+        _pending.Add(command);
+        if (_pending.Count == 1)
+        {
+            _lastBatch = RunNextBatchAsync();
+        }
+
+        return _lastBatch.WaitAsync(CancellationToken.None);
+    }
+
+    public async Task<SignUpPlaces> PreviewAsync(SignUpSettings settings)
+    {
+        var stored = await store.ReadAsync(campaign, _tickets, CancellationToken.None);
+        var history = await rules.GetAsync(campaign);
+        return new PlaceLedger(
+            stored with
+            {
+                Setup = new(settings),
+            },
+            history.GetCurrent(),
+            time.GetUtcNow()
+        ).GetPlaces();
+    }
+
+    private async Task RunNextBatchAsync()
+    {
+        // The failure of the previous batch concerns only its own callers.
+        await _lastBatch
+            .WaitAsync(CancellationToken.None)
+            .ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing
+                    | ConfigureAwaitOptions.ContinueOnCapturedContext
+                    | ConfigureAwaitOptions.ForceYielding
+            );
+        var commands = _pending;
+        _pending = [];
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            if (await TryRunAsync(commands))
+            {
+                return;
+            }
+        }
+
+        throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
+    }
+
+    private async Task<bool> TryRunAsync(List<Action<PlaceLedger>> commands)
+    {
+        var history = await rules.GetAsync(campaign);
+        var stored = history.IsClosed
+            ? new PlaceSnapshot(Version: null, new(new SignUpSettings()), IsActive: false)
+            : await store.ReadAsync(campaign, _tickets, CancellationToken.None);
+        var ledger = new PlaceLedger(stored, history.GetCurrent(), time.GetUtcNow());
+        commands.ForEach(command => command(ledger));
+        await beforeWrite(ledger);
+        var hasChanges = !ledger.Changes.IsEmpty || !ReferenceEquals(ledger.Setup, stored.Setup);
+        if (hasChanges && !await store.TryWriteAsync(campaign, stored.Version, ledger, CancellationToken.None))
+        {
+            return false;
+        }
+
+        _tickets = stored.Tickets;
+        _places = ledger.GetPlaces();
+        _countedAt = time.GetTimestamp();
+        return true;
+    }
+}

@@ -1,0 +1,21 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>A stored sign-up.</summary>
+/// <param name="Places">The number of places asked for. Some tickets may have been cancelled since.</param>
+/// <param name="Answers">The questions as they were asked, with their answers.</param>
+/// <param name="Booking">The ID for <see cref="BookingStore.ListTicketsAsync"/>.</param>
+/// <param name="ExpiresAt">When the hold or the offer ends. Null in other states.</param>
+public sealed record SignUp(
+    Guid Id,
+    string Campaign,
+    SignUpState State,
+    string Name,
+    string Email,
+    string? Type,
+    int Places,
+    ImmutableArray<TextPair> Answers,
+    string? Language,
+    Guid Booking,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset? ExpiresAt
+);

@@ -1,0 +1,128 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>When sign-up is open, and which settings and forms are valid.</summary>
+public static class SignUpRules
+{
+    /// <summary>Returns when an event starts and ends, or null if it has no dates.</summary>
+    public static TimeWindow? GetEventWindow(EntryRules rules)
+    {
+        var hours = new EventHours(rules);
+        return hours.GetPeriod() is { } period ? hours.GetWindow(period) : null;
+    }
+
+    public static bool IsOver(EntryRules rules, DateTimeOffset now) => now >= GetEventWindow(rules)?.Until;
+
+    /// <summary>Returns a deadline, or the event's end if that is earlier. Nothing can be confirmed later.</summary>
+    public static DateTimeOffset LimitToEvent(DateTimeOffset deadline, EntryRules rules) =>
+        GetEventWindow(rules) is { } window && window.Until < deadline ? window.Until : deadline;
+
+    /// <summary>Returns the phase of an event that is neither archived nor anonymised.</summary>
+    public static SignUpPhase GetPhase(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
+    {
+        if (!settings.IsPublished)
+        {
+            return SignUpPhase.Unpublished;
+        }
+
+        if (IsOver(rules, now))
+        {
+            return SignUpPhase.EventOver;
+        }
+
+        if (now >= settings.ClosesAt || (!settings.Types.IsEmpty && !GetOfferedTypes(settings, rules).Any()))
+        {
+            return SignUpPhase.Closed;
+        }
+
+        return now < settings.OpensAt ? SignUpPhase.NotYetOpen : SignUpPhase.Open;
+    }
+
+    public static IEnumerable<SignUpType> GetOfferedTypes(SignUpSettings settings, EntryRules rules) =>
+        settings.Types.Where(type => rules.FindType(type.Id) is not null);
+
+    public static bool IsOffered(string? type, SignUpSettings settings, EntryRules rules) =>
+        type is null ? settings.Types.IsEmpty : GetOfferedTypes(settings, rules).Any(offered => offered.Id == type);
+
+    public static bool IsValid(SignUpSettings settings) =>
+        IsValidLimit(settings.Limit)
+        && settings.MaxPlaces is >= 1 and <= SignUpLimits.MaxPlacesPerSignUp
+        && settings.OfferHours is >= 1 and <= SignUpLimits.MaxOfferHours
+        && !(settings.ClosesAt <= settings.OpensAt)
+        && settings.Types.Length <= EntryRules.MaxTypes
+        && settings.Types.All(type => IsValidLimit(type.Limit))
+        && settings.Types.DistinctBy(type => type.Id, StringComparer.Ordinal).Count() == settings.Types.Length
+        && settings.Questions.Length <= SignUpLimits.MaxQuestions
+        && settings.Questions.All(question => IsLine(question.Text, SignUpLimits.MaxQuestionLength, isRequired: true));
+
+    public static bool IsValid(SubmitSignUp form, SignUpSettings settings, EntryRules rules) =>
+        IsValidName(form.Name)
+        && IsValidEmail(form.Email)
+        && form.Places >= 1
+        && form.Places <= settings.MaxPlaces
+        && IsOffered(form.Type, settings, rules)
+        && form.Answers.Length == settings.Questions.Length
+        && settings.Questions.Zip(form.Answers).All(pair => IsValidAnswer(pair.First, pair.Second));
+
+    public static bool IsValidName(string name) => IsLine(name, SignUpLimits.MaxNameLength, isRequired: true);
+
+    /// <summary>Accepts only a bare address, because a display name would carry a stranger's text.</summary>
+    public static bool IsValidEmail(string email) =>
+        IsLine(email, SignUpLimits.MaxEmailLength, isRequired: true)
+        && email.AsSpan().Trim().IndexOfAny("<(\" ") < 0
+        && Recipients.GetKey(email).Split('@') is [var user, var domain]
+        && IsPlainUser(user)
+        && IsDomainName(domain);
+
+    public static bool IsValidAnswer(SignUpQuestion question, string answer) =>
+        IsLine(answer, SignUpLimits.MaxAnswerLength, question.IsRequired);
+
+    /// <summary>Returns what the aliases of a valid address share: no plus tag, and no dots at Gmail.</summary>
+    public static string GetMailbox(string email)
+    {
+        var address = Recipients.GetKey(email);
+        var at = address.LastIndexOf('@');
+        var user = address[..at].Split('+')[0];
+        return address[at..] is "@gmail.com" or "@googlemail.com"
+            ? $"{user.Replace(".", "", StringComparison.Ordinal)}@gmail.com"
+            : user + address[at..];
+    }
+
+    /// <summary>An offer takes at most half of the remaining time, so that the next party has a chance too.</summary>
+    internal static DateTimeOffset GetOfferDeadline(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
+    {
+        var longest = TimeSpan.FromHours(settings.OfferHours);
+        if (GetEventWindow(rules) is not { } window)
+        {
+            return now + longest;
+        }
+
+        var left = (now < window.From ? window.From : window.Until) - now;
+        var deadline = now.AddTicks(Math.Clamp(left.Ticks / 2, SignUpLimits.HoldTime.Ticks, longest.Ticks));
+        return deadline < window.Until ? deadline : window.Until;
+    }
+
+    /// <summary>Returns the time that an open offer exceeds only if the event has been brought forward.</summary>
+    internal static DateTimeOffset? GetLatestOfferDeadline(EntryRules rules, DateTimeOffset now)
+    {
+        if (GetEventWindow(rules) is not { } window)
+        {
+            return null;
+        }
+
+        var soonest = now + SignUpLimits.HoldTime;
+        return now < window.From ? LimitToEvent(soonest > window.From ? soonest : window.From, rules) : window.Until;
+    }
+
+    /// <summary>Mail servers resolve routes and encoded words, which would give a mailbox endless aliases.</summary>
+    private static bool IsPlainUser(string user) =>
+        user.Length <= SignUpLimits.MaxEmailUserLength && user.AsSpan().IndexOfAny("%!?|") < 0;
+
+    /// <summary>An IP address or a bare host name would reach into the mail server's own network.</summary>
+    private static bool IsDomainName(string domain) =>
+        !domain.StartsWith('[') && domain.Split('.') is [_, .., [>= 'a' and <= 'z', ..]];
+
+    private static bool IsValidLimit(int? limit) => limit is null or (>= 0 and <= SignUpLimits.MaxLimit);
+
+    private static bool IsLine(string text, int maxLength, bool isRequired) =>
+        text.Length <= maxLength && !text.Any(char.IsControl) && !(isRequired && string.IsNullOrWhiteSpace(text));
+}

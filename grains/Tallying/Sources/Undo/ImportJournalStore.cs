@@ -1,0 +1,202 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Stores what each campaign's latest import did, so that it can be undone (ADR 91).</summary>
+public sealed class ImportJournalStore(Tables tables, TimeProvider time)
+{
+    /// <summary>Long enough to notice a mistake after a weekend, and short for a copy of personal data.</summary>
+    public const int RetentionDays = 7;
+
+    private const string IsLatestSql =
+        "EXISTS (SELECT 1 FROM tally_import_journal WHERE campaign = @campaign AND id = @id)";
+    private const string IsObsoleteSql =
+        "import_id IS NOT NULL AND import_id NOT IN (SELECT id FROM tally_import_journal)";
+
+    /// <summary>Every writer of certificates locks the counter first, which prevents deadlocks between them.</summary>
+    private static readonly string s_lockSql = $"{TallyCounters.Certificates.AdvanceSql};";
+
+    private DateTimeOffset Cutoff => time.GetUtcNow().AddDays(-RetentionDays);
+
+    private long Position => LogPositionCounter.GetPositionAt(time.GetUtcNow());
+
+    /// <summary>Returns the latest import, unless it has expired.</summary>
+    public ValueTask<RecordedImport?> FindAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            """
+            SELECT id, started_at, state, settings, resume_key FROM tally_import_journal
+            WHERE campaign = @campaign AND started_at > @Cutoff
+            """,
+            new { campaign, Cutoff },
+            (JournalRow row) =>
+                new RecordedImport(
+                    row.Id,
+                    row.StartedAt,
+                    row.State,
+                    ColumnTypes.FromJson<ImportedSettings>(row.Settings),
+                    row.ResumeKey
+                ),
+            cancellationToken
+        );
+
+    /// <summary>Records a new import in place of the previous one.</summary>
+    public async Task StartAsync(
+        string campaign,
+        Guid id,
+        ImportedSettings settings,
+        string resumeKey,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO tally_import_journal (campaign, id, started_at, state, settings, resume_key)
+            VALUES (@campaign, @id, @now, {(int)ImportState.Applied}, @settings, @resumeKey)
+            ON CONFLICT (campaign) DO UPDATE SET (id, started_at, state, settings, resume_key)
+              = (excluded.id, excluded.started_at, excluded.state, excluded.settings, excluded.resume_key)
+            """,
+            new
+            {
+                campaign,
+                id,
+                now = time.GetUtcNow(),
+                settings = ColumnTypes.ToJson(settings),
+                resumeKey,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Records what a batch is about to do. A resumed import keeps the first old values.</summary>
+    public async Task AddBatchAsync(
+        string campaign,
+        Guid id,
+        IEnumerable<Guid> added,
+        IEnumerable<TicketBeforeImport> changed,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = changed.Select(before => new
+        {
+            Wanted = before.Usage.Ticket.Id,
+            Former = ColumnTypes.ToJson(before),
+        });
+        await tables.WriteAsync(
+            $"""
+            {s_lockSql}
+            INSERT INTO tally_import_batch (campaign, import_id, certificates)
+            SELECT @campaign, @id, @added WHERE @added <> '[]' AND {IsLatestSql};
+            UPDATE tally_certificate SET import_id = @id, before_import = item.former
+            FROM {tables.JsonRowsSql("@rows", "wanted uuid, former text")}
+            WHERE certificate = item.wanted AND NOT erased AND (import_id IS NULL OR import_id <> @id) AND {IsLatestSql}
+            """,
+            new
+            {
+                now = Position,
+                count = 1L,
+                campaign,
+                id,
+                added = ColumnTypes.ToJson(added),
+                rows = ColumnTypes.ToJson(rows),
+            },
+            cancellationToken
+        );
+    }
+
+    public async Task FinishAsync(Guid id, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_import_journal SET resume_key = NULL WHERE id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    /// <summary>Sets the state. Only an import that is still being undone can become undone.</summary>
+    public async Task SetStateAsync(Guid id, ImportState state, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            $"""
+            UPDATE tally_import_journal SET state = @state
+            WHERE id = @id AND (state = {(int)ImportState.Undoing} OR @state <> {(int)ImportState.Undone})
+            """,
+            new { id, state = (int)state },
+            cancellationToken
+        );
+
+    /// <summary>Returns the tickets that the import has added, or was about to add.</summary>
+    public async Task<List<Guid>> ListAddedAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var batches = await tables.ListAsync<string>(
+            "SELECT certificates FROM tally_import_batch WHERE import_id = @id ORDER BY number",
+            new { id },
+            cancellationToken
+        );
+        return [.. batches.SelectMany(ColumnTypes.FromJson<Guid[]>).Distinct()];
+    }
+
+    /// <summary>Returns the existing tickets that the import has changed, or was about to change.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListChangedAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.ListAsync<Guid>(
+            "SELECT certificate FROM tally_certificate WHERE import_id = @id",
+            new { id },
+            cancellationToken
+        );
+
+    /// <summary>Puts back the baselines of undone tickets, and forgets their old values.</summary>
+    public async Task SettleAsync(Guid id, IEnumerable<TicketUsage> before, CancellationToken cancellationToken)
+    {
+        var rows = before.Select(usage => new { Wanted = usage.Ticket.Id, usage.Baseline });
+        await tables.WriteAsync(
+            $"""
+            {s_lockSql}
+            UPDATE tally_certificate SET import_baseline = item.baseline, import_id = NULL, before_import = NULL
+            FROM {tables.JsonRowsSql("@rows", "wanted uuid, baseline text")}
+            WHERE certificate = item.wanted AND NOT erased AND coalesce(import_id = @id, FALSE)
+            """,
+            new
+            {
+                now = Position,
+                count = 1L,
+                id,
+                rows = ColumnTypes.ToJson(rows),
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Records that a ticket is back with its former holder, so that one erasure covers both codes.</summary>
+    public async Task SaveReturnAsync(Guid former, Guid current, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_replacement SET last_held = NULL WHERE replacement = @current AND last_held = @former",
+            new { former, current },
+            cancellationToken
+        );
+
+    /// <summary>Deletes what is stored about imports that have expired, or are no longer the latest.</summary>
+    public async Task DeleteObsoleteAsync(CancellationToken cancellationToken)
+    {
+        await tables.WriteAsync(
+            $"""
+            DELETE FROM tally_import_journal WHERE started_at <= @Cutoff;
+            DELETE FROM tally_import_batch WHERE {IsObsoleteSql}
+            """,
+            new { Cutoff },
+            cancellationToken
+        );
+        const string FromObsolete = $"FROM tally_certificate WHERE {IsObsoleteSql}";
+        while (await tables.FindAsync<bool>($"SELECT 1 {FromObsolete} LIMIT 1", parameters: null, cancellationToken))
+        {
+            await tables.WriteAsync(
+                $"""
+                {s_lockSql}
+                UPDATE tally_certificate SET import_id = NULL, before_import = NULL
+                WHERE certificate IN (SELECT certificate {FromObsolete} LIMIT {BulkWriteSize.Small})
+                """,
+                new { now = Position, count = 1L },
+                cancellationToken
+            );
+        }
+    }
+
+    private sealed record JournalRow(
+        Guid Id,
+        DateTimeOffset StartedAt,
+        ImportState State,
+        string Settings,
+        string? ResumeKey
+    );
+}

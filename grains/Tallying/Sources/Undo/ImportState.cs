@@ -1,0 +1,11 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Whether an import has been undone. The values are stored, so do not renumber them.</summary>
+public enum ImportState
+{
+    Applied = 0,
+
+    /// <summary>An undo is running, or was interrupted.</summary>
+    Undoing = 1,
+    Undone = 2,
+}

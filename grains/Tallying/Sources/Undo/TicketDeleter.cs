@@ -1,0 +1,46 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Deletes certificates, and their emails. The attendee list follows by itself.</summary>
+public sealed class TicketDeleter(
+    IGrainFactory grains,
+    TicketUsageStore usages,
+    CodeMailStore mails,
+    MessageQueueStore messages
+)
+{
+    /// <summary>Deletes a batch, and returns the UUIDs that are deleted now. It can be repeated.</summary>
+    /// <param name="unusedRevision">See <see cref="ICertificateGrain.DeleteAsync"/>.</param>
+    public async Task<HashSet<Guid>> DeleteAsync(
+        string campaign,
+        IReadOnlyCollection<Guid> ids,
+        long? unusedRevision,
+        CancellationToken cancellationToken
+    )
+    {
+        // Start with the emails. After a crash, nothing leads back to a certificate that is already deleted.
+        var withMail = await usages.ListWithMailAsync(ids, cancellationToken);
+        foreach (var id in withMail)
+        {
+            await messages.EraseAsync(campaign, id, cancellationToken);
+            await mails.EraseAsync(campaign, id, cancellationToken);
+        }
+
+        var deleted = new ConcurrentQueue<Guid>();
+        var options = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = FanOut.DefaultLimit,
+            CancellationToken = cancellationToken,
+        };
+        await Parallel.ForEachAsync(ids, options, async (id, _) =>
+        {
+            CampaignHint.Set(id, campaign);
+            if (await grains.GetCertificateGrain(id).DeleteAsync(campaign, unusedRevision))
+            {
+                deleted.Enqueue(id);
+            }
+        });
+        return [.. deleted];
+    }
+}

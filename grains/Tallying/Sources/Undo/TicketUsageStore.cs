@@ -1,0 +1,124 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Reads what an action on many tickets must know, without activating their grains.</summary>
+public sealed class TicketUsageStore(Tables tables)
+{
+    private string WantedSql => tables.JsonRowsSql("@ids", "wanted uuid");
+
+    /// <summary>Returns those of the certificates that exist in the campaign, by UUID.</summary>
+    public async Task<Dictionary<Guid, TicketUsage>> ReadAsync(
+        string campaign,
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<UsageRow>(
+            $"""
+            SELECT {CertificateRow.Columns}, import_baseline, before_import,
+              (SELECT count(*) FROM tally_event e WHERE e.certificate = wanted AND e.passage IS NOT NULL) AS passages,
+              (SELECT m.mail FROM tally_code_mail m WHERE m.certificate = wanted
+                AND (m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})
+                  OR m.sent_times IS NOT NULL)) AS mail_id,
+              EXISTS (SELECT 1 FROM tally_code_mail m WHERE m.certificate = wanted
+                AND (m.state = {(int)MailState.Sent} OR m.sent_times IS NOT NULL)) AS was_sent,
+              EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced,
+              EXISTS (SELECT 1 FROM tally_shop_ticket t WHERE t.certificate = wanted
+                AND t.source = (SELECT s.source FROM tally_shop s WHERE s.campaign = t.campaign)) AS follows_shop
+            FROM {WantedSql} CROSS JOIN tally_certificate WHERE certificate = wanted
+            """,
+            ToParameters(ids),
+            cancellationToken
+        );
+        return rows.Where(row => row.Campaign == campaign).ToDictionary(row => row.Certificate, row => row.ToUsage());
+    }
+
+    /// <summary>Returns the attendees who match a search and a filter, as the attendee list would.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListMatchingAsync(
+        string campaign,
+        string? search,
+        AttendeeFilter filter,
+        CancellationToken cancellationToken
+    )
+    {
+        var sql = new AttendeeFilterSql(tables, campaign, filter);
+        var list = new ListSql("a.certificate", "tally_attendee a", "a.certificate")
+        {
+            Where = sql.Where,
+            NameSearchSql = "a.search_key",
+        };
+        return tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
+    }
+
+    /// <summary>Returns the lost and transferred certificates that the given ones have replaced.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListReplacedAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"SELECT certificate FROM {WantedSql} CROSS JOIN tally_replacement WHERE replacement = wanted",
+            ToParameters(ids),
+            cancellationToken
+        );
+
+    /// <summary>Returns those of the certificates that have a ticket email or a message, in any state.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListWithMailAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"""
+            SELECT certificate FROM {WantedSql} CROSS JOIN tally_code_mail WHERE certificate = wanted
+            UNION SELECT certificate FROM {WantedSql} CROSS JOIN tally_message_mail WHERE certificate = wanted
+            """,
+            ToParameters(ids),
+            cancellationToken
+        );
+
+    /// <summary>Counts the tickets that are not revoked, by ticket type.</summary>
+    public async Task<Dictionary<string, int>> CountByTypeAsync(string campaign, CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<TypeRow>(
+            """
+            SELECT ticket_type, count(*) AS count FROM tally_certificate
+            WHERE campaign = @campaign AND ticket_type IS NOT NULL AND NOT revoked GROUP BY ticket_type
+            """,
+            new { campaign },
+            cancellationToken
+        );
+        return rows.ToDictionary(row => row.TicketType, row => row.Count, StringComparer.Ordinal);
+    }
+
+    private static object ToParameters(IEnumerable<Guid> ids) =>
+        new { ids = ColumnTypes.ToJson(ids.Distinct().Select(wanted => new { wanted })) };
+
+    private sealed record TypeRow(string TicketType, int Count);
+
+    private sealed record UsageRow : CertificateRow
+    {
+        public required int Passages { get; init; }
+
+        public required string? MailId { get; init; }
+
+        public required bool WasSent { get; init; }
+
+        public required bool FollowsShop { get; init; }
+
+        public required bool IsReplaced { get; init; }
+
+        public required string? ImportBaseline { get; init; }
+
+        public required string? BeforeImport { get; init; }
+
+        public TicketUsage ToUsage() =>
+            new(
+                ToCertificate(),
+                Passages,
+                MailId,
+                IsReplaced,
+                ImportBaseline,
+                ColumnTypes.FromJsonOrNull<TicketBeforeImport>(BeforeImport),
+                FollowsShop,
+                WasSent
+            );
+    }
+}

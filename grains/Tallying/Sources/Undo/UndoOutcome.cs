@@ -1,0 +1,17 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>What undoing an import does to a ticket or, from <see cref="Scanned"/> on, why it keeps it.</summary>
+public enum UndoOutcome
+{
+    /// <summary>The import did not reach the ticket, or its change has been undone already.</summary>
+    Unchanged,
+    Removed,
+    Restored,
+
+    /// <summary>The holder of a ticket that the import revoked or transferred gets a new code.</summary>
+    Reissued,
+    Scanned,
+    Mailed,
+    Edited,
+    Erased,
+}

@@ -1,0 +1,97 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Decides what undoing an import does to each ticket. All methods are pure functions.</summary>
+/// <remarks>They look only at what is stored now, so they also continue an interrupted import or undo.</remarks>
+public static class UndoRules
+{
+    public const long FirstRevision = 1;
+
+    public static UndoOutcome DecideAdded(TicketUsage now) =>
+        now switch
+        {
+            { Ticket.Deleted: true } => UndoOutcome.Unchanged,
+            { Ticket.Erased: true } => UndoOutcome.Erased,
+            _ => FindObstacle(now, new(now.Ticket), isEdited: now.Ticket.Revision != FirstRevision || now.FollowsShop)
+                ?? UndoOutcome.Removed,
+        };
+
+    /// <param name="replacement">The certificate that has replaced it, or null.</param>
+    /// <param name="secondReplacement">The certificate that has replaced that one, or null.</param>
+    public static UndoOutcome DecideChanged(TicketUsage now, TicketUsage? replacement, TicketUsage? secondReplacement)
+    {
+        if (now.BeforeImport is not { } before)
+        {
+            return now.Ticket is { Erased: true, Deleted: false } ? UndoOutcome.Erased : UndoOutcome.Unchanged;
+        }
+
+        // A ticket that staff revoked just before the import reached it must not come back.
+        if (before.Usage.Ticket.Revoked)
+        {
+            return UndoOutcome.Unchanged;
+        }
+
+        return before.Action switch
+        {
+            ImportAction.Update or ImportAction.Block => DecideUpdate(now, before),
+            ImportAction.Revoke when now.Ticket.Revoked && replacement is null => UndoOutcome.Reissued,
+            ImportAction.Transfer when replacement is not null => DecideTransfer(
+                before,
+                replacement,
+                secondReplacement
+            ),
+            _ => UndoOutcome.Unchanged,
+        };
+    }
+
+    /// <summary>Returns whether an imported ticket type is unchanged, and no zone refers to it.</summary>
+    public static bool IsUntouched(TicketType added, EntryRules rules) =>
+        ColumnTypes.ToJson(rules.FindType(added.Id)) == ColumnTypes.ToJson(added)
+        && !rules.Zones.Any(zone => zone.Types?.Contains(added.Id) is true);
+
+    private static UndoOutcome DecideUpdate(TicketUsage now, TicketBeforeImport before)
+    {
+        var former = before.Usage.Ticket;
+        if (CertificateEdits.HaveSameValues(now.Ticket, former))
+        {
+            return UndoOutcome.Unchanged;
+        }
+
+        // An entry that an offline door uploads late is no reason to leave a ticket blocked.
+        var usage = before.Action is ImportAction.Block ? now : before.Usage;
+        var isEdited = now.Ticket.Revoked || now.Ticket.Revision != former.Revision + 1 || !before.IsResult(now.Ticket);
+        return FindObstacle(now, usage, isEdited) ?? UndoOutcome.Restored;
+    }
+
+    private static UndoOutcome DecideTransfer(TicketBeforeImport before, TicketUsage newHolder, TicketUsage? next)
+    {
+        if (newHolder.Ticket.Erased)
+        {
+            return newHolder.Ticket.Deleted ? UndoOutcome.Unchanged : UndoOutcome.Erased;
+        }
+
+        // The undo was interrupted after it returned the ticket, and has yet to delete the new holder.
+        var former = before.Usage.Ticket;
+        var isImported = before.IsResult(newHolder.Ticket);
+        if (
+            isImported
+            && next?.Ticket.Booking == former.Booking
+            && next?.Ticket.HasContent(new(former.Data, former.Metadata, former.ValidityStart, former.ValidityEnd))
+                is true
+        )
+        {
+            return UndoOutcome.Reissued;
+        }
+
+        var isEdited = !isImported || newHolder.Ticket.Revision != FirstRevision;
+        return FindObstacle(newHolder, before.Usage, isEdited) ?? UndoOutcome.Reissued;
+    }
+
+    private static UndoOutcome? FindObstacle(TicketUsage now, TicketUsage before, bool isEdited) =>
+        now switch
+        {
+            _ when now.Passages > before.Passages => UndoOutcome.Scanned,
+            _ when isEdited => UndoOutcome.Edited,
+            { MailId: { } mail } when mail != before.MailId => UndoOutcome.Mailed,
+            _ => null,
+        };
+}

@@ -1,0 +1,26 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>Reads what <see cref="BookingRules.Transfer"/> needs to choose a transferred ticket's booking.</summary>
+internal sealed class BookingTransfers(HolderStore holders, SignUpStore signUps)
+{
+    /// <param name="replacement">The new certificate's UUID. It must already be recorded as the replacement.</param>
+    public async Task<Booking> ChooseBookingAsync(
+        CertificateInfo current,
+        Guid replacement,
+        SaveCertificate newHolder,
+        CancellationToken cancellationToken
+    )
+    {
+        var replaced = await holders.ListReplacedAsync(replacement, cancellationToken);
+        TicketOwner[] former = [.. replaced.OrderBy(holder => holder.Id == current.Id).Select(TicketOwner.From)];
+        var next = new TicketOwner(
+            Attendee.FindName(newHolder.Data) ?? "",
+            newHolder.Metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value ?? "",
+            newHolder.Ticket?.Booking
+        );
+        var isSignUp =
+            (next.Booking ?? current.Booking) is { } booking
+            && await signUps.FindByBookingAsync(current.Campaign, booking.Id, cancellationToken) is not null;
+        return BookingRules.Transfer(next, former, isSignUp);
+    }
+}

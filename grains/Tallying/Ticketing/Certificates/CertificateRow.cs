@@ -1,0 +1,139 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>The columns of <c>tally_certificate</c> that make up a <see cref="CertificateInfo"/>.</summary>
+public record CertificateRow : ReaderCertificateRow
+{
+    public const string Columns =
+        $"{ReaderColumns}, deleted, campaign, metadata, qr_text, past_terms, pass, "
+        + "booking_reference, buyer_name, buyer_email";
+
+    /// <summary>The columns of the alias <c>c</c>, without the UUID, with placeholders if there is no row.</summary>
+    public const string OuterJoinColumns = """
+        coalesce(c.campaign, '') AS campaign, coalesce(c.version, 0) AS version,
+        coalesce(c.revoked, FALSE) AS revoked, c.validity_start, c.validity_end, coalesce(c.data, '') AS data,
+        coalesce(c.metadata, '') AS metadata, coalesce(c.qr_text, '') AS qr_text,
+        coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
+        c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
+        c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, coalesce(c.deleted, FALSE) AS deleted,
+        c.booking, c.booking_reference, c.buyer_name, c.buyer_email
+        """;
+
+    /// <summary>The columns that every save replaces.</summary>
+    public const string OverwrittenColumnDefinitions =
+        "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
+        + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
+        + "pass text, extra_entries integer, "
+        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
+        + "blocked boolean, note text, past_terms text, erased boolean, deleted boolean";
+
+    /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
+    public const string ErasePersonalDataSql =
+        "data = '[]', metadata = '[]', qr_text = '', note = NULL, before_import = NULL, "
+        + "booking = NULL, booking_reference = NULL, buyer_name = NULL, buyer_email = NULL";
+
+    public required string Campaign { get; init; }
+
+    public required string Metadata { get; init; }
+
+    public required string QrText { get; init; }
+
+    public required bool Deleted { get; init; }
+
+    public required string? PastTerms { get; init; }
+
+    public required string? BookingReference { get; init; }
+
+    public required string? BuyerName { get; init; }
+
+    public required string? BuyerEmail { get; init; }
+
+    public required string? Pass { get; init; }
+
+    public CertificateInfo ToCertificate() =>
+        new(
+            Certificate,
+            Campaign,
+            TextPairColumn.Parse(Data),
+            TextPairColumn.Parse(Metadata),
+            ValidityStart,
+            ValidityEnd,
+            Version,
+            Revoked,
+            QrText,
+            Revision,
+            TicketType,
+            Blocked,
+            Note,
+            ColumnTypes.FromJsonOrNull<PastTicketTerms[]>(PastTerms),
+            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+            Erased,
+            Deleted: Deleted,
+            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
+            Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass)
+        );
+
+    /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
+    public static object?[] ToColumnValues(CertificateInfo certificate, string code) =>
+        [
+            certificate.Id,
+            certificate.Campaign,
+            code,
+            certificate.Version,
+            certificate.Revoked,
+            ColumnTypes.ToTicks(certificate.ValidityStart),
+            ColumnTypes.ToTicks(certificate.ValidityEnd),
+            certificate.Data,
+            certificate.Metadata,
+            certificate.QrText,
+            certificate.Revision,
+            certificate.Type,
+            certificate.Pass is null ? null : ColumnTypes.ToJson(certificate.Pass),
+            certificate.Pass?.ExtraEntries ?? 0,
+            certificate.Booking?.Id,
+            NullIfEmpty(certificate.Booking?.Reference),
+            NullIfEmpty(certificate.Booking?.BuyerName),
+            NullIfEmpty(certificate.Booking?.BuyerEmail),
+            certificate.Blocked,
+            certificate.Note,
+            certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),
+            certificate.Erased,
+            certificate.Deleted,
+            BarcodeStore.ToColumnValue(certificate.Barcodes),
+        ];
+
+    private static string? NullIfEmpty(string? text) => text is "" ? null : text;
+}
+
+/// <summary>The part of a <see cref="CertificateRow"/> that readers download.</summary>
+public abstract record ReaderCertificateRow : CertificateRowBase
+{
+    public const string ReaderColumns =
+        "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
+        + "extra_entries, booking, barcodes, erased";
+
+    public required long Version { get; init; }
+
+    public required long Revision { get; init; }
+
+    public required string? Note { get; init; }
+
+    public required int ExtraEntries { get; init; }
+
+    public CertificateChange ToChange() =>
+        new(
+            Certificate,
+            Version,
+            Revoked,
+            ValidityStart,
+            ValidityEnd,
+            TextPairColumn.Parse(Data),
+            Revision,
+            TicketType,
+            Blocked,
+            Note,
+            ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
+            Erased,
+            BookingId: Booking,
+            ExtraEntries: ExtraEntries
+        );
+}

@@ -1,0 +1,227 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>Stores certificates, batching concurrent reads and writes. Only its own grain changes one.</summary>
+public class CertificateStore : IDisposable
+{
+    /// <summary>The columns that an update sets. SQLite would rewrite the indexes of unchanged keys.</summary>
+    private static readonly string s_columns = string.Join(
+        ", ",
+        Tables
+            .GetColumnNames(CertificateRow.OverwrittenColumnDefinitions)
+            .Split(", ")
+            .Except(["certificate", "campaign", "code"])
+    );
+
+    /// <summary>
+    /// The timeout for a batch of reads. Without it, one silently dropped database connection would block all later
+    /// reads.
+    /// </summary>
+    internal static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Tables _tables;
+    private readonly ChangedCampaigns _changed;
+    private readonly TimeProvider _time;
+    private readonly string _lookupSql;
+    private readonly Batcher<Guid, StoredCertificate> _readBatcher;
+    private readonly Batcher<PendingWrite, bool> _writeBatcher;
+
+    public CertificateStore(Tables tables, ChangedCampaigns changed, TimeProvider time)
+    {
+        _tables = tables;
+        _changed = changed;
+        _time = time;
+        _lookupSql = $"""
+            SELECT item.certificate, {CertificateRow.OuterJoinColumns}, newest.number, newest.state
+            FROM {_tables.JsonRowsSql("@certificates", "certificate uuid")}
+            LEFT JOIN tally_certificate c ON c.certificate = item.certificate
+            LEFT JOIN tally_event newest ON newest.certificate = item.certificate
+              AND newest.number = (SELECT max(number) FROM tally_event e WHERE e.certificate = item.certificate)
+            """;
+        _readBatcher = new Batcher<Guid, StoredCertificate>(ReadAsync);
+        _writeBatcher = new Batcher<PendingWrite, bool>(WriteAsync);
+    }
+
+    public virtual Task<StoredCertificate> FindAsync(Guid certificate) => _readBatcher.AddAsync(certificate);
+
+    /// <summary>Inserts or updates a certificate, and its barcodes in the same transaction.</summary>
+    /// <param name="hadBarcodes">Whether the previous revision had barcodes, which may have to be removed.</param>
+    /// <returns>False if another activation has revoked or erased the certificate, or stored a newer version.</returns>
+    /// <exception cref="DependencyUnavailableException">The certificate may or may not be stored.</exception>
+    /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
+    internal Task<bool> SaveAsync(CertificateInfo certificate, string code, bool hadBarcodes = false) =>
+        _writeBatcher.AddAsync(new PendingWrite(certificate, code, hadBarcodes || certificate.Barcodes is not null));
+
+    /// <summary>Inserts certificates in one transaction, and returns them, except for those that existed.</summary>
+    /// <exception cref="RowRefusedException">Nothing was stored, for example because a barcode is taken.</exception>
+    internal async Task<List<CertificateInfo>> AddAsync(List<NewCertificate> rows)
+    {
+        var certificates = rows.ConvertAll(row => row.Certificate);
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
+                TallyCounters.Certificates,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
+                "tally_certificate",
+                "change",
+                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, import_baseline text",
+                "ON CONFLICT (certificate) DO NOTHING",
+                rows.ConvertAll<object?[]>(row =>
+                    [.. CertificateRow.ToColumnValues(row.Certificate, row.ShortCode), row.ImportBaseline]
+                ),
+                BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null))
+            )
+        );
+        _changed.Add(certificates.Select(certificate => certificate.Campaign));
+        _tables.Signals.Publish(TallySignals.Certificates);
+        return [.. certificates.Where((_, index) => written.IsRowStored[index])];
+    }
+
+    /// <summary>Returns those of the UUIDs that belong to a certificate of any campaign.</summary>
+    internal ValueTask<ImmutableArray<Guid>> ListExistingAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
+        _tables.ListAsync<Guid>(
+            $"""
+            SELECT certificate FROM {_tables.JsonRowsSql("@ids", "wanted uuid")}
+            CROSS JOIN tally_certificate WHERE certificate = wanted
+            """,
+            new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+
+    /// <summary>Returns the certificates that changed after a cursor, in order of change. Pass 0 to get all.</summary>
+    internal async Task<CertificateChanges> ReadChangesAsync(
+        string campaign,
+        long after,
+        int limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await _tables.ListAsync<ChangeRow>(
+            $"""
+            SELECT change, {ReaderCertificateRow.ReaderColumns} FROM tally_certificate
+            WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
+            """,
+            new
+            {
+                campaign,
+                after,
+                limit = limit + 1,
+            },
+            cancellationToken
+        );
+        var more = rows.Length > limit;
+        rows = more ? rows[..limit] : rows;
+        return new CertificateChanges(
+            rows is [.., var last] ? last.Change : after,
+            more,
+            [.. rows.Select(row => row.ToChange())]
+        );
+    }
+
+    /// <summary>
+    /// Returns the certificates whose short code equals <paramref name="code"/>. The code is a 40-bit hash, so several
+    /// certificates can match in rare cases.
+    /// </summary>
+    public async Task<ImmutableArray<Guid>> FindByCodeAsync(
+        string campaign,
+        string code,
+        CancellationToken cancellationToken
+    ) =>
+        await _tables.ListAsync<Guid>(
+            """
+            SELECT certificate FROM tally_certificate
+            WHERE campaign = @campaign AND code = @code ORDER BY certificate LIMIT 10
+            """,
+            new { campaign, code },
+            cancellationToken
+        );
+
+    /// <summary>Flushes the pending batches.</summary>
+    public void Dispose()
+    {
+        GC.SuppressFinalize(this);
+        _writeBatcher.Dispose();
+        _readBatcher.Dispose();
+    }
+
+    private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
+    {
+        var found = await _tables
+            .ListAsync<CertificateLookupRow>(
+                _lookupSql,
+                new { certificates = ColumnTypes.ToJson(certificates.Select(certificate => new { certificate })) },
+                CancellationToken.None
+            )
+            .AsTask()
+            .WaitAsync(ReadTimeout, TimeProvider.System);
+        var byId = found.DistinctBy(row => row.Certificate).ToDictionary(row => row.Certificate, row => row.ToStored());
+        return [.. certificates.Select(certificate => byId[certificate])];
+    }
+
+    private async Task<bool[]> WriteAsync(List<PendingWrite> rows)
+    {
+        var newValues = string.Join(", ", s_columns.Split(", ").Select(name => "excluded." + name));
+        var withBarcodes = rows.Where(row => row.AffectsBarcodes).Select(row => row.Certificate).ToList();
+
+        // A revocation is stored even if its revision is stale, so it must not bring back former barcodes.
+        // Only an erasure, of the attendee or the buyer, changes a revoked certificate. It never lifts a revocation.
+        var written = await _tables.ForBatches.InsertAsync(
+            new AppendBatch(
+                TallyCounters.Certificates,
+                LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
+                "tally_certificate",
+                "change",
+                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text",
+                $"""
+                ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
+                  import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
+                    WHEN excluded.revoked AND NOT excluded.deleted THEN {ImportBaselineStore.GetErasedSql(_tables)} END,
+                  before_import = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.before_import END,
+                  barcodes = CASE WHEN excluded.revoked AND NOT excluded.deleted
+                    THEN tally_certificate.barcodes ELSE excluded.barcodes END
+                  WHERE CASE WHEN excluded.erased
+                    THEN tally_certificate.revision < excluded.revision
+                      AND (excluded.revoked OR NOT tally_certificate.revoked)
+                    WHEN tally_certificate.revoked AND excluded.revoked
+                    THEN tally_certificate.revision < excluded.revision
+                      AND coalesce(tally_certificate.buyer_name, tally_certificate.buyer_email) IS NOT NULL
+                      AND coalesce(excluded.buyer_name, excluded.buyer_email) IS NULL
+                    ELSE NOT tally_certificate.revoked AND NOT tally_certificate.erased
+                      AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
+                        AND tally_certificate.version <= excluded.version)) END
+                """,
+                [.. rows.Select(row => CertificateRow.ToColumnValues(row.Certificate, row.Code))],
+                BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
+            )
+        );
+        _changed.Add(rows.Select(row => row.Certificate.Campaign));
+        _tables.Signals.Publish(TallySignals.Certificates);
+        return written.IsRowStored;
+    }
+
+    private sealed record PendingWrite(CertificateInfo Certificate, string Code, bool AffectsBarcodes);
+
+    private sealed record ChangeRow : ReaderCertificateRow
+    {
+        public required long Change { get; init; }
+    }
+
+    /// <summary>
+    /// A requested certificate and the state in its newest scan log row. If the certificate does not exist, its columns
+    /// hold placeholders. If it has no log row, the number and the state are null.
+    /// </summary>
+    private sealed record CertificateLookupRow : CertificateRow
+    {
+        public required int? Number { get; init; }
+
+        public required string? State { get; init; }
+
+        public StoredCertificate ToStored() =>
+            new(
+                Campaign.Length == 0 ? null : ToCertificate(),
+                Number ?? 0,
+                ColumnTypes.FromJsonOrNull<AdmissionState>(State) ?? AdmissionState.Empty
+            );
+    }
+}

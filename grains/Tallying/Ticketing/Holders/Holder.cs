@@ -1,0 +1,93 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>
+/// A certificate with the attendee's details, for use in imports, badges and emails. Missing details are empty strings.
+/// </summary>
+/// <param name="Code">The short code, formatted for printing.</param>
+/// <param name="Change">
+/// A number that increases whenever the certificate changes. It is the cursor for listing changed certificates.
+/// </param>
+/// <param name="Type">The ID of the ticket type, or null.</param>
+/// <param name="Barcodes">The barcodes of other ticket shops, or null if there are none.</param>
+/// <param name="IsWalkIn">Whether a reader added the certificate at the door, or the lost one that it replaces.</param>
+/// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
+/// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
+/// <param name="Booking">The booking that the certificate belongs to, or null.</param>
+public sealed record Holder(
+    Guid Id,
+    ImmutableArray<TextPair> Data,
+    ImmutableArray<TextPair> Metadata,
+    DateTimeOffset? ValidityStart,
+    DateTimeOffset? ValidityEnd,
+    bool Revoked,
+    string Code,
+    string QrText,
+    long Change,
+    string? Type = null,
+    BarcodeHash[]? Barcodes = null,
+    bool IsWalkIn = false,
+    bool Blocked = false,
+    bool Erased = false,
+    Booking? Booking = null
+)
+{
+    public const string CategoryField = "category";
+
+    /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
+    public bool Deleted { get; init; }
+
+    public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
+
+    /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>
+    public bool CanBeIssued => !Revoked && !Blocked && !Erased;
+
+    /// <inheritdoc cref="Attendee.GetDisplayName"/>
+    public string Name => Attendee.GetDisplayName(Id, Data, Booking?.BuyerName);
+
+    public string NameOrEmpty => Attendee.FindName(Data) ?? "";
+
+    public PersonName PersonName => PersonName.From(Data, Metadata);
+
+    public string Company => GetField(Metadata, Attendee.CompanyField);
+
+    /// <summary>The spelling in Latin letters that the attendee gave for a name in another script.</summary>
+    public string LatinName => GetField(Metadata, Attendee.LatinNameField);
+
+    public string Category => GetField(Data, CategoryField);
+
+    public string Email => GetField(Metadata, Attendee.EmailField);
+
+    /// <inheritdoc cref="Attendee.GetRecipient"/>
+    public string Recipient => Attendee.GetRecipient(Email, Booking);
+
+    public string Reference => GetField(Metadata, Attendee.ReferenceField);
+
+    /// <summary>
+    /// Returns the ticket as a transfer passes it on. Only the category and the ticket number remain of its fields,
+    /// because any other could describe the former holder.
+    /// </summary>
+    public Holder WithoutPerson() =>
+        this with
+        {
+            Data = SetField([], CategoryField, Category),
+            Metadata = SetField([], Attendee.ReferenceField, Reference),
+        };
+
+    /// <summary>
+    /// Returns a copy of the fields in which one field is added or updated. An empty value removes the field.
+    /// </summary>
+    public static ImmutableArray<TextPair> SetField(ImmutableArray<TextPair> entries, string key, string value)
+    {
+        if (value.Length == 0)
+        {
+            return entries.RemoveAll(entry => entry.Key == key);
+        }
+
+        var existing = entries.FirstOrDefault(entry => entry.Key == key);
+        var updated = new TextPair(key, value);
+        return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
+    }
+
+    private static string GetField(ImmutableArray<TextPair> entries, string key) =>
+        entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
+}

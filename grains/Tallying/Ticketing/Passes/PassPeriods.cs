@@ -1,0 +1,123 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>Works out when a pass ends. Periods are whole days in the event's time zone.</summary>
+public static class PassPeriods
+{
+    /// <summary>
+    /// Completes a save. A certificate that gets a type with a period also gets an end, unless the command states one.
+    /// That end follows a corrected start until the pass is renewed.
+    /// A shop that sends its original dates again does not cancel a period or a renewal.
+    /// </summary>
+    public static SaveCertificate ApplyTo(
+        SaveCertificate command,
+        CertificateInfo? current,
+        EntryRules rules,
+        DateTimeOffset now
+    )
+    {
+        if (command.Ticket?.Pass is not null)
+        {
+            return command;
+        }
+
+        var type = command.Ticket?.Type ?? current?.Type ?? "";
+        var isNewType = type != (current?.Type ?? "");
+        var pass =
+            current is null && command.Ticket is { OpeningEntries: not 0 and var opening }
+                ? new Pass([], opening)
+                : current?.Pass;
+        var end = command.ValidityEnd;
+        var period = rules.FindType(type)?.ValidFor;
+        var isNewStart = pass is { End: not null, StatedEnd: null } && command.ValidityStart != current?.ValidityStart;
+        var restarts = isNewType || (isNewStart && period is not null);
+        if (pass is { End: { } ownEnd })
+        {
+            // A caller that has read the current content and states another end means that end.
+            var keepsEnd = end == ownEnd || (end == pass.StatedEnd && command.Expected is null);
+            var isRenewed = pass.Extensions.Any(extension => !extension.IsUndone && extension.ValidityEnd == ownEnd);
+            if (keepsEnd && (isRenewed || !restarts))
+            {
+                return command with { ValidityEnd = ownEnd };
+            }
+
+            end = keepsEnd ? pass.StatedEnd : end;
+            pass = pass with { End = null, StatedEnd = null };
+        }
+
+        if (restarts && end is null && period is not null)
+        {
+            pass = Start(pass, period, command.ValidityStart, rules, now);
+            end = pass.End;
+        }
+
+        if (pass == current?.Pass)
+        {
+            return command;
+        }
+
+        var ticket = command.Ticket ?? new TicketChange();
+        return command with { ValidityEnd = end, Ticket = ticket with { Pass = pass } };
+    }
+
+    /// <summary>
+    /// Returns the end after one more period, or null if there is no end or no period. An early renewal loses no days,
+    /// and a late one starts today.
+    /// </summary>
+    public static DateTimeOffset? FindRenewedEnd(CertificateInfo certificate, EntryRules rules, DateTimeOffset now)
+    {
+        if (
+            certificate.ValidityEnd is not { } end
+            || EventDays.IsUnlimited(end)
+            || rules.FindType(certificate.Type)?.ValidFor is not { } period
+        )
+        {
+            return null;
+        }
+
+        var firstDay = end > now ? GetLastDay(end, rules).AddDays(1) : EventDays.GetDate(now, rules.Event);
+        return GetEnd(firstDay, period, rules);
+    }
+
+    /// <summary>Returns the last day before an exclusive end.</summary>
+    public static DateOnly GetLastDay(DateTimeOffset end, EntryRules rules) =>
+        EventDays.FindDayStartingAt(end, rules)?.AddDays(-1) ?? EventDays.GetDate(end.AddTicks(-1), rules.Event);
+
+    /// <summary>Returns the exclusive end of a day.</summary>
+    public static DateTimeOffset GetEndOf(DateOnly day, EntryRules rules) =>
+        DayEnds.ToInstant(day.AddDays(1), TimeOnly.MinValue, TimeZones.Find(rules.Event.TimeZone));
+
+    /// <summary>Completes the first save of a replacement, which continues the balance and the period.</summary>
+    internal static SaveCertificate ApplyToReplacement(
+        SaveCertificate command,
+        CertificateInfo replaced,
+        EntryRules rules,
+        DateTimeOffset now
+    )
+    {
+        var completed = ApplyTo(command, replaced, rules, now);
+        var ticket = completed.Ticket ?? new TicketChange();
+        return completed with { Ticket = ticket with { Pass = ticket.Pass ?? replaced.Pass ?? Pass.Empty } };
+    }
+
+    /// <summary>Starts a period on the first day of validity or, if there is none, on the day of issue.</summary>
+    internal static Pass Start(
+        Pass? pass,
+        PassPeriod period,
+        DateTimeOffset? validityStart,
+        EntryRules rules,
+        DateTimeOffset now
+    )
+    {
+        pass ??= Pass.Empty;
+        var issuedAt = pass.IssuedAt ?? now;
+        var start = validityStart is { } stated && !EventDays.IsUnlimited(stated) ? stated : issuedAt;
+        return pass with { IssuedAt = issuedAt, End = GetEnd(EventDays.GetDate(start, rules.Event), period, rules) };
+    }
+
+    private static DateTimeOffset GetEnd(DateOnly firstDay, PassPeriod period, EntryRules rules)
+    {
+        // A month that is too short to have the first day's number is included whole.
+        var later = firstDay.AddMonths(period.Months);
+        return GetEndOf(later.Day < firstDay.Day ? later : later.AddDays(period.Days - 1), rules);
+    }
+}

@@ -1,0 +1,126 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>The log rows of an attendee's certificates, and what follows from them.</summary>
+/// <remarks>
+/// When a certificate is replaced, each passage is copied to the replacement and then undone on the old certificate.
+/// From the moment that the copy exists, it stands for the original.
+/// </remarks>
+public sealed class AttendeeHistory
+{
+    private readonly IReadOnlyList<TallyRow> _rows;
+    private readonly Dictionary<Guid, TallyRow> _rowsById = [];
+    private readonly Dictionary<Guid, TallyRow> _copiesByOriginal = [];
+    private readonly Dictionary<Guid, Guid> _originalsByCopy = [];
+    private readonly HashSet<Guid> _passageIds;
+
+    /// <param name="rows">The rows in log order.</param>
+    public AttendeeHistory(IReadOnlyList<TallyRow> rows)
+    {
+        _rows = rows;
+        foreach (var row in rows)
+        {
+            if (IsCopy(row.Scan) && row.Scan.RelatedEventId is { } original && _rowsById.ContainsKey(original))
+            {
+                _copiesByOriginal[original] = row;
+                _originalsByCopy[row.Scan.EventId] = original;
+            }
+
+            _rowsById[row.Scan.EventId] = row;
+        }
+
+        _passageIds =
+        [
+            .. rows.GroupBy(row => row.Certificate, row => row.Scan)
+                .SelectMany(scans => AdmissionFold.GetPassages([.. scans]))
+                .Select(passage => passage.EventId),
+        ];
+    }
+
+    /// <summary>Returns whether a scan is an entry or exit that was copied from a replaced certificate.</summary>
+    public static bool IsCopy(Scan scan) => scan is { IsPassage: true, RelatedEventId: not null };
+
+    /// <summary>Returns whether a scan is a passage that was neither undone nor moved to a replacement.</summary>
+    public bool IsLive(Scan scan) => _passageIds.Contains(scan.EventId) && !IsMoved(scan.EventId);
+
+    /// <summary>Returns whether a scan is a passage that was undone, other than to move it to a replacement.</summary>
+    public bool IsUndone(Scan scan) => scan.IsPassage && !_passageIds.Contains(scan.EventId) && !IsMoved(scan.EventId);
+
+    /// <summary>Returns whether a scan has been copied to a replacement certificate.</summary>
+    public bool IsMoved(Guid eventId) => _copiesByOriginal.ContainsKey(eventId);
+
+    /// <summary>Returns the row of an event or, if it was moved, of its newest copy. Null for an unknown ID.</summary>
+    public TallyRow? FindCurrentRow(Guid eventId)
+    {
+        while (_copiesByOriginal.TryGetValue(eventId, out var copy))
+        {
+            eventId = copy.Scan.EventId;
+        }
+
+        return _rowsById.GetValueOrDefault(eventId);
+    }
+
+    /// <summary>Returns the check-in state of one of the certificates.</summary>
+    internal AdmissionState GetState(Guid certificate) =>
+        _rows.Where(row => row.Certificate == certificate).MaxBy(row => row.SequenceNumber)?.State
+        ?? AdmissionState.Empty;
+
+    /// <summary>
+    /// Returns the entries that count for the attendee. An entry with a certificate that had already been revoked and
+    /// is now replaced does not count, because another person may have found that certificate.
+    /// </summary>
+    /// <param name="current">The attendee's current certificate.</param>
+    internal IEnumerable<AttendeeEntry> GetEntries(Guid current) =>
+        GetPassages(current).Where(scan => scan.Type == TallyEventType.Seen).Select(AttendeeEntry.From);
+
+    /// <summary>Returns the scans of <see cref="GetEntries"/>, and the exits.</summary>
+    internal IEnumerable<Scan> GetPassages(Guid current) =>
+        _rows
+            .Where(row => IsLive(row.Scan))
+            .Where(row => row.Certificate == current || row.Scan.Terms?.Objection != ScanAnswer.Revoked)
+            .Select(row => row.Scan);
+
+    /// <summary>Returns the certificate that was shown for an entry, or an empty UUID if it is unknown.</summary>
+    internal Guid GetScannedCertificate(AttendeeEntry entry)
+    {
+        // Retention can delete the original of a copy.
+        var oldest = _rowsById[GetIdAndOriginals(entry.Scan.EventId).Last()];
+        return IsCopy(oldest.Scan) ? Guid.Empty : oldest.Certificate;
+    }
+
+    /// <summary>Returns the open and the resolved conflicts of all the certificates.</summary>
+    internal IEnumerable<ConflictInfo> GetConflicts()
+    {
+        var resolutions = _rows
+            .Where(row => row.Decision.Effect == ScanEffect.ConflictResolved)
+            .ToLookup(row => row.Scan.RelatedEventId, row => (DateTimeOffset?)row.Scan.Time);
+        foreach (var scans in _rows.GroupBy(row => row.Certificate, row => row.Scan))
+        {
+            var conflicts = AdmissionFold.Create([.. scans]).Conflicts.Values;
+            foreach (var conflict in conflicts.Where(found => !IsMoved(found.Entry.EventId)))
+            {
+                var resolvedAt = GetIdAndOriginals(conflict.Entry.EventId).SelectMany(id => resolutions[id]).Min();
+                yield return ToConflictInfo(scans.Key, conflict, resolvedAt);
+            }
+        }
+    }
+
+    internal static ConflictInfo ToConflictInfo(Guid certificate, EntryConflict conflict, DateTimeOffset? resolvedAt) =>
+        new(
+            certificate,
+            conflict.Earlier ?? conflict.Entry,
+            conflict.Entry,
+            resolvedAt,
+            conflict.Reason,
+            conflict.Zone
+        );
+
+    private IEnumerable<Guid> GetIdAndOriginals(Guid eventId)
+    {
+        yield return eventId;
+        while (_originalsByCopy.TryGetValue(eventId, out var original))
+        {
+            yield return original;
+            eventId = original;
+        }
+    }
+}

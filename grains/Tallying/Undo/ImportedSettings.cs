@@ -1,5 +1,0 @@
-namespace Actors.Tallying;
-
-/// <summary>What an import changes besides tickets.</summary>
-/// <param name="WasCheckedOffline">The former setting for guessable barcodes, or null if the import keeps it.</param>
-public sealed record ImportedSettings(TicketType[] AddedTypes, bool? WasCheckedOffline = null);
