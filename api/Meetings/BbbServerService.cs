@@ -10,7 +10,7 @@ internal sealed class BbbServerService(
     RecordingDeletionQueue recordingDeletions,
     MeetingOptions settings,
     TokenService tokens,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     private const int MaxRuntimeServers = 100;
@@ -43,7 +43,7 @@ internal sealed class BbbServerService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         var listed = await Task.WhenAll(known.All.Select(server => DescribeAsync(known, server.Key)));
         return listed
@@ -53,7 +53,7 @@ internal sealed class BbbServerService(
 
     public async Task<ListedServer> GetAsync(Caller caller, string name, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         if (!known.All.ContainsKey(name))
         {
@@ -64,7 +64,7 @@ internal sealed class BbbServerService(
     }
 
     public Task AddAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
+        actions.RunAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, cancellationToken);
             var server = ValidateAndMerge(body, new RuntimeBbbServer(name, Pool: null, new()));
@@ -83,7 +83,7 @@ internal sealed class BbbServerService(
         });
 
     public Task ChangeAsync(Caller caller, string name, BbbServerRequest body, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
+        actions.RunAsync(caller, Scopes.Admin, FormatAuditText(name, body), async () =>
         {
             // This also covers a new URL, which needs a secret.
             if (body.Secret is not null)
@@ -101,7 +101,7 @@ internal sealed class BbbServerService(
         });
 
     public Task RemoveAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, name, async () =>
+        actions.RunAsync(caller, Scopes.Admin, name, async () =>
         {
             var server = await GetRuntimeServerAsync(name, cancellationToken);
             var grain = grains.GetBbbServerGrain(server.Name);
@@ -120,7 +120,7 @@ internal sealed class BbbServerService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         var known = await servers.ReadAsync(cancellationToken);
         var pending = await recordingDeletions.ListServersAsync(cancellationToken);
         return [.. pending.Where(name => !known.All.ContainsKey(name))];
@@ -128,7 +128,7 @@ internal sealed class BbbServerService(
 
     /// <summary>Drops the pending deletions of a removed server, whose recordings were deleted by hand.</summary>
     public Task ConfirmRecordingsDeletedAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, name, async () =>
+        actions.RunAsync(caller, Scopes.Admin, name, async () =>
         {
             if ((await servers.ReadAsync(cancellationToken)).All.ContainsKey(name))
             {
@@ -140,7 +140,7 @@ internal sealed class BbbServerService(
         });
 
     public Task<BbbServerCheckResult> TestAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, MeetingScopes.Manage, name, async () =>
+        actions.RunAsync(caller, MeetingScopes.Manage, name, async () =>
         {
             var serverSet = await servers.ReadAsync(cancellationToken);
             if (serverSet.All.GetValueOrDefault(name) is not { } server)

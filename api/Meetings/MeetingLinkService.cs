@@ -8,7 +8,7 @@ internal sealed class MeetingLinkService(
     OrganisationProvider organisations,
     StaffAccountStore accounts,
     TokenService tokens,
-    AuditTrail audit,
+    StaffActions actions,
     MeetingService meetings
 )
 {
@@ -63,10 +63,12 @@ internal sealed class MeetingLinkService(
 
     /// <summary>Disables the shared link for users, who then need a personal link.</summary>
     public Task RequireInvitationAsync(Caller caller, MeetingReference reference) =>
-        audit.DoAsync(caller, MeetingScopes.Write, "", () => SetInvitationOnlyAsync(reference, isInvitationOnly: true));
+        actions.RunAsync(caller, MeetingScopes.Write, "", () =>
+            SetInvitationOnlyAsync(reference, isInvitationOnly: true)
+        );
 
     public Task EnableSharedLinkAsync(Caller caller, MeetingReference reference) =>
-        audit.DoAsync(caller, MeetingScopes.Write, "", () =>
+        actions.RunAsync(caller, MeetingScopes.Write, "", () =>
             SetInvitationOnlyAsync(reference, isInvitationOnly: false)
         );
 
@@ -75,9 +77,9 @@ internal sealed class MeetingLinkService(
         MeetingReference reference
     )
     {
-        caller.EnsureScope(MeetingScopes.Read);
+        var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await meetings.GetAsync(reference);
-        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        await access.RecordReadAsync(subject: $"{meeting.Id}");
         var links = await grains.GetMeetingGrain(meeting.Id).GetLinksAsync()
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return (meeting, links);
@@ -137,7 +139,7 @@ internal sealed class MeetingLinkService(
         Func<IMeetingGrain, Task<LinkOutcome>> change,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             MeetingScopes.Write,
             link,

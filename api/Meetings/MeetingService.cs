@@ -5,7 +5,7 @@ internal sealed class MeetingService(
     IGrainFactory grains,
     MeetingSecrets secrets,
     BbbServerProvider servers,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     /// <summary>Creates a meeting, or returns the existing one with the same idempotency key and content.</summary>
@@ -14,29 +14,35 @@ internal sealed class MeetingService(
         MeetingDefinition content,
         bool toleratesOutage,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, MeetingScopes.Write, caller.IsConsole ? content.Name : content.IdempotentId, async () =>
-        {
-            var serverSet = await servers.ReadAsync(cancellationToken);
-            if (serverSet.GetServerNames(content.Slug).Count == 0 || SampleIds.IsSample(content.Slug))
+    ) =>
+        actions.RunAsync(
+            caller,
+            MeetingScopes.Write,
+            caller.IsConsole ? content.Name : content.IdempotentId,
+            async () =>
             {
-                throw new ProblemException(MeetingProblems.UnknownServer);
-            }
+                var serverSet = await servers.ReadAsync(cancellationToken);
+                if (serverSet.GetServerNames(content.Slug).Count == 0 || SampleIds.IsSample(content.Slug))
+                {
+                    throw new ProblemException(MeetingProblems.UnknownServer);
+                }
 
-            var guid = await secrets.DeriveGuidAsync(content.Slug, content.IdempotentId, cancellationToken);
-            var command = new CreateMeeting(content, caller.BaseUrl, toleratesOutage);
-            var outcome = await grains.GetMeetingGrain(guid).CreateAsync(command);
-            return outcome.Status switch
-            {
-                MeetingStatus.Done => outcome.Meeting!,
-                MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.IdempotentIdInUse),
-                MeetingStatus.Refused => throw new ProblemException(MeetingProblems.From(outcome.Problem!)),
-                MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
-                _ => throw new ProblemException(
-                    MeetingProblems.BbbUnavailable,
-                    MeetingProblems.DescribeOutage(outcome.Problem)
-                ),
-            };
-        });
+                var guid = await secrets.DeriveGuidAsync(content.Slug, content.IdempotentId, cancellationToken);
+                var command = new CreateMeeting(content, caller.BaseUrl, toleratesOutage);
+                var outcome = await grains.GetMeetingGrain(guid).CreateAsync(command);
+                return outcome.Status switch
+                {
+                    MeetingStatus.Done => outcome.Meeting!,
+                    MeetingStatus.NotUnique => throw new ProblemException(MeetingProblems.IdempotentIdInUse),
+                    MeetingStatus.Refused => throw new ProblemException(MeetingProblems.From(outcome.Problem!)),
+                    MeetingStatus.NoServer => throw new ProblemException(MeetingProblems.UnknownServer),
+                    _ => throw new ProblemException(
+                        MeetingProblems.BbbUnavailable,
+                        MeetingProblems.DescribeOutage(outcome.Problem)
+                    ),
+                };
+            }
+        );
 
     /// <summary>Returns a meeting. The calling code must check access.</summary>
     public async Task<MeetingInfo> GetAsync(MeetingReference reference)
@@ -53,9 +59,9 @@ internal sealed class MeetingService(
     /// <summary>Returns a meeting to a caller who may see its agent link, and records the access.</summary>
     public async Task<MeetingInfo> ReadMeetingAsync(Caller caller, MeetingReference reference)
     {
-        caller.EnsureScope(MeetingScopes.Read);
+        var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await GetAsync(reference);
-        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        await access.RecordReadAsync(subject: $"{meeting.Id}");
         return meeting;
     }
 
@@ -65,7 +71,7 @@ internal sealed class MeetingService(
         MeetingReference reference,
         RescheduleRequest request,
         string? name = null
-    ) => audit.DoAsync(caller, MeetingScopes.Write, name ?? Times.Format(request.Start) ?? "", async () =>
+    ) => actions.RunAsync(caller, MeetingScopes.Write, name ?? Times.Format(request.Start) ?? "", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var meeting = await GetAsync(reference);
@@ -100,7 +106,7 @@ internal sealed class MeetingService(
     /// <summary>Disables all links permanently and emails a cancellation to each invitee.</summary>
     /// <param name="name">Names the meeting in the audit log, if the request's path does not.</param>
     public Task CancelMeetingAsync(Caller caller, MeetingReference reference, string name = "") =>
-        audit.DoAsync(caller, MeetingScopes.Write, name, async () =>
+        actions.RunAsync(caller, MeetingScopes.Write, name, async () =>
         {
             var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).CancelAsync();
@@ -119,7 +125,7 @@ internal sealed class MeetingService(
     /// started and no guest has attended, or if it is adjourned.
     /// </param>
     public Task EndAsync(Caller caller, MeetingReference reference, bool close, string? name = null) =>
-        audit.DoAsync(caller, MeetingScopes.Write, name ?? (close ? "close" : ""), async () =>
+        actions.RunAsync(caller, MeetingScopes.Write, name ?? (close ? "close" : ""), async () =>
         {
             var meeting = await GetAsync(reference);
             var status = await grains.GetMeetingGrain(meeting.Id).EndConferenceAsync(close);

@@ -13,7 +13,7 @@ internal sealed class MeetingStaffService(
     MeetingList list,
     SampleSetStore samples,
     PublicOptions organisation,
-    AuditTrail audit,
+    StaffActions actions,
     MeetingService meetings,
     TimeProvider time
 )
@@ -29,8 +29,7 @@ internal sealed class MeetingStaffService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Manage);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, MeetingScopes.Manage).RecordReadAsync();
         var zone = organisation.Zone;
         var names = (await servers.ReadAsync(cancellationToken)).All.Keys;
         if (await samples.FindAsync(cancellationToken) is { } set)
@@ -62,14 +61,14 @@ internal sealed class MeetingStaffService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        var access = actions.Authorize(caller, MeetingScopes.Manage);
         var guests = (await grains.GetWaitingRoomGrain().ListAsync()).ToLookup(guest => guest.Meeting);
         IReadOnlyList<ListedMeeting> listed = [];
 
         // Every open console polls this list, so it runs no statement while it is empty.
         if (guests.Count > 0)
         {
-            await audit.AddAccessAsync(caller);
+            await access.RecordReadAsync();
             var ids = guests.Select(group => group.Key).ToList();
             listed = (await list.ListAsync(new(Limit: ids.Count), ids, from: null, cancellationToken)).Items;
         }
@@ -84,14 +83,14 @@ internal sealed class MeetingStaffService(
     /// <summary>Returns the IDs of the meetings in which guests are waiting.</summary>
     public async Task<HashSet<Guid>> GetWaitingIdsAsync(Caller caller)
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         return [.. (await grains.GetWaitingRoomGrain().ListAsync()).Select(guest => guest.Meeting)];
     }
 
     /// <summary>Returns a meeting by the number that identifies it in console URLs.</summary>
     public async Task<MeetingInfo> FindAsync(Caller caller, long number, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         var listed = await list.FindAsync(number, cancellationToken)
             ?? throw new ProblemException(MeetingProblems.UnknownMeeting);
         return await meetings.GetAsync(new(listed.Id));
@@ -99,7 +98,7 @@ internal sealed class MeetingStaffService(
 
     public async Task<long> GetNumberAsync(Caller caller, MeetingInfo meeting, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        actions.Authorize(caller, MeetingScopes.Manage);
         return (await list.ListAsync(new(), [meeting.Id], from: null, cancellationToken)).Items[0].Number;
     }
 
@@ -109,9 +108,9 @@ internal sealed class MeetingStaffService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Manage);
+        var access = actions.Authorize(caller, MeetingScopes.Manage);
         var meeting = await meetings.GetAsync(reference);
-        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        await access.RecordReadAsync(subject: $"{meeting.Id}");
         var server = grains.GetBbbServerGrain(meeting.Server);
         return new(
             meeting.Server,

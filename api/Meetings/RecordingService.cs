@@ -1,7 +1,7 @@
 namespace Actors.Api.Meetings;
 
 /// <summary>Authorizes, audits and runs the operations on a meeting's recordings.</summary>
-internal sealed class RecordingService(MeetingService meetings, MeetingRecordings recordings, AuditTrail audit)
+internal sealed class RecordingService(MeetingService meetings, MeetingRecordings recordings, StaffActions actions)
 {
     public async Task<RecordingList> ListRecordingsAsync(
         Caller caller,
@@ -9,9 +9,9 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(MeetingScopes.Read);
+        var access = actions.Authorize(caller, MeetingScopes.Read);
         var meeting = await meetings.GetAsync(reference);
-        await audit.AddAccessAsync(caller, subject: $"{meeting.Id}");
+        await access.RecordReadAsync(subject: $"{meeting.Id}");
         return await recordings.ListAsync(meeting, downServer: null, cancellationToken);
     }
 
@@ -21,7 +21,7 @@ internal sealed class RecordingService(MeetingService meetings, MeetingRecording
         MeetingReference reference,
         string id,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, MeetingScopes.Write, id, async () =>
+    ) => actions.RunAsync(caller, MeetingScopes.Write, id, async () =>
         {
             var meeting = await meetings.GetAsync(reference);
             var list = await recordings.ListAsync(meeting, downServer: null, cancellationToken);

@@ -11,8 +11,8 @@ internal sealed class NotificationService(
     TopicStore topics,
     UserTokens tokens,
     IOptions<PushOptions> options,
+    StaffActions actions,
     TimeProvider time,
-    AuditTrail audit,
     TokenService apiTokens,
     IServiceProvider services
 )
@@ -27,7 +27,7 @@ internal sealed class NotificationService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PushScopes.User);
+        var access = actions.Authorize(caller.WithoutPath(), PushScopes.User);
         if (ReservedUserIds.IsReserved(user))
         {
             throw ProblemException.ForField(
@@ -39,7 +39,7 @@ internal sealed class NotificationService(
             );
         }
 
-        await audit.AddAccessAsync(caller.WithoutPath());
+        await access.RecordReadAsync();
         var origin = await apiTokens.GetOriginAsync(caller, cancellationToken);
         var expires = origin.LimitExpiry(time.GetUtcNow() + options.Value.UserTokenLifetime);
         return new UserTokenResponse(await tokens.CreateUserTokenAsync(user, expires, cancellationToken), expires);
@@ -54,7 +54,7 @@ internal sealed class NotificationService(
     public async Task<string> SendAsync(Caller caller, NewNotification message, SendMessage command, string key)
     {
         var topic = message.TopicId is null ? null : await topics.FindAsync(message.TopicId, CancellationToken.None);
-        return await audit.DoRoutineAsync(
+        return await actions.RunRoutineAsync(
             caller,
             PushScopes.Send,
             message switch
@@ -99,7 +99,7 @@ internal sealed class NotificationService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PushScopes.Send);
+        actions.Authorize(caller, PushScopes.Send);
         if (!NotificationIds.IsValid(id))
         {
             throw new ProblemException(PushProblems.NotificationUnknown);
@@ -130,14 +130,13 @@ internal sealed class NotificationService(
         CancellationToken cancellationToken
     )
     {
-        if (!caller.HasScope(PushScopes.Manage))
-        {
-            caller.EnsureScope(PushScopes.Send);
-        }
-
+        var access = actions.Authorize(
+            caller,
+            caller.HasScope(PushScopes.Manage) ? PushScopes.Manage : PushScopes.Send
+        );
         var id = Ids.EnsureValid(group);
         var members = await history.ListMembersAsync(id, query, cancellationToken);
-        await audit.AddAccessAsync(caller, subject: id);
+        await access.RecordReadAsync(subject: id);
         return members;
     }
 
@@ -149,7 +148,7 @@ internal sealed class NotificationService(
         ImmutableArray<PushResponseStats> Answers
     )> GetPushServiceStatisticsAsync(Caller caller, int hours, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.ConsoleRead);
+        actions.Authorize(caller, Scopes.ConsoleRead);
         var waiting = await deliveries.ListQueueLengthsAsync(time.GetUtcNow(), MaxListedServices, cancellationToken);
 
         // Include the current partial hour in addition to the requested full hours.
@@ -177,7 +176,7 @@ internal sealed class NotificationService(
         Func<IGroupGrain, Task> change,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoRoutineAsync(
+        actions.RunRoutineAsync(
             caller,
             PushScopes.Send,
             $"{group}: {(users.Users is [var only] ? only : $"{users.Users.Count} users")}",

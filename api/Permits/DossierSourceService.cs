@@ -8,7 +8,7 @@ internal sealed class DossierSourceService(
     DossierReader reader,
     IGrainFactory grains,
     TokenService tokens,
-    AuditTrail audit,
+    StaffActions actions,
     IOptions<PermitOptions> options
 )
 {
@@ -16,7 +16,7 @@ internal sealed class DossierSourceService(
 
     public async Task<DossierSourceInfo> GetDossierSourceAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var connection = await store.ReadConnectionAsync(cancellationToken);
         return new DossierSourceInfo(
             UsesKinto,
@@ -28,7 +28,7 @@ internal sealed class DossierSourceService(
 
     /// <summary>Reads the procedure's fields and tries the mapping on its latest dossiers. Nothing is saved.</summary>
     public Task<DossierSourceTest> TestDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
-        audit.DoAsync(caller, Scopes.Admin, request.ToString(), async () =>
+        actions.RunAsync(caller, Scopes.Admin, request.ToString(), async () =>
         {
             DossierSourceRules.EnsureWithinLimits(request.Mapping);
             var source = await FindSourceAsync(request)
@@ -43,7 +43,7 @@ internal sealed class DossierSourceService(
 
     /// <summary>Saves the settings and starts an import, which reads all dossiers again if they changed.</summary>
     public Task<DossierSourceInfo> SaveDossierSourceAsync(Caller caller, DossierSourceRequest request) =>
-        audit.DoAsync(caller, Scopes.Admin, request.ToString(), async () =>
+        actions.RunAsync(caller, Scopes.Admin, request.ToString(), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             DossierSourceRules.EnsureWithinLimits(request.Mapping);
@@ -66,14 +66,14 @@ internal sealed class DossierSourceService(
 
     public Task<EarlierSourceSummary> SummarizeEarlierDossiersAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         return earlierDossiers.SummarizeAsync(cancellationToken);
     }
 
     /// <summary>Deletes a limited number of the dossiers from earlier sources, and returns how many.</summary>
     /// <param name="origin">The origin of the source that was in effect when the caller was asked to confirm.</param>
     public Task<long> DeleteEarlierDossiersAsync(Caller caller, string origin) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             about: "",

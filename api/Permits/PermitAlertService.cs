@@ -8,7 +8,7 @@ internal sealed class PermitAlertService(
     AlertStore alerts,
     DossierLinkProvider linkProvider,
     WorkCalendar calendar,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -23,9 +23,9 @@ internal sealed class PermitAlertService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        var access = actions.Authorize(caller, PermitScopes.Read);
         ValidateCode(search.Code);
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         var page = await alerts.SearchAsync(search, query, time.GetUtcNow(), cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
         return page.Select(alert => AlertResponse.From(alert, dossierLinks, language));
@@ -37,8 +37,7 @@ internal sealed class PermitAlertService(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
         await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(IsOpen: true), cancellationToken))
         {
             yield return page;
@@ -47,7 +46,7 @@ internal sealed class PermitAlertService(
 
     /// <summary>Updates the handled flag, the comment or the snooze time of an alert.</summary>
     public Task<PermitAlert> ChangeAlertAsync(Caller caller, string key, int code, ChangeAlertRequest body) =>
-        audit.DoAsync(caller, PermitScopes.Write, $"{key}/{code}{FormatAuditText(body)}", async () =>
+        actions.RunAsync(caller, PermitScopes.Write, $"{key}/{code}{FormatAuditText(body)}", async () =>
         {
             if (
                 body.Comment is { } comment
@@ -72,7 +71,7 @@ internal sealed class PermitAlertService(
 
     /// <summary>Deletes all alerts and their comments, and returns the number of alerts.</summary>
     public Task<int> DeleteAlertsAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, PermitScopes.Admin, "alerts", async () =>
+        actions.RunAsync(caller, PermitScopes.Admin, "alerts", async () =>
         {
             var count = 0;
             await foreach (var page in alerts.ReadPagesAsync(new AlertFilter(), cancellationToken))

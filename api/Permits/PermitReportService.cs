@@ -6,14 +6,14 @@ internal sealed class PermitReportService(
     ReportStore reports,
     DashboardBuilder dashboards,
     WorkCalendar calendar,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
     /// <summary>Returns the statistics of each department for the last seven days.</summary>
     public async Task<Actors.Permits.Dashboard> GetOverviewAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Read);
         return await dashboards.BuildForWeekBeforeAsync(calendar.GetLocalDate(time.GetUtcNow()), cancellationToken);
     }
 
@@ -27,7 +27,7 @@ internal sealed class PermitReportService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Read);
         var stored = await reports.ListAsync(from, until, cancellationToken);
         return [.. stored.Select(MonthlyReportResponse.From)];
     }
@@ -43,7 +43,7 @@ internal sealed class PermitReportService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Read);
         var page = await reports.SearchAsync(from, until, group, query, cancellationToken);
         return page.Select(MonthlyReportResponse.From);
     }
@@ -56,7 +56,7 @@ internal sealed class PermitReportService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        var access = actions.Authorize(caller, PermitScopes.Read);
         if (month >= calendar.GetFirstDayOfMonth(time.GetUtcNow()))
         {
             throw new ProblemException(
@@ -65,7 +65,7 @@ internal sealed class PermitReportService(
             );
         }
 
-        await audit.AddAccessAsync(caller, subject: $"{month:yyyy-MM}");
+        await access.RecordReadAsync(subject: $"{month:yyyy-MM}");
         if (await reports.ReadAsync(group, month, cancellationToken) is { } existing)
         {
             return existing;

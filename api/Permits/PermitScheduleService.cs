@@ -1,7 +1,7 @@
 namespace Actors.Api.Permits;
 
 /// <summary>Lists and starts the scheduled jobs for staff.</summary>
-internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunStore runs, AuditTrail audit)
+internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunStore runs, StaffActions actions)
 {
     private const int MaxListedRuns = 20;
 
@@ -11,7 +11,7 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Read);
         return await Task.WhenAll(
             PermitJobs.AllJobNames.Select(async name =>
             {
@@ -35,14 +35,14 @@ internal sealed class PermitScheduleService(IGrainFactory grains, ScheduleRunSto
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Read);
         var run = await runs.FindAsync(runId, cancellationToken);
         return run?.Schedule == name ? run : throw new ProblemException(PermitProblems.RunUnknown);
     }
 
     /// <summary>Starts a scheduled job now, unless it is already running, and returns the id of the run.</summary>
     public Task<Guid> RunScheduleAsync(Caller caller, string name) =>
-        audit.DoAsync(caller, PermitScopes.Admin, name, () =>
+        actions.RunAsync(caller, PermitScopes.Admin, name, () =>
             PermitJobs.AllJobNames.Contains(name)
                 ? grains.GetScheduleGrain(name).RunNowAsync()
                 : throw new ProblemException(

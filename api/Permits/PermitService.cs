@@ -11,12 +11,12 @@ internal sealed class PermitService(
     DossierLinkProvider linkProvider,
     ErasureStore erasures,
     AttendeeErasures attendeeErasures,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     /// <summary>Creates or updates a dossier. An identical or outdated version is ignored.</summary>
     public Task<(SaveDossierStatus Status, bool IsNew)> SaveDossierAsync(Caller caller, Dossier dossier) =>
-        audit.DoCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, async () =>
+        actions.RunCountedAsync(caller, PermitScopes.Write, collection: "", dossier.Key, async () =>
         {
             var grain = grains.GetDossierGrain(dossier.Key);
             var previous = await grain.GetAsync();
@@ -27,29 +27,29 @@ internal sealed class PermitService(
     /// <summary>Saves one dossier of an import. <see cref="ImportAsync"/> writes one audit entry for all.</summary>
     public Task<SaveDossierStatus> SaveImportedDossierAsync(Caller caller, Dossier dossier)
     {
-        caller.EnsureScope(PermitScopes.Write);
+        actions.Authorize(caller, PermitScopes.Write);
         return grains.GetDossierGrain(dossier.Key).SaveAsync(dossier, isBulk: true);
     }
 
     /// <summary>Runs an import of dossiers and records its counts in the audit log.</summary>
     public Task<ImportReport> ImportAsync(Caller caller, Func<Task<ImportReport>> import) =>
-        audit.DoAsync(caller, PermitScopes.Write, about: "", import, static report =>
+        actions.RunAsync(caller, PermitScopes.Write, about: "", import, static report =>
             $"{report.Saved} saved, {report.RefusedCount} refused"
         );
 
     /// <summary>Returns a dossier and its alerts.</summary>
     public async Task<DossierInfo> GetDossierAsync(Caller caller, string key)
     {
-        caller.EnsureScope(PermitScopes.Read);
+        var access = actions.Authorize(caller, PermitScopes.Read);
         var dossier = await GetDossierGrainOrThrow(key).GetAsync()
             ?? throw new ProblemException(PermitProblems.DossierUnknown);
-        await audit.AddAccessAsync(caller, subject: key);
+        await access.RecordReadAsync(subject: key);
         return dossier;
     }
 
     /// <summary>Deletes a dossier, its alerts and its permit, and requests the erasure of its copies.</summary>
     public Task<bool> DeleteDossierAsync(Caller caller, string key) =>
-        audit.DoAsync(caller, PermitScopes.Write, key, async () =>
+        actions.RunAsync(caller, PermitScopes.Write, key, async () =>
         {
             var grain = GetDossierGrainOrThrow(key);
             var dossier = await grain.GetAsync();
@@ -74,8 +74,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
         var page = await dossiers.SearchFaultyAsync(query, cancellationToken);
         var dossierLinks = await linkProvider.GetAsync(cancellationToken);
         return page.Select(dossier => dossier with { Url = dossierLinks.GetUrl(dossier.Key) });
@@ -83,9 +82,9 @@ internal sealed class PermitService(
 
     /// <summary>Issues a permit as a signed QR code that a campaign's readers can verify.</summary>
     public Task<(Guid Id, CertificateLink Link, bool IsNew)> IssueAsync(Caller caller, string key, string campaign) =>
-        audit.DoAsync(caller, PermitScopes.Write, key, async () =>
+        actions.RunAsync(caller, PermitScopes.Write, key, async () =>
         {
-            caller.EnsureScope(TallyScopes.Write);
+            actions.Authorize(caller, TallyScopes.Write);
             if (!TextRules.IsSlug(campaign))
             {
                 throw new ProblemException(PermitProblems.CampaignUnknown);
@@ -113,8 +112,7 @@ internal sealed class PermitService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Admin);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, PermitScopes.Admin).RecordReadAsync();
         return await permits.ListLookupsAsync(number, before, limit, cancellationToken);
     }
 

@@ -123,6 +123,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<NewTicketMailer>();
         services.AddSingleton<BulkScanService>();
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());
+        services.AddSingleton<CampaignActions>();
         services.AddSingleton<CampaignService>();
         services.AddSingleton<CertificateService>();
         services.AddSingleton<EventOverviewService>();

@@ -3,10 +3,10 @@ using Actors.Api.Operations;
 namespace Actors.Api.Meetings;
 
 /// <summary>Tests the connection from each silo to each BigBlueButton server.</summary>
-internal sealed class BbbTestService(IGrainFactory grains, SiloTester silos, AuditTrail audit)
+internal sealed class BbbTestService(IGrainFactory grains, SiloTester silos, StaffActions actions)
 {
     public Task<Finding[]> TestBbbAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () =>
+        actions.RunAsync(caller, Scopes.Admin, "", () =>
             silos.TestEachSiloAsync(id => grains.GetBbbProbeGrain(id).TestBbbAsync())
         );
 }

@@ -5,12 +5,12 @@ internal sealed class MessageStopService(
     MessageStore messages,
     PushHistory history,
     IGrainFactory grains,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
     public Task StopNotificationAsync(Caller caller, string reference) =>
-        audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
+        actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
         {
             Ids.EnsureValid(reference, nameof(reference));
             await StopSendingAsync(reference);
@@ -23,7 +23,7 @@ internal sealed class MessageStopService(
         });
 
     public Task WithdrawNotificationAsync(Caller caller, string reference) =>
-        audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
+        actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(reference), async () =>
         {
             Ids.EnsureValid(reference, nameof(reference));
             if (!await messages.TryWithdrawAsync(reference, CancellationToken.None))

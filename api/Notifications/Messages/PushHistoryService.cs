@@ -3,7 +3,12 @@ using System.Runtime.CompilerServices;
 namespace Actors.Api.Notifications;
 
 /// <summary>Authorizes and audits staff queries for messages, users, devices and groups.</summary>
-internal sealed class PushHistoryService(IGrainFactory grains, PushHistory history, AuditTrail audit, TimeProvider time)
+internal sealed class PushHistoryService(
+    IGrainFactory grains,
+    PushHistory history,
+    StaffActions actions,
+    TimeProvider time
+)
 {
     public Task<ListPage<ListedMessage>> ListMessagesAsync(
         Caller caller,
@@ -44,9 +49,9 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
 
     public async Task<UserReport> GetUserAsync(Caller caller, string? user, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PushScopes.Manage);
+        var access = actions.Authorize(caller.WithoutPath(), PushScopes.Manage);
         var id = Ids.EnsureValid(user);
-        await audit.AddAccessAsync(caller.WithoutPath());
+        await access.RecordReadAsync();
         var grain = grains.GetUserGrain(id);
         return new(
             id,
@@ -72,21 +77,21 @@ internal sealed class PushHistoryService(IGrainFactory grains, PushHistory histo
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PushScopes.Manage);
+        actions.Authorize(caller, PushScopes.Manage);
         return history.ListGroupsAsync(query, cancellationToken);
     }
 
     public ValueTask<int> CountGroupDevicesAsync(Caller caller, string group, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PushScopes.Manage);
+        actions.Authorize(caller, PushScopes.Manage);
         return history.CountGroupDevicesAsync(Ids.EnsureValid(group), cancellationToken);
     }
 
     private async Task<T> ReadPersonalAsync<T>(Caller caller, Func<Task<T>> read, [CallerMemberName] string action = "")
     {
-        caller.EnsureScope(PushScopes.Manage);
+        var access = actions.Authorize(caller.WithoutPath(), PushScopes.Manage);
         var result = await read();
-        await audit.AddAccessAsync(caller.WithoutPath(), action: action);
+        await access.RecordReadAsync(action: action);
         return result;
     }
 }

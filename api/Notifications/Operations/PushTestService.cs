@@ -9,7 +9,7 @@ internal sealed class PushTestService(
     DeliveryStore deliveries,
     NotificationService notifications,
     OrganisationProvider organisation,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -22,7 +22,7 @@ internal sealed class PushTestService(
     private static readonly TimeSpan s_pushPollInterval = TimeSpan.FromMilliseconds(200);
 
     public Task<Finding[]> TestPushAsync(Caller caller, TestPushRequest test) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User), async () =>
+        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(test.User), async () =>
         {
             if (!Ids.IsValidUserOrGroupId(test.User))
             {
@@ -48,7 +48,7 @@ internal sealed class PushTestService(
 
     /// <summary>Creates a link to the page on which a browser subscribes as <see cref="TestUserId"/>.</summary>
     public Task<string> CreateTestLinkAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, TestUserId, async () =>
+        actions.RunAsync(caller, Scopes.Admin, TestUserId, async () =>
         {
             var created = await notifications.CreateUserTokenAsync(caller, TestUserId, cancellationToken);
             return $"/notifications#token={created.Token}";

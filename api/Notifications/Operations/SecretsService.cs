@@ -1,11 +1,11 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>Shows how the stored secrets are protected, and rotates the key of user and device tokens.</summary>
-internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, AuditTrail audit, TimeProvider time)
+internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, StaffActions actions, TimeProvider time)
 {
     public async Task<SecretsInfo> GetSecretsAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         return Describe(await keys.ReadAsync(cancellationToken));
     }
 
@@ -13,7 +13,7 @@ internal sealed class SecretsService(SecretCipher cipher, UserTokenKeys keys, Au
         Caller caller,
         RotateUserTokenKeyRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.Admin, $"grace period in days: {request.GraceDays}", async () =>
+    ) => actions.RunAsync(caller, Scopes.Admin, $"grace period in days: {request.GraceDays}", async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var grace = TimeSpan.FromDays(request.GraceDays);

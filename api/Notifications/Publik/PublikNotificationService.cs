@@ -3,7 +3,7 @@ using System.Buffers.Text;
 namespace Actors.Api.Notifications;
 
 /// <summary>Sends Publik's notifications, each of which replaces the earlier one with the same ID.</summary>
-internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore tokens, AuditTrail audit)
+internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore tokens, StaffActions actions)
 {
     private const int MaxConcurrentRecipients = 16;
 
@@ -17,7 +17,7 @@ internal sealed class PublikNotificationService(IGrainFactory grains, TokenStore
         Caller caller,
         PublikNotification notification,
         CancellationToken cancellationToken
-    ) => audit.DoRoutineAsync(caller, PushScopes.Send, about: "", async () =>
+    ) => actions.RunRoutineAsync(caller, PushScopes.Send, about: "", async () =>
         {
             var id = notification.Id ?? Guid.NewGuid().ToString("n");
             var key = await GetReplacementKeyAsync(caller, id, cancellationToken);

@@ -1,7 +1,7 @@
 namespace Actors.Api.Notifications;
 
 /// <summary>Lets staff manage the public topics, and count the devices of a message before and after.</summary>
-internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts, AuditTrail audit)
+internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts, StaffActions actions)
 {
     public async Task<ListPage<ListedTopic>> ListTopicsAsync(
         Caller caller,
@@ -40,7 +40,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
         Caller caller,
         TopicRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
+    ) => actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var topic = new PublicTopic(RandomNumberGenerator.GetHexString(12, lowercase: true), request.Name.Trim());
@@ -58,7 +58,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
         string topicId,
         TopicRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
+    ) => actions.RunAsync(caller, PushScopes.Send, ColumnText.Truncate(request.Name), async () =>
         {
             ProblemException.ThrowIfInvalid(request);
             var topic = await GetTopicAsync(caller, topicId, cancellationToken);
@@ -72,7 +72,7 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
         });
 
     public Task RemoveTopicAsync(Caller caller, string topicId) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             PushScopes.Send,
             ColumnText.Truncate(topicId),
@@ -85,13 +85,8 @@ internal sealed class TopicService(TopicStore topics, BroadcastStore broadcasts,
             topic => topic.Name
         );
 
-    private static void EnsureCanRead(Caller caller)
-    {
-        if (!caller.HasScope(PushScopes.Manage))
-        {
-            caller.EnsureScope(PushScopes.Send);
-        }
-    }
+    private void EnsureCanRead(Caller caller) =>
+        actions.Authorize(caller, caller.HasScope(PushScopes.Manage) ? PushScopes.Manage : PushScopes.Send);
 }
 
 /// <summary>The number of devices that a message would address.</summary>

@@ -8,15 +8,15 @@ internal sealed class PermitImportService(
     PermitRegister register,
     PermitNumbers permitNumbers,
     WorkCalendar calendar,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
     /// <remarks>It needs the scope for reading too, because it shows the stored values that would change.</remarks>
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PermitScopes.Write);
-        caller.EnsureScope(PermitScopes.Read);
+        actions.Authorize(caller, PermitScopes.Write);
+        actions.Authorize(caller, PermitScopes.Read);
         var questions = new QuestionList(table);
         var plan = await PlanAsync(table, questions, cancellationToken);
         return new ImportResult(table, [.. plan.Select(permit => permit.Row)]) { Questions = questions.Questions };
@@ -24,13 +24,13 @@ internal sealed class PermitImportService(
 
     /// <summary>Stores the valid rows. The import continues if the caller disconnects.</summary>
     public Task<ImportResult> ImportPermitsAsync(Caller caller, ImportTable table, IProgress<int>? progress) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             PermitScopes.Write,
             about: "",
             async () =>
             {
-                caller.EnsureScope(PermitScopes.Read);
+                actions.Authorize(caller, PermitScopes.Read);
                 var questions = new QuestionList(table);
                 var plan = await PlanAsync(table, questions, CancellationToken.None);
                 questions.ThrowIfOpen();
@@ -52,13 +52,13 @@ internal sealed class PermitImportService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Write);
+        actions.Authorize(caller, PermitScopes.Write);
         return await register.ListImportsAsync(cancellationToken);
     }
 
     /// <summary>Undoes an import, and returns the number of permits that were deleted or restored.</summary>
     public Task<int> UndoPermitImportAsync(Caller caller, Guid id) =>
-        audit.DoAsync(caller, PermitScopes.Write, $"{id}", async () =>
+        actions.RunAsync(caller, PermitScopes.Write, $"{id}", async () =>
         {
             var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
             var results = await RunInBatchesAsync(

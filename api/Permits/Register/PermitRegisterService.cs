@@ -7,8 +7,8 @@ internal sealed class PermitRegisterService(
     PermitNumbers permitNumbers,
     PermitService dossiers,
     WorkCalendar calendar,
-    ActionLimiter actions,
-    AuditTrail audit,
+    ActionLimiter actionLimiter,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -21,8 +21,7 @@ internal sealed class PermitRegisterService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PermitScopes.Read);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, PermitScopes.Read).RecordReadAsync();
         var today = Today;
         var page = await register.SearchAsync(status, today, query, cancellationToken);
         return page.Select(permit => PermitResponse.From(permit, today, caller.BaseUrl));
@@ -32,9 +31,9 @@ internal sealed class PermitRegisterService(
     public Task<IAsyncEnumerable<PermitResponse>> ExportPermitsAsync(
         Caller caller,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PermitScopes.Read, about: "", async () =>
+    ) => actions.RunAsync(caller, PermitScopes.Read, about: "", async () =>
         {
-            await actions.CountExportAsync(caller, cancellationToken);
+            await actionLimiter.CountExportAsync(caller, cancellationToken);
             var today = Today;
             return register
                 .ReadAllAsync(cancellationToken)
@@ -44,9 +43,9 @@ internal sealed class PermitRegisterService(
 
     public async Task<PermitResponse> GetPermitAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PermitScopes.Read);
+        var access = actions.Authorize(caller, PermitScopes.Read);
         var permit = await ReadAsync(caller, id, cancellationToken);
-        await audit.AddAccessAsync(caller, subject: id);
+        await access.RecordReadAsync(subject: id);
         return permit;
     }
 
@@ -56,7 +55,7 @@ internal sealed class PermitRegisterService(
         PermitRequest request,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             PermitScopes.Write,
             about: "",
@@ -89,7 +88,7 @@ internal sealed class PermitRegisterService(
         string id,
         PermitRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PermitScopes.Write, id, async () =>
+    ) => actions.RunAsync(caller, PermitScopes.Write, id, async () =>
         {
             var permit = await ReadManualAsync(caller, id, cancellationToken);
             if (request.Number is { } number && number != permit.Number)
@@ -113,18 +112,18 @@ internal sealed class PermitRegisterService(
         });
 
     public Task WithdrawPermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, PermitScopes.Write, id, () =>
+        actions.RunAsync(caller, PermitScopes.Write, id, () =>
             SetWithdrawnAsync(caller, id, isWithdrawn: true, cancellationToken)
         );
 
     public Task ReinstatePermitAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, PermitScopes.Write, id, () =>
+        actions.RunAsync(caller, PermitScopes.Write, id, () =>
             SetWithdrawnAsync(caller, id, isWithdrawn: false, cancellationToken)
         );
 
     public async Task DeletePermitAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PermitScopes.Write);
+        actions.Authorize(caller, PermitScopes.Write);
         await ReadManualAsync(caller, id, cancellationToken);
         await dossiers.DeleteDossierAsync(caller, id);
     }

@@ -69,30 +69,6 @@ public sealed record Caller(
         };
     }
 
-    /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
-    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
-    public void EnsureScope(string scope)
-    {
-        if (!HasScope(scope))
-        {
-            throw new ProblemException(Problem.MissingScope, ExplainMissingScope(scope));
-        }
-    }
-
-    /// <summary>Throws unless the caller has this scope for this campaign or for all campaigns.</summary>
-    /// <exception cref="ProblemException">The caller lacks the scope. The campaign may or may not exist.</exception>
-    public void EnsureScope(string scope, string campaign) => ForCampaign(scope, campaign).EnsureScope(scope);
-
-    /// <summary>Throws unless the caller has this scope for at least one campaign.</summary>
-    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
-    public void EnsureScopeForAnyCampaign(string scope)
-    {
-        if (!HasScopeForAnyCampaign(scope))
-        {
-            throw new ProblemException(Problem.MissingScope, ExplainMissingScope(scope));
-        }
-    }
-
     public LocalizableText ExplainMissingScope(string scope) =>
         HasScopeForAnyCampaign(scope)
             ? Translatable("Your access is limited to certain events, and does not allow this. Ask your administrator.")

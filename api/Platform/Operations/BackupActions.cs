@@ -7,7 +7,7 @@ internal sealed class BackupActions(
     StatusStore status,
     SessionStore sessions,
     TokenService tokens,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time,
     BackupFolder? folder = null,
     BackupMaker? maker = null,
@@ -23,7 +23,7 @@ internal sealed class BackupActions(
     /// <summary>Returns null on PostgreSQL.</summary>
     public BackupOverview? GetOverview(Caller caller)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         if (folder is null)
         {
             return null;
@@ -42,7 +42,7 @@ internal sealed class BackupActions(
 
     /// <exception cref="ProblemException">The backup failed.</exception>
     public Task<StoredBackup> MakeBackupAsync(Caller caller) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             about: "",
@@ -83,7 +83,7 @@ internal sealed class BackupActions(
         CancellationToken cancellationToken
     )
     {
-        var backup = await audit.DoAsync(caller, Scopes.Admin, about: "", async () =>
+        var backup = await actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
         {
             await tokens.EnsurePermanentAsync(caller, cancellationToken);
             var found = folder?.List().FirstOrDefault(stored => stored.Name == name)

@@ -1,7 +1,7 @@
 namespace Actors.Api.Operations;
 
 /// <summary>Finds and confirms the loss of data after a restore or a failover.</summary>
-public sealed class DataLossService(EpochStore epochs, AuditTrail audit)
+public sealed class DataLossService(EpochStore epochs, StaffActions actions)
 {
     /// <summary>Returns the loss that an administrator has yet to confirm, or null. All staff may see it.</summary>
     public async Task<DataLoss?> FindUnconfirmedAsync(CancellationToken cancellationToken) =>
@@ -9,7 +9,7 @@ public sealed class DataLossService(EpochStore epochs, AuditTrail audit)
 
     /// <param name="id">The loss that the caller has seen. A later one stays unconfirmed.</param>
     public Task ConfirmLossAsync(Caller caller, Guid id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, Scopes.Admin, "", async () =>
             await epochs.ConfirmLossAsync(id, cancellationToken) ? id : throw new ProblemException(Problem.NotFound)
         );
 }

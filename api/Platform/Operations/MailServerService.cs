@@ -10,7 +10,7 @@ internal sealed class MailServerService(
     MailThrottle throttle,
     DirectMailer mailer,
     TokenService tokens,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     public const int MaxFieldLength = 254;
@@ -18,7 +18,7 @@ internal sealed class MailServerService(
 
     public async Task<MailServerInfo> GetMailServerAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         await organisation.RefreshAsync(cancellationToken);
         var isConfigured = mailServer.IsSetInConfiguration;
         var current = mailServer.Current;
@@ -47,7 +47,7 @@ internal sealed class MailServerService(
     }
 
     public Task<MailServerInfo> SaveMailServerAsync(Caller caller, MailServerRequest request) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Host ?? ""), async () =>
+        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(request.Host ?? ""), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             if (request.MaxPerHour is < 1 or > MailOptions.HighestRate)
@@ -66,7 +66,7 @@ internal sealed class MailServerService(
         });
 
     public Task<MailServerInfo> RemoveMailServerAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, Scopes.Admin, "", async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             return await ReplaceAsync(caller, server: null);
@@ -76,7 +76,7 @@ internal sealed class MailServerService(
     /// <param name="scope">The scope with which the caller sends emails.</param>
     /// <param name="campaign">The campaign for which the caller needs that scope, or null.</param>
     public Task ResumeMailAsync(Caller caller, string scope, string? campaign = null) =>
-        audit.DoAsync(campaign is null ? caller : caller.ForCampaign(scope, campaign), scope, "", async () =>
+        actions.RunAsync(campaign is null ? caller : caller.ForCampaign(scope, campaign), scope, "", async () =>
         {
             var isPaused = await throttle.FindPauseAsync(CancellationToken.None) is not null;
             if (isPaused)
@@ -89,7 +89,7 @@ internal sealed class MailServerService(
 
     /// <summary>Sends a test email from this process, without saving the mail server.</summary>
     public Task<Finding> TestMailServerAsync(Caller caller, string to, MailServerRequest server) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(server.Host ?? ""), async () =>
+        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(server.Host ?? ""), async () =>
         {
             await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             var options = mailServer.Combine(await ParseAsync(server, prefix: "server."));

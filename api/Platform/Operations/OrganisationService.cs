@@ -8,19 +8,19 @@ internal sealed class OrganisationService(
     OrganisationProvider organisation,
     IEnumerable<ProductModule> modules,
     TokenService tokens,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     /// <summary>Returns the fields in effect, including a change that another process has just saved.</summary>
     public async Task<OrganisationDetails> GetProfileAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         await organisation.RefreshAsync(cancellationToken);
         return organisation.Configured.WithFallback(organisation.Stored.Details);
     }
 
     public Task<OrganisationDetails> SaveOrganisationAsync(Caller caller, OrganisationDetails entered) =>
-        audit.DoAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, Scopes.Admin, "", async () =>
         {
             var details = entered.Normalize();
             var errors = details
@@ -44,20 +44,20 @@ internal sealed class OrganisationService(
 
     /// <param name="file">A PNG, JPEG or WebP file.</param>
     public Task SaveLogoAsync(Caller caller, byte[] file) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(LogoImage.Normalize(file)));
+        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(LogoImage.Normalize(file)));
 
     public Task RemoveLogoAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(png: null));
+        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceLogoAsync(png: null));
 
     public async Task<ModuleInfo[]> ListModulesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         await organisation.RefreshAsync(cancellationToken);
         return [.. modules.Select(Describe)];
     }
 
     public Task<ModuleInfo> SwitchModuleAsync(Caller caller, string name, bool isEnabled) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate($"{name} {(isEnabled ? "on" : "off")}"), async () =>
+        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate($"{name} {(isEnabled ? "on" : "off")}"), async () =>
         {
             var found = modules.FirstOrDefault(module => module == ProductModule.FromName(name))
                 ?? throw new ProblemException(Problem.NotFound, Translatable("There is no module with this name."));

@@ -6,14 +6,14 @@ internal sealed class PublicAddressService(
     OrganisationStore store,
     OrganisationProvider organisation,
     TokenService tokens,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     public const int MaxLength = 200;
 
     public async Task<PublicAddressInfo> GetAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         await organisation.RefreshAsync(cancellationToken);
         return new(organisation.Current.PublicUrl, SetInConfiguration: organisation.ConfiguredPublicUrl is not null);
     }
@@ -21,13 +21,13 @@ internal sealed class PublicAddressService(
     public Task<PublicAddressInfo> SavePublicAddressAsync(Caller caller, string entered)
     {
         var address = Parse(entered.Trim());
-        return audit.DoAsync(caller, Scopes.Admin, address ?? "", () =>
+        return actions.RunAsync(caller, Scopes.Admin, address ?? "", () =>
             ReplaceAsync(caller, address ?? throw CreateInvalidException())
         );
     }
 
     public Task<PublicAddressInfo> RemovePublicAddressAsync(Caller caller) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => ReplaceAsync(caller, address: null));
+        actions.RunAsync(caller, Scopes.Admin, "", () => ReplaceAsync(caller, address: null));
 
     /// <summary>Returns the origin in ASCII, which HTTP headers need, or null if the text is not an origin.</summary>
     private static string? Parse(string text)

@@ -6,7 +6,7 @@ internal sealed class SettingsService(
     EffectiveSettings localSettings,
     ProcessStore processes,
     SiloTester silos,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     private const int MaxAddressLength = 254;
@@ -34,7 +34,7 @@ internal sealed class SettingsService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var settings =
             process == ProcessInfo.CurrentName
                 ? localSettings.All
@@ -47,7 +47,7 @@ internal sealed class SettingsService(
     }
 
     public Task<Finding[]> TestMailAsync(Caller caller, string to) =>
-        audit.DoAsync(caller, Scopes.Admin, ColumnText.Truncate(to), () =>
+        actions.RunAsync(caller, Scopes.Admin, ColumnText.Truncate(to), () =>
             to.Length <= MaxAddressLength && MailAddresses.IsValid(to)
                 ? silos.TestEachSiloAsync(async id => [await grains.GetProbeGrain(id).TestMailAsync(to)])
                 : throw ProblemException.ForField("to", Translatable("Enter an email address such as ada@example.org."))

@@ -5,19 +5,19 @@ internal sealed class StatusActions(
     StatusStore store,
     ProcessStore processes,
     DateGuard dates,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
     public Task<BackupInfo> RecordBackupAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, "", () => store.RecordBackupAsync(caller.Name, cancellationToken));
+        actions.RunAsync(caller, Scopes.Admin, "", () => store.RecordBackupAsync(caller.Name, cancellationToken));
 
     /// <summary>
     /// Resumes retention. The caller states the date, so that a wrong clock cannot be confirmed unseen.
     /// </summary>
     /// <exception cref="ProblemException">The date is not that of the server.</exception>
     public Task ConfirmDateAsync(Caller caller, DateOnly? date, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, $"{date:yyyy-MM-dd}", async () =>
+        actions.RunAsync(caller, Scopes.Admin, $"{date:yyyy-MM-dd}", async () =>
         {
             var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
             if (date is not { } stated || Math.Abs(stated.DayNumber - today.DayNumber) > 1)
@@ -35,5 +35,5 @@ internal sealed class StatusActions(
         });
 
     public Task ForgetProcessAsync(Caller caller, string name, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, name, () => processes.DeleteAsync(name, cancellationToken));
+        actions.RunAsync(caller, Scopes.Admin, name, () => processes.DeleteAsync(name, cancellationToken));
 }

@@ -13,6 +13,7 @@ internal sealed partial class StatusService(
     DatabaseHealthCheck database,
     OrganisationProvider organisation,
     IEnumerable<StatusCheck> checks,
+    StaffActions actions,
     TimeProvider time,
     ILogger<StatusService> logger
 )
@@ -23,7 +24,7 @@ internal sealed partial class StatusService(
 
     public async Task<StatusReport> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.ConsoleRead);
+        actions.Authorize(caller, Scopes.ConsoleRead);
         var status = await ReadStatusAsync(cancellationToken);
         foreach (var check in Checks)
         {
@@ -66,7 +67,7 @@ internal sealed partial class StatusService(
     /// </summary>
     public async Task<IReadOnlyList<ProcessInfo>> ListProcessesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.ConsoleRead);
+        actions.Authorize(caller, Scopes.ConsoleRead);
         return await ReadProcessesAsync(cancellationToken);
     }
 

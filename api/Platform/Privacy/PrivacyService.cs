@@ -12,6 +12,7 @@ internal sealed partial class PrivacyService(
     IEnumerable<IRemoteErasures> remotes,
     TeamService team,
     Operations.BackupActions backups,
+    StaffActions actions,
     AuditTrail audit,
     ActionLimiter limiter,
     ExportFileWriter files,
@@ -37,7 +38,7 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrivacyManage);
+        var access = actions.Authorize(caller, Scopes.PrivacyManage);
         var query = new PersonQuery(term.Trim());
         if (query.Text.Length is 0 or > MaxTermLength || !TextRules.IsSingleLine(query.Text))
         {
@@ -48,7 +49,7 @@ internal sealed partial class PrivacyService(
         }
 
         await limiter.CountReadAsync(caller, s_searchLimit, about: "", cancellationToken);
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         var groups = new List<PersonSearchGroup>();
         foreach (var handler in PersonHandlers)
         {
@@ -65,7 +66,7 @@ internal sealed partial class PrivacyService(
         ExportFormat format,
         Language language,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.PrivacyManage, CountByKind(records), async () =>
+    ) => actions.RunAsync(caller, Scopes.PrivacyManage, CountByKind(records), async () =>
         {
             await limiter.CountExportAsync(caller, cancellationToken);
             var exported = await ReadRecordsAsync(Validate(records), cancellationToken);
@@ -79,7 +80,7 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        var requested = await audit.DoAsync(caller, Scopes.PrivacyManage, CountByKind(records), () =>
+        var requested = await actions.RunAsync(caller, Scopes.PrivacyManage, CountByKind(records), () =>
             RequestErasuresAsync(caller, Validate(records), cancellationToken)
         );
 
@@ -100,11 +101,11 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrivacyManage);
+        var access = actions.Authorize(caller, Scopes.PrivacyManage);
         var valid = Validate(records);
 
         // The answer tells whether a person was erased.
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         return await ReadReportAsync(valid, cancellationToken);
     }
 
@@ -115,7 +116,7 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrivacyManage);
+        actions.Authorize(caller, Scopes.PrivacyManage);
         var page = await erasures.ListAsync(query, cancellationToken);
         return page.Select(erasure =>
         {
@@ -139,7 +140,7 @@ internal sealed partial class PrivacyService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.PrivacyManage);
+        actions.Authorize(caller, Scopes.PrivacyManage);
         var pending = await FilterPendingAsync(remotes, cancellationToken);
         return pending.ConvertAll(remote => remote.PendingWarning);
     }

@@ -3,7 +3,7 @@ using Actors.Privacy;
 namespace Actors.Api.Privacy;
 
 /// <summary>Lets administrators see and change the retention periods.</summary>
-internal sealed class RetentionService(RetentionPeriods periods, RetentionStore store, AuditTrail audit)
+internal sealed class RetentionService(RetentionPeriods periods, RetentionStore store, StaffActions actions)
 {
     public async Task<IReadOnlyList<RetentionRuleInfo>> ListAsync(
         Caller caller,
@@ -11,7 +11,7 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var rules = await periods.ListAsync(cancellationToken);
         return [.. rules.Select(status => ToInfo(status, language))];
     }
@@ -29,7 +29,7 @@ internal sealed class RetentionService(RetentionPeriods periods, RetentionStore 
             .Select(status => status.Rule.Name)
             .Where(days.ContainsKey)
             .Select(name => days[name] is { } period ? $"{name}: {period} days" : $"{name}: default");
-        await audit.DoAsync(caller, Scopes.Admin, string.Join(", ", changes), async () =>
+        await actions.RunAsync(caller, Scopes.Admin, string.Join(", ", changes), async () =>
         {
             foreach (var (name, period) in days)
             {

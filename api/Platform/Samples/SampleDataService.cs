@@ -6,7 +6,7 @@ internal sealed class SampleDataService(
     SampleSetStore store,
     OrganisationProvider organisation,
     PollCache cache,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -15,7 +15,7 @@ internal sealed class SampleDataService(
 
     public Task<SampleDataInfo> GetAsync(Caller caller, Language language, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         return cache.ReadAsync(
             caller,
             (caller.BaseUrl, language.Code),
@@ -25,7 +25,7 @@ internal sealed class SampleDataService(
     }
 
     public Task AddSampleDataAsync(Caller caller, Language language) =>
-        audit.DoAsync(caller, Scopes.Admin, about: "", async () =>
+        actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
         {
             if (await store.FindAsync(CancellationToken.None) is { IsBeingRemoved: true } leftover)
             {
@@ -38,11 +38,10 @@ internal sealed class SampleDataService(
 
             // The modules run side by side, so one that fails does not hold up the others.
             await Task.WhenAll(EnabledModules.Select(module => AddAsync(caller, module, set)));
-            cache.Invalidate(caller);
             return true;
         });
 
-    public Task RemoveSampleDataAsync(Caller caller) => audit.DoAsync(caller, Scopes.Admin, about: "", async () =>
+    public Task RemoveSampleDataAsync(Caller caller) => actions.RunAsync(caller, Scopes.Admin, about: "", async () =>
         {
             var set = await store.ChangeAsync(current =>
                 current is null ? null : current with { IsBeingRemoved = true }
@@ -52,7 +51,6 @@ internal sealed class SampleDataService(
                 await RemoveAsync(set);
             }
 
-            cache.Invalidate(caller);
             return true;
         });
 

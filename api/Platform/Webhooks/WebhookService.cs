@@ -16,7 +16,7 @@ internal sealed class WebhookService(
     WebhookOptions options,
     CampaignLimitValidator limits,
     TokenService tokens,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -58,7 +58,7 @@ internal sealed class WebhookService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var all = await hooks.ListAsync(cancellationToken);
         var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
         var page = all.Select(hook => isTemporary ? WithoutPath(hook) : hook)
@@ -71,7 +71,8 @@ internal sealed class WebhookService(
 
     public async Task<WebhookInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
+        actions.Authorize(caller, Scopes.Admin);
+        var hook = await GetWebhookAsync(id, cancellationToken);
         var isTemporary = await tokens.IsTemporaryAsync(caller, cancellationToken);
         return await LoadWebhookInfoAsync(isTemporary ? WithoutPath(hook) : hook, cancellationToken);
     }
@@ -83,13 +84,14 @@ internal sealed class WebhookService(
         CancellationToken cancellationToken
     )
     {
-        var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
-        await audit.AddAccessAsync(caller, hook.Id);
+        var access = actions.Authorize(caller, Scopes.Admin);
+        var hook = await GetWebhookAsync(id, cancellationToken);
+        await access.RecordReadAsync(hook.Id);
         return await queue.ListAsync(hook.Id, query, cancellationToken);
     }
 
     public Task<WebhookSecret> CreateAsync(Caller caller, WebhookBody body, CancellationToken cancellationToken) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             GetHost(body),
@@ -229,11 +231,8 @@ internal sealed class WebhookService(
         );
 
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, async () =>
-            await hooks.DeleteAsync(
-                (await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken)).Id,
-                cancellationToken
-            )
+        actions.RunAsync(caller, Scopes.Admin, id, async () =>
+            await hooks.DeleteAsync((await GetWebhookAsync(id, cancellationToken)).Id, cancellationToken)
         );
 
     private static string GetHost(WebhookBody body) =>
@@ -326,7 +325,7 @@ internal sealed class WebhookService(
         bool needsPermanentAccess = false,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             auditSubject ?? id,
@@ -337,7 +336,7 @@ internal sealed class WebhookService(
                     await tokens.EnsurePermanentAsync(caller, cancellationToken);
                 }
 
-                var hook = await AuthorizeAndGetWebhookAsync(caller, id, cancellationToken);
+                var hook = await GetWebhookAsync(id, cancellationToken);
                 if (!await change(hook))
                 {
                     throw new ProblemException(s_webhookUnknown);
@@ -352,15 +351,8 @@ internal sealed class WebhookService(
     private async Task<bool> IsNameTakenAsync(Webhook hook, CancellationToken cancellationToken) =>
         (await hooks.ListAsync(cancellationToken)).Any(other => other.Name == hook.Name && other.Id != hook.Id);
 
-    private async Task<Webhook> AuthorizeAndGetWebhookAsync(
-        Caller caller,
-        string id,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(Scopes.Admin);
-        return await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_webhookUnknown);
-    }
+    private async Task<Webhook> GetWebhookAsync(string id, CancellationToken cancellationToken) =>
+        await hooks.FindAsync(id, cancellationToken) ?? throw new ProblemException(s_webhookUnknown);
 
     private async Task<WebhookInfo> LoadWebhookInfoAsync(Webhook hook, CancellationToken cancellationToken) =>
         new(

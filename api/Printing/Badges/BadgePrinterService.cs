@@ -14,6 +14,8 @@ internal sealed class BadgePrinterService(
     AttendanceStore attendees,
     TerminalNames names,
     OrganisationProvider organisation,
+    StaffActions staffActions,
+    CampaignActions actions,
     AuditTrail audit
 )
 {
@@ -24,8 +26,7 @@ internal sealed class BadgePrinterService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(GetScope(caller, slug, TallyScopes.Read), slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk | Needs.Exists);
         if (!organisation.Current.IsEnabled(PrintingGrainModule.Product))
         {
             return [];
@@ -48,7 +49,7 @@ internal sealed class BadgePrinterService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(GetScope(caller, slug, TallyScopes.Read), slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk);
         var reader = await GetReaderUuidAsync(slug, readerId);
         var pairing = await pairings.FindAsync(reader, cancellationToken);
         if (pairing is null || !organisation.Current.IsEnabled(PrintingGrainModule.Product))
@@ -68,16 +69,15 @@ internal sealed class BadgePrinterService(
         PairBadgePrinterRequest request,
         CancellationToken cancellationToken
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
-                caller.EnsureScope(PrintScopes.TerminalService);
+                staffActions.Authorize(caller, PrintScopes.TerminalService);
                 EnsurePrintingIsOn();
-                await grains.EnsureCampaignIsEditableAsync(slug);
+                await access.RequireAsync(Needs.Editable);
                 var reader = await GetReaderUuidAsync(slug, readerId);
                 var terminals = await names.LoadAllAsync(cancellationToken);
                 if (!terminals.ContainsKey(request.TerminalId))
@@ -115,12 +115,11 @@ internal sealed class BadgePrinterService(
         string readerId,
         CancellationToken cancellationToken
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.AnyState,
+            async _ =>
             {
                 var reader = await GetReaderUuidAsync(slug, readerId);
                 await pairings.DeleteAsync(reader, cancellationToken);
@@ -137,10 +136,10 @@ internal sealed class BadgePrinterService(
         string certificateId,
         PrintBadgeRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoForCampaignAsync(caller, GetScope(caller, slug, TallyScopes.Write), slug, certificateId, async () =>
+    ) => actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.AnyState, certificateId, async access =>
         {
             EnsurePrintingIsOn();
-            await grains.GetCampaignOrThrowAsync(slug);
+            await access.RequireAsync(Needs.Exists);
             var certificate = await GetValidTicketAsync(slug, certificateId, cancellationToken);
             var pairing = await ChoosePairingAsync(slug, request.TerminalId, cancellationToken);
             var requestId = request.RequestId ?? Guid.NewGuid();
@@ -170,10 +169,6 @@ internal sealed class BadgePrinterService(
         await audit.AddAccessAsync(caller, reader.Campaign, $"badge {request.Certificate}");
         return queued;
     }
-
-    /// <summary>Returns the scope to check. The desk's scope is enough in place of the usual one.</summary>
-    private static string GetScope(Caller caller, string slug, string usual) =>
-        caller.HasScope(TallyScopes.Desk, slug) ? TallyScopes.Desk : usual;
 
     private static string ParseFormat(string? format)
     {

@@ -6,12 +6,12 @@ internal sealed class GuestPrintingService(
     MemberDirectory members,
     IGrainFactory grains,
     PublicOptions organisation,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     public async Task<GuestPrintingStatus> GetStatusAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PrintScopes.UserUpdate);
+        actions.Authorize(caller, PrintScopes.UserUpdate);
         var settings = await store.ReadSettingsAsync(cancellationToken);
         var usage = await store.ListSheetsOfTodayAsync(organisation.Zone, cancellationToken);
         var byAddress = usage.GroupBy(row => row.Address).Select(address => address.Sum(row => row.Amount));
@@ -27,7 +27,7 @@ internal sealed class GuestPrintingService(
     /// <summary>Returns whether the upload page refuses everyone, as it does on a new installation.</summary>
     public async Task<bool> IsPrintingClosedAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PrintScopes.UserUpdate);
+        actions.Authorize(caller, PrintScopes.UserUpdate);
         var settings = await store.ReadSettingsAsync(cancellationToken);
         return !settings.IsEnabled && await members.IsEmptyAsync(cancellationToken);
     }
@@ -35,19 +35,24 @@ internal sealed class GuestPrintingService(
     public Task SaveGuestPrintingAsync(Caller caller, GuestSettings settings, CancellationToken cancellationToken)
     {
         var limits = $"{settings.SheetsPerDevice}/{settings.SheetsPerAddress}/{settings.SheetsInTotal} sheets a day";
-        return audit.DoAsync(caller, PrintScopes.UserUpdate, settings.IsEnabled ? $"on, {limits}" : "off", async () =>
-        {
-            ProblemException.ThrowIfInvalid(settings);
-            if (settings.SheetsPerDevice > Math.Min(settings.SheetsPerAddress, settings.SheetsInTotal))
+        return actions.RunAsync(
+            caller,
+            PrintScopes.UserUpdate,
+            settings.IsEnabled ? $"on, {limits}" : "off",
+            async () =>
             {
-                throw ProblemException.ForField(
-                    "sheetsPerDevice",
-                    Translatable("The limit per guest cannot be higher than the other two limits.")
-                );
-            }
+                ProblemException.ThrowIfInvalid(settings);
+                if (settings.SheetsPerDevice > Math.Min(settings.SheetsPerAddress, settings.SheetsInTotal))
+                {
+                    throw ProblemException.ForField(
+                        "sheetsPerDevice",
+                        Translatable("The limit per guest cannot be higher than the other two limits.")
+                    );
+                }
 
-            await store.SaveSettingsAsync(settings, cancellationToken);
-            return true;
-        });
+                await store.SaveSettingsAsync(settings, cancellationToken);
+                return true;
+            }
+        );
     }
 }

@@ -12,12 +12,12 @@ internal sealed class HelpDeskService(
     GuestStore guests,
     TerminalNames names,
     FileCountQuota uploads,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     public async Task<FileCounts> CountFilesAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PrintScopes.FileService);
+        actions.Authorize(caller, PrintScopes.FileService);
         var counts = await list.CountByStageAsync(cancellationToken);
         return new(
             counts.GetValueOrDefault(PrintFileList.WaitingStage),
@@ -33,7 +33,7 @@ internal sealed class HelpDeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PrintScopes.FileService);
+        var access = actions.Authorize(caller, PrintScopes.FileService);
         if (
             stage is not (null or PrintFileList.WaitingStage or PrintFileList.PrintedStage or PrintFileList.FailedStage)
         )
@@ -41,7 +41,7 @@ internal sealed class HelpDeskService(
             throw ProblemException.ForField("stage", Translatable("'stage' must be waiting, printed or failed."));
         }
 
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         var page = await list.SearchAsync(query, stage, cancellationToken);
         var terminals = await names.LoadAllAsync(cancellationToken);
         var ownedFileIds = page.Items.Where(file => file.Owner is not null).Select(file => file.Id);
@@ -131,7 +131,7 @@ internal sealed class HelpDeskService(
     )
     {
         var file = await list.FindAsync(id, cancellationToken);
-        return await audit.DoAsync(
+        return await actions.RunAsync(
             caller,
             PrintScopes.FileService,
             $"file {id} {file?.Owner}",

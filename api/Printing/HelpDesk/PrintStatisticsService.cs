@@ -5,7 +5,7 @@ internal sealed class PrintStatisticsService(
     TerminalNames names,
     MemberDirectory members,
     PrintLog printLog,
-    AuditTrail audit,
+    StaffActions actions,
     PublicOptions organisation
 )
 {
@@ -22,7 +22,7 @@ internal sealed class PrintStatisticsService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PrintScopes.TerminalService);
+        var access = actions.Authorize(caller, PrintScopes.TerminalService);
         if (from.Year < 1970 || to <= from || to.DayNumber - from.DayNumber > MaxStatisticsDays)
         {
             var error = Translatable("Choose a period that ends after it begins and is at most ten years long.");
@@ -31,7 +31,7 @@ internal sealed class PrintStatisticsService(
 
         if (by is PrintSumBy.Member)
         {
-            await audit.AddAccessAsync(caller, "members");
+            await access.RecordReadAsync("members");
         }
 
         var zone = organisation.Zone;

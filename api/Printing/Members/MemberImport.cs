@@ -10,7 +10,7 @@ internal sealed class MemberImport(
     MemberNameCopies nameCopies,
     QuotaStore quotas,
     UnusedMembers unused,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     private static readonly ImportField s_surnameField = new(
@@ -61,7 +61,7 @@ internal sealed class MemberImport(
     /// <summary>Returns the result with the number really removed. A member who has just sent a file stays.</summary>
     private async Task<ImportResult> RemoveUnusedMembersAsync(Caller caller, Plan plan)
     {
-        var removed = await audit.DoAsync(
+        var removed = await actions.RunAsync(
             caller,
             PrintScopes.UserDelete,
             about: "",

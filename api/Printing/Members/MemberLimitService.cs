@@ -1,18 +1,18 @@
 namespace Actors.Api.Printing;
 
 /// <summary>Authorizes and audits the sheet limits that apply to many members at once.</summary>
-internal sealed class MemberLimitService(QuotaStore quotas, AuditTrail audit, IOptions<PrintingOptions> options)
+internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions, IOptions<PrintingOptions> options)
 {
     public async Task<MemberLimit> GetGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PrintScopes.UserUpdate);
+        actions.Authorize(caller, PrintScopes.UserUpdate);
         return new(await quotas.ReadGeneralLimitAsync(cancellationToken) ?? options.Value.MonthlySheets);
     }
 
     public Task SetGeneralLimitAsync(Caller caller, MemberLimit body, CancellationToken cancellationToken)
     {
         var about = body.MonthlySheets is { } sheets ? $"{sheets} sheets a month" : "";
-        return audit.DoAsync(caller, PrintScopes.UserUpdate, about, async () =>
+        return actions.RunAsync(caller, PrintScopes.UserUpdate, about, async () =>
         {
             ProblemException.ThrowIfInvalid(body);
             await quotas.SetGeneralLimitAsync(body.MonthlySheets, cancellationToken);
@@ -24,7 +24,7 @@ internal sealed class MemberLimitService(QuotaStore quotas, AuditTrail audit, IO
         Caller caller,
         IReadOnlyDictionary<long, int?> limits,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.UserUpdate, $"{limits.Count} members", async () =>
+    ) => actions.RunAsync(caller, PrintScopes.UserUpdate, $"{limits.Count} members", async () =>
         {
             await quotas.SetLimitsAsync(limits, cancellationToken);
             return true;

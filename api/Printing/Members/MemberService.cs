@@ -8,7 +8,7 @@ internal sealed class MemberService(
     MemberDirectory members,
     MemberNameCopies nameCopies,
     MemberRemover remover,
-    AuditTrail audit,
+    StaffActions actions,
     QuotaStore quotas,
     PrinterStore printers,
     PrinterEraser printerEraser,
@@ -24,22 +24,21 @@ internal sealed class MemberService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PrintScopes.UserUpdate);
-        await audit.AddAccessAsync(caller);
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
         var page = await members.SearchAsync(query, cancellationToken);
         return new(await LoadMemberQuotasAsync(page.Items, cancellationToken), page.Total);
     }
 
     public async Task<MemberQuota> GetMemberAsync(Caller caller, long id, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(PrintScopes.UserUpdate);
+        var access = actions.Authorize(caller, PrintScopes.UserUpdate);
         var found = await members.ListAsync([id], cancellationToken);
         if (await LoadMemberQuotasAsync(found, cancellationToken) is not [var member])
         {
             throw CreateUnknownMemberException();
         }
 
-        await audit.AddAccessAsync(caller, subject: $"member {id}");
+        await access.RecordReadAsync(subject: $"member {id}");
         return member;
     }
 
@@ -48,7 +47,7 @@ internal sealed class MemberService(
         AddMemberRequest body,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             PrintScopes.UserCreate,
             about: "",
@@ -90,10 +89,10 @@ internal sealed class MemberService(
         Caller caller,
         ImmutableArray<NewMember> list,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
+    ) => actions.RunAsync(caller, PrintScopes.UserCreate, $"{list.Length} members", async () =>
         {
-            caller.EnsureScope(PrintScopes.UserUpdate);
-            caller.EnsureScope(PrintScopes.UserDelete);
+            actions.Authorize(caller, PrintScopes.UserUpdate);
+            actions.Authorize(caller, PrintScopes.UserDelete);
             if (MemberRules.HaveDuplicateNumbers(list))
             {
                 throw new ProblemException(PrintProblems.DuplicateMembers);
@@ -105,7 +104,7 @@ internal sealed class MemberService(
 
     /// <summary>Deletes and erases a member. The audit event has no surname, because it outlasts the erasure.</summary>
     public Task RemoveMemberAsync(Caller caller, long id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, PrintScopes.UserDelete, $"member {id}", async () =>
+        actions.RunAsync(caller, PrintScopes.UserDelete, $"member {id}", async () =>
             await remover.DeleteAsync(id, cancellationToken) ? true : throw CreateUnknownMemberException()
         );
 
@@ -115,7 +114,7 @@ internal sealed class MemberService(
         // Write member IDs to the audit log instead of the number, because the number is a credential.
         var ids = await members.FindIdsByNumberAsync(number, cancellationToken);
         var about = string.Join(", ", ids.Select(id => $"member {id}"));
-        return await audit.DoAsync(caller, PrintScopes.UserDelete, about, async () =>
+        return await actions.RunAsync(caller, PrintScopes.UserDelete, about, async () =>
         {
             // An erasure cannot be undone, and the caller may have sent a member's ID by mistake.
             var isOtherMembersId =
@@ -276,7 +275,14 @@ internal sealed class MemberService(
     )
     {
         var member = (await members.ListAsync([id], cancellationToken)).FirstOrDefault();
-        await audit.DoAsync(caller, scope, $"member {id} {member?.Surname}{change}", ActAsync, describe: null, action);
+        await actions.RunAsync(
+            caller,
+            scope,
+            $"member {id} {member?.Surname}{change}",
+            ActAsync,
+            describe: null,
+            action
+        );
 
         async Task<bool> ActAsync()
         {

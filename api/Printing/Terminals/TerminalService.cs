@@ -5,7 +5,7 @@ internal sealed class TerminalService(
     IGrainFactory grains,
     TokenService tokens,
     TerminalNames names,
-    AuditTrail audit,
+    StaffActions actions,
     TimeProvider time
 )
 {
@@ -28,7 +28,7 @@ internal sealed class TerminalService(
         string name,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             PrintScopes.TerminalService,
             about: "",
@@ -44,7 +44,7 @@ internal sealed class TerminalService(
 
     /// <summary>Confirms a kiosk's pairing code. The kiosk receives its API token the next time it polls.</summary>
     public Task<bool> ConfirmPairingAsync(Caller caller, string code, string name) =>
-        audit.DoAsync(caller, PrintScopes.TerminalService, name, async () =>
+        actions.RunAsync(caller, PrintScopes.TerminalService, name, async () =>
         {
             ValidateTerminalName(name);
             code = string.Concat(code.Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
@@ -71,7 +71,7 @@ internal sealed class TerminalService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PrintScopes.TerminalService);
+        actions.Authorize(caller, PrintScopes.TerminalService);
         var known = (await tokens.ListAsync(cancellationToken))
             .Where(token => TerminalNames.IsTerminal(token.Scopes))
             .ToList();
@@ -84,7 +84,7 @@ internal sealed class TerminalService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(PrintScopes.TerminalService);
+        actions.Authorize(caller, PrintScopes.TerminalService);
         return await DescribeTerminalAsync(await GetTerminalTokenAsync(terminal, cancellationToken));
     }
 
@@ -94,7 +94,7 @@ internal sealed class TerminalService(
         string terminal,
         Guid job,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} job {job}", async () =>
+    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} job {job}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             return await grains.GetTerminalGrain(terminal).ForceCancelJobAsync(job)
@@ -108,7 +108,7 @@ internal sealed class TerminalService(
         string terminal,
         TerminalCommand command,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} {command}", async () =>
+    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} {command}", async () =>
         {
             await GetTerminalTokenAsync(terminal, cancellationToken);
             var id = Guid.NewGuid();
@@ -126,7 +126,7 @@ internal sealed class TerminalService(
         string terminal,
         string name,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, PrintScopes.TerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
+    ) => actions.RunAsync(caller, PrintScopes.TerminalService, $"{terminal} {ColumnText.Truncate(name)}", async () =>
         {
             ValidateTerminalName(name);
             await EnsureCanChangeTerminalAsync(caller, terminal, cancellationToken);
@@ -135,7 +135,7 @@ internal sealed class TerminalService(
 
     /// <summary>Cancels the terminal's jobs and revokes its API token.</summary>
     public async Task RemoveTerminalAsync(Caller caller, string terminal, CancellationToken cancellationToken) =>
-        await audit.DoAsync(
+        await actions.RunAsync(
             caller,
             PrintScopes.TerminalService,
             $"{terminal} {await names.FindAsync(terminal, cancellationToken)}",

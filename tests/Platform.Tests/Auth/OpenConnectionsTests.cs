@@ -21,7 +21,7 @@ public sealed class OpenConnectionsTests
                 store,
                 accounts: null!,
                 uses: null!,
-                audit: null!,
+                actions: null!,
                 access: null!,
                 limits: null!,
                 notices: null!,

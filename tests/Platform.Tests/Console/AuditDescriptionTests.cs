@@ -97,15 +97,16 @@ public sealed partial class AuditDescriptionTests
     private static AuditDescription Describe(string what, string about) =>
         s_describer.Describe(new AuditEntry(DateTimeOffset.UnixEpoch, "Zoé (desk) (k1)", "", what, about, "200"));
 
-    /// <summary>Lists the public methods that call the audit trail, or a helper that passes their name to it.</summary>
+    /// <summary>Lists the public methods that are audited, directly or by a helper that passes on their name.</summary>
     private static IEnumerable<string> ListAuditedMethods(string source)
     {
         var members = MemberStart.Split(source).Skip(1).ToList();
         var calls = members
             .Where(member => member.Contains("[CallerMemberName]", StringComparison.Ordinal))
             .Select(member => $" {GetName(member)}Async(")
-            .Append("audit.Do")
+            .Append("actions.Run")
             .Append("audit.AddAccessAsync(")
+            .Append(".RecordReadAsync(")
             .ToList();
         return members
             .Where(member => member.StartsWith("public ", StringComparison.Ordinal))

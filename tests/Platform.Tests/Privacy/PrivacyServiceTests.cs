@@ -93,6 +93,7 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
             api.Services.GetServices<IRemoteErasures>(),
             api.Services.GetRequiredService<TeamService>(),
             api.Services.GetRequiredService<Actors.Api.Operations.BackupActions>(),
+            api.Services.GetRequiredService<StaffActions>(),
             api.Services.GetRequiredService<AuditTrail>(),
             api.Services.GetRequiredService<ActionLimiter>(),
             new ExportFileWriter(

@@ -11,6 +11,7 @@ internal sealed class TeamService(
     RoleAssignmentValidator validator,
     TokenService tokens,
     ErasureStore erasures,
+    StaffActions actions,
     AuditTrail audit,
     TimeProvider time
 )
@@ -24,17 +25,17 @@ internal sealed class TeamService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
+        var access = actions.Authorize(caller, Scopes.Admin);
         var page = await accounts.ListAsync(query, cancellationToken);
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         return page.Select(account => TeamMember.From(account, time.GetUtcNow()));
     }
 
     public async Task<TeamMember> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        var access = actions.Authorize(caller, Scopes.Admin);
         var account = await GetAccountAsync(id, cancellationToken);
-        await audit.AddAccessAsync(caller, subject: account.Id);
+        await access.RecordReadAsync(subject: account.Id);
         return TeamMember.From(account, time.GetUtcNow());
     }
 
@@ -43,7 +44,7 @@ internal sealed class TeamService(
         InviteStaffRequest request,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             about: "",
@@ -70,7 +71,7 @@ internal sealed class TeamService(
         string id,
         bool sendEmail,
         CancellationToken cancellationToken
-    ) => audit.DoAsync(caller, Scopes.Admin, id, async () =>
+    ) => actions.RunAsync(caller, Scopes.Admin, id, async () =>
         {
             EnsureCanIssueLink(sendEmail);
             var account = await GetAccountAsync(id, cancellationToken);
@@ -108,7 +109,7 @@ internal sealed class TeamService(
         IReadOnlyList<RoleAssignment> roles,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             id,
@@ -131,10 +132,10 @@ internal sealed class TeamService(
     /// <summary>Ends the account's sessions and links, and stops it from signing in.</summary>
     /// <param name="force">Whether it may be the last administrator, if the caller's access is permanent.</param>
     public Task DeactivateAsync(Caller caller, string id, bool force, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, () => DeactivateAccountAsync(caller, id, force, cancellationToken));
+        actions.RunAsync(caller, Scopes.Admin, id, () => DeactivateAccountAsync(caller, id, force, cancellationToken));
 
     public Task ReactivateAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, Scopes.Admin, id, async () =>
         {
             var account = await GetAccountAsync(id, cancellationToken);
             await EnsureRolesEndWithCallerAsync(caller, account.Roles, cancellationToken);
@@ -144,7 +145,7 @@ internal sealed class TeamService(
 
     /// <summary>Deactivates the account at once, and requests its erasure.</summary>
     public Task DeleteAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, Scopes.Admin, id, async () =>
         {
             var account = await DeactivateAccountAsync(caller, id, force: false, cancellationToken);
             await audit.FlushSummariesAsync();

@@ -10,6 +10,8 @@ internal static class AuditExtensions
     public static void AddAudit(this IServiceCollection services)
     {
         services.AddSingleton<AuditTrail>();
+        services.AddSingleton<StaffActions>();
+        services.AddSingleton<AuditLogService>();
         services.AddSingleton<AuditDescriber>();
         services.AddExceptionHandler<DenialAuditHandler>();
         services.AddHostedService(provider => provider.GetRequiredService<AuditTrail>());
@@ -25,7 +27,7 @@ internal static class AuditExtensions
 
     private static async Task<FeedPage<AuditEntry>> ReadAsync(
         Caller caller,
-        AuditTrail trail,
+        AuditLogService log,
         [AsParameters] AuditQuery query,
         HttpContext http
     )
@@ -39,7 +41,7 @@ internal static class AuditExtensions
             ParseTime("to", query.To, http.GetTimeZone()),
             query.Refused
         );
-        var events = await trail.ReadFeedAsync(caller, feed, http.RequestAborted);
+        var events = await log.ReadFeedAsync(caller, feed, http.RequestAborted);
 
         var position = events is [.., var last] ? last.Position : feed.Position.GetValueOrDefault();
         var hasEnded = query.Descending && events.Length < query.Limit;

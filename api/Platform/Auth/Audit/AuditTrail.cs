@@ -32,131 +32,18 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
     private readonly AuditRateLimiter _backlogOverflow = new(maxRowsPerKind: 0, maxKinds: 10_000);
     private volatile bool _isStopped;
 
-    /// <summary>
-    /// Runs an administrative action if the caller has the scope. Before returning, it writes the caller, IP address
-    /// and outcome to the audit log.
-    /// </summary>
-    /// <param name="about">The target of the action, such as the id of a terminal.</param>
-    /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
-    /// <param name="action">
-    /// The name of the calling service method. An action in the console has no HTTP method, so the audit log shows this
-    /// name instead.
-    /// </param>
-    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
-    public async Task<T> DoAsync<T>(
-        Caller caller,
-        string scope,
-        string about,
-        Func<Task<T>> operation,
-        Func<T, string>? describe = null,
-        [CallerMemberName] string action = ""
-    )
+    /// <summary>Records the outcome of an action. Failed changes get more rows than other rejections.</summary>
+    internal Task AddActionAsync(Caller caller, bool isAuthorized, int outcome, string about, string action)
     {
         caller = WithConsoleAction(caller, action);
-        var outcome = StatusCodes.Status500InternalServerError;
-        try
+        var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
+        if (outcome < StatusCodes.Status400BadRequest || !isAuthorized || isRead)
         {
-            caller.EnsureScope(scope);
-            var result = await operation();
-            if (describe is null)
-            {
-                outcome = StatusCodes.Status200OK;
-            }
-            else
-            {
-                about = describe(result);
-                outcome = StatusCodes.Status201Created;
-            }
-
-            return result;
-        }
-        catch (Exception exception)
-        {
-            // Some error formats report errors with status 200. Record those as 400, so that they show as failures.
-            outcome = Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
-            MarkAsAudited(exception);
-            throw;
-        }
-        finally
-        {
-            var isRead = caller.Route.StartsWith("GET ", StringComparison.Ordinal);
-            if (outcome >= StatusCodes.Status400BadRequest && caller.HasScope(scope) && !isRead)
-            {
-                var failed = CreateEvent(caller, outcome, about);
-                var kind = GetEventKind(caller, failed, about: "");
-                await AddOrCountAsync(_failedActions, failed, kind, maxBacklog: MaxBacklog);
-            }
-            else
-            {
-                await AddAsync(caller, outcome, about);
-            }
-        }
-    }
-
-    /// <summary>Runs and audits an action if the caller has the scope for a campaign, or for all campaigns.</summary>
-    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
-    public Task<T> DoForCampaignAsync<T>(
-        Caller caller,
-        string scope,
-        string campaign,
-        string about,
-        Func<Task<T>> operation,
-        Func<T, string>? describe = null,
-        [CallerMemberName] string action = ""
-    ) => DoAsync(caller.ForCampaign(scope, campaign), scope, about, operation, describe, action);
-
-    /// <summary>
-    /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API
-    /// clients are not audited. Calls from the console and calls without the scope are.
-    /// </summary>
-    public Task<T> DoRoutineAsync<T>(
-        Caller caller,
-        string scope,
-        string about,
-        Func<Task<T>> operation,
-        [CallerMemberName] string action = ""
-    ) =>
-        caller.IsConsole || !caller.HasScope(scope)
-            ? DoAsync(caller, scope, about, operation, describe: null, action)
-            : operation();
-
-    /// <summary>
-    /// Runs a frequent operation, such as creating a certificate, if the caller has the scope. An API client's first
-    /// successful call gets its own audit row. Its later calls are only counted, in a summary row.
-    /// </summary>
-    /// <param name="collection">
-    /// What the operation acts on, such as a campaign's slug. Calls are counted separately for each value.
-    /// </param>
-    public async Task<T> DoCountedAsync<T>(
-        Caller caller,
-        string scope,
-        string collection,
-        string about,
-        Func<Task<T>> operation,
-        [CallerMemberName] string action = ""
-    )
-    {
-        if (caller.IsConsole || !caller.HasScope(scope))
-        {
-            return await DoAsync(caller, scope, about, operation, describe: null, action);
+            return AddAsync(caller, outcome, about);
         }
 
-        try
-        {
-            var result = await operation();
-            await AddAccessAsync(caller, collection);
-            return result;
-        }
-        catch (Exception exception)
-        {
-            MarkAsAudited(exception);
-            await AddAsync(
-                caller,
-                Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest),
-                about
-            );
-            throw;
-        }
+        var failed = CreateEvent(caller, outcome, about);
+        return AddOrCountAsync(_failedActions, failed, GetEventKind(caller, failed, about: ""), maxBacklog: MaxBacklog);
     }
 
     /// <summary>
@@ -203,31 +90,6 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
             exception.IsAudited = true;
             await AddAsync(caller, StatusCodes.Status403Forbidden);
         }
-    }
-
-    public Task<ImmutableArray<(long Position, AuditEvent Event)>> ReadFeedAsync(
-        Caller caller,
-        AuditFeedQuery query,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(Scopes.AuditRead);
-        return store.ReadFeedAsync(query, cancellationToken);
-    }
-
-    public async Task<ListPage<AuditEntry>> SearchAsync(
-        Caller caller,
-        ListQuery query,
-        DateTimeOffset? from,
-        DateTimeOffset? before,
-        bool failedOnly,
-        Func<string, string> describeAction,
-        CancellationToken cancellationToken
-    )
-    {
-        caller.EnsureScope(Scopes.AuditRead);
-        var page = await store.SearchAsync(query, from, before, failedOnly, describeAction, cancellationToken);
-        return page.Select(AuditEntry.From);
     }
 
     /// <summary>Records an administrative action. If the write fails, it is retried in the background.</summary>
@@ -304,14 +166,6 @@ public sealed class AuditTrail(AuditStore store, SecretMasker masker, TimeProvid
                 Route = name,
             }
             : caller;
-    }
-
-    private static void MarkAsAudited(Exception exception)
-    {
-        if (exception is ProblemException rejection)
-        {
-            rejection.IsAudited = true;
-        }
     }
 
     private AuditEvent CreateEvent(Caller caller, int outcome, string about)

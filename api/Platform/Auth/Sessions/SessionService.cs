@@ -10,6 +10,7 @@ public sealed partial class SessionService(
     SessionStore store,
     StaffAccountStore accounts,
     TokenService tokens,
+    StaffActions actions,
     AuditTrail audit,
     PublicUrlProvider address,
     ConsoleSessionOptions options,
@@ -159,8 +160,7 @@ public sealed partial class SessionService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
-        await audit.AddAccessAsync(caller, "sessions");
+        await actions.Authorize(caller, Scopes.Admin).RecordReadAsync("sessions");
         var page = await store.ListAsync(query, cancellationToken);
         return page.Select(session => session with { Scopes = access.GetScopes(session) });
     }
@@ -169,7 +169,7 @@ public sealed partial class SessionService(
     /// Ends any user's session at an administrator's request. Its open pages disconnect within a second.
     /// </summary>
     public Task EndAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, id, async () =>
+        actions.RunAsync(caller, Scopes.Admin, id, async () =>
             await store.DeleteAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 

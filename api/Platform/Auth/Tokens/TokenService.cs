@@ -7,7 +7,7 @@ public sealed class TokenService(
     TokenStore store,
     StaffAccountStore accounts,
     TokenUses uses,
-    AuditTrail audit,
+    StaffActions actions,
     AccessCatalog access,
     CampaignLimitValidator limits,
     CredentialNotices notices,
@@ -89,7 +89,7 @@ public sealed class TokenService(
         CreateTokenRequest token,
         CancellationToken cancellationToken
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
             Scopes.Admin,
             about: "",
@@ -301,7 +301,7 @@ public sealed class TokenService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var tokens = await ListAsync(cancellationToken);
         return tokens
             .Select(ToInfo)
@@ -320,7 +320,7 @@ public sealed class TokenService(
     /// <summary>Returns an active token. The caller must be an administrator.</summary>
     public async Task<TokenInfo> GetAsync(Caller caller, string id, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var tokens = await ListAsync(cancellationToken);
         return ToInfo(tokens.FirstOrDefault(token => token.Id == id) ?? throw new ProblemException(Problem.NotFound));
     }
@@ -348,7 +348,7 @@ public sealed class TokenService(
 
     /// <summary>Revokes a token at an administrator's request, and records that in the audit log.</summary>
     public Task<bool> RevokeAsync(Caller caller, string id, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, about: id, async () =>
+        actions.RunAsync(caller, Scopes.Admin, about: id, async () =>
             await RevokeAsync(id, cancellationToken) ? true : throw new ProblemException(Problem.NotFound)
         );
 

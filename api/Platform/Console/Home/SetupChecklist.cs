@@ -8,7 +8,7 @@ internal sealed class SetupChecklist(
     AccountOptions accountOptions,
     IEnumerable<IHomeContributor> contributors,
     SettingStore settings,
-    AuditTrail audit
+    StaffActions actions
 )
 {
     private const string HiddenSetting = "setup-checklist-hidden";
@@ -59,7 +59,7 @@ internal sealed class SetupChecklist(
 
     /// <summary>Hides the checklist for all administrators.</summary>
     public Task HideSetupChecklistAsync(Caller caller, CancellationToken cancellationToken) =>
-        audit.DoAsync(caller, Scopes.Admin, "", async () =>
+        actions.RunAsync(caller, Scopes.Admin, "", async () =>
         {
             await settings.GetOrCreateAsync(HiddenSetting, () => [1], cancellationToken);
             return true;

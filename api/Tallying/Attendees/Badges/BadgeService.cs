@@ -6,9 +6,9 @@ internal sealed class BadgeService(
     HolderStore holders,
     EntryRulesLookup entryRules,
     BulkLimiter limiter,
-    ActionLimiter actions,
+    ActionLimiter actionLimiter,
     PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private static readonly TimeSpan s_largeCountLifetime = TimeSpan.FromSeconds(30);
@@ -25,7 +25,7 @@ internal sealed class BadgeService(
         CancellationToken cancellationToken
     )
     {
-        await AuthorizeAndGetEventAsync(caller, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Stored);
         var rules = await entryRules.GetCurrentAsync(slug);
         var printable = await cache.ReadAsync<int>(
             caller,
@@ -45,9 +45,10 @@ internal sealed class BadgeService(
         CancellationToken cancellationToken
     )
     {
-        var badges = await AuthorizeAndGetEventAsync(caller, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var badges = await GetEventAsync(slug);
         var format = Validate(request);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
         var attendees = await ListAsync(slug, request, cancellationToken);
         return await Task.Run(() => renderer.Preview(badges, format, attendees, cancellationToken), cancellationToken);
@@ -62,13 +63,13 @@ internal sealed class BadgeService(
         string slug,
         PrintBadgesRequest request,
         CancellationToken cancellationToken
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, FormatAuditSubject(request), async () =>
+    ) => actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, FormatAuditSubject(request), async _ =>
         {
-            var badges = await AuthorizeAndGetEventAsync(caller, slug);
+            var badges = await GetEventAsync(slug);
             var format = Validate(request);
             if (request.Certificates is not { Count: 1 })
             {
-                await actions.CountExportAsync(caller, cancellationToken);
+                await actionLimiter.CountExportAsync(caller, cancellationToken);
             }
 
             using var lease = request.Certificates is null
@@ -147,9 +148,6 @@ internal sealed class BadgeService(
             : EventBadges.Sort(selected);
     }
 
-    private async Task<EventBadges> AuthorizeAndGetEventAsync(Caller caller, string slug)
-    {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        return await renderer.FindEventAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-    }
+    private async Task<EventBadges> GetEventAsync(string slug) =>
+        await renderer.FindEventAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 }

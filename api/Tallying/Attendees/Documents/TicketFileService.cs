@@ -5,7 +5,7 @@ internal sealed class TicketFileService(
     TicketLookup tickets,
     TicketPdf pdf,
     TicketFileLimiter limiter,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <exception cref="ProblemException">The ticket does not exist, or is blocked, revoked or erased.</exception>
@@ -16,7 +16,7 @@ internal sealed class TicketFileService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
         var ticket = await tickets.FindAsync(context, id, caller.BaseUrl, cancellationToken)
@@ -26,7 +26,7 @@ internal sealed class TicketFileService(
             throw new ProblemException(problem);
         }
 
-        await audit.AddAccessAsync(caller, slug, $"{id}");
+        await access.RecordReadAsync($"{id}");
         return ticket;
     }
 

@@ -5,8 +5,8 @@ internal sealed class AttendanceExportService(
     AttendanceStore store,
     AttendeeListReader lists,
     AttendanceExportLimiter exportLimiter,
-    ActionLimiter actions,
-    AuditTrail audit
+    ActionLimiter actionLimiter,
+    CampaignActions actions
 )
 {
     /// <summary>Prepares the attendance export. It is audited because it contains personal data.</summary>
@@ -23,10 +23,10 @@ internal sealed class AttendanceExportService(
         AttendanceFile? file = null;
         try
         {
-            return await audit.DoForCampaignAsync(caller, TallyScopes.Read, slug, slug, async () =>
+            return await actions.RunAsync(caller, slug, Needs.Read | Needs.AnyState, async _ =>
             {
                 var filter = await lists.CreateFilterAsync(caller, slug, filters, AttendeeStatuses.Came);
-                await actions.CountExportAsync(caller, cancellationToken);
+                await actionLimiter.CountExportAsync(caller, cancellationToken);
                 await lists.WaitUntilCurrentAsync(slug, cancellationToken);
                 file = await AttendanceFile.CreateAsync(
                     store,

@@ -2,12 +2,11 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Reports on a campaign's attendance: its counts, latest scans and open conflicts.</summary>
 internal sealed class AttendanceService(
-    IGrainFactory grains,
     AttendanceStore store,
     CampaignOverviewStore overviews,
     AttendeeListReader lists,
     PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private const int FeedLength = 8;
@@ -98,15 +97,14 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var scans = await cache.ReadAsync(
             caller,
             (slug, refusedOnly),
             cancel => overviews.ListLatestScansAsync(slug, refusedOnly, FeedLength, cancel),
             cancellationToken
         );
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return scans;
     }
 
@@ -117,6 +115,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var conflicts = await lists.ReadCachedAsync(
             caller,
             slug,
@@ -125,7 +124,7 @@ internal sealed class AttendanceService(
             cancel => store.ListConflictsAsync(slug, query, cancel),
             cancellationToken
         );
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return conflicts;
     }
 
@@ -139,8 +138,7 @@ internal sealed class AttendanceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         return
         [
             .. (await store.ListMetadataNamesAsync(slug, cancellationToken)).Take(SaveCampaign.MaxGatesOrMetadataKeys),

@@ -4,13 +4,13 @@ namespace Actors.Api.Tallying.Attendees;
 /// Runs queries on the lists of attendees and conflicts, after bringing them up to date with the scan log.
 /// </summary>
 internal sealed class AttendeeListReader(
-    IGrainFactory grains,
     AttendanceStore store,
     AttendanceIndex index,
     EntryRulesLookup rules,
     ReadinessService readiness,
     PollCache cache,
     IOptions<TallyingOptions> options,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -25,8 +25,7 @@ internal sealed class AttendeeListReader(
         string defaultStatus = AttendeeStatuses.All
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var filter = filters.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow(), defaultStatus);
         return await NarrowToFindingAsync(caller, slug, filter, filters.Finding);
     }
@@ -79,8 +78,7 @@ internal sealed class AttendeeListReader(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         return await cache.ReadAsync(
             caller,
             (slug, key),

@@ -2,13 +2,12 @@ namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Lists and searches a campaign's attendees.</summary>
 internal sealed class AttendeeSearchService(
-    IGrainFactory grains,
     AttendanceStore store,
     AttendeeListReader lists,
     AttendeeCodeLookup codes,
     EntryRulesLookup rules,
     PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -24,11 +23,12 @@ internal sealed class AttendeeSearchService(
         CancellationToken cancellationToken
     )
     {
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var filter = await lists.CreateFilterAsync(caller, slug, filters);
         var includeCodes = caller.HasScope(TallyScopes.Write, slug);
         var exact = await codes.FindExactMatchAsync(slug, query.Search, includeCodes, cancellationToken);
         query = exact is null ? query : query with { Search = null };
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         if (await codes.FindReplacedAsync(slug, exact, cancellationToken) is { } replaced)
         {
             return new([replaced], Total: 1);
@@ -70,8 +70,7 @@ internal sealed class AttendeeSearchService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Desk, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Desk | Needs.Exists);
         var found = await SearchByIdentityAsync(slug, search, limit, cancellationToken);
         return found.Total == 0 && await codes.WaitForShopAsync(slug, cancellationToken)
             ? await SearchByIdentityAsync(slug, search, limit, cancellationToken)

@@ -7,8 +7,7 @@ internal sealed class AttendeeService(
     IGrainFactory grains,
     AttendanceStore store,
     RetentionPeriods retention,
-    PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -23,9 +22,9 @@ internal sealed class AttendeeService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
-        await audit.AddAccessAsync(caller, slug, $"{person.Certificate.Id}");
+        await access.RecordReadAsync($"{person.Certificate.Id}");
         return person;
     }
 
@@ -37,15 +36,19 @@ internal sealed class AttendeeService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         return await store.FindWalkInReaderNameAsync(slug, certificate, cancellationToken);
     }
 
     /// <summary>Returns whether the last ticket email to an attendee's current address failed.</summary>
-    public Task<bool> IsEmailUndeliveredAsync(Caller caller, Attendee attendee, CancellationToken cancellationToken)
+    public async Task<bool> IsEmailUndeliveredAsync(
+        Caller caller,
+        Attendee attendee,
+        CancellationToken cancellationToken
+    )
     {
-        caller.EnsureScope(TallyScopes.Read, attendee.Certificate.Campaign);
-        return store.IsEmailUndeliveredAsync(attendee.Certificate.Id, cancellationToken);
+        await actions.AuthorizeAsync(caller, attendee.Certificate.Campaign, Needs.Read);
+        return await store.IsEmailUndeliveredAsync(attendee.Certificate.Id, cancellationToken);
     }
 
     /// <summary>Lists an attendee's scans, newest first.</summary>
@@ -71,7 +74,7 @@ internal sealed class AttendeeService(
     /// </summary>
     /// <returns>False if the scan was already undone.</returns>
     public Task<bool> UndoScanAsync(Caller caller, string slug, string uuid, string eventId) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, eventId, async access =>
         {
             var history = (await GetAttendeeOrThrowAsync(slug, uuid, CancellationToken.None)).History;
             if (!Uuids.TryParse(eventId, out var id) || history.FindCurrentRow(id) is not { } target)
@@ -89,9 +92,8 @@ internal sealed class AttendeeService(
                 throw new ProblemException(TallyProblems.ScanNotUndoable);
             }
 
-            await grains.EnsureCampaignIsOpenAsync(slug);
+            await access.RequireAsync(Needs.Open);
             await grains.GetTicketReplacementGrain(target.Certificate).UndoAsync(Guid.NewGuid(), target.Scan);
-            cache.Invalidate(caller);
             return true;
         });
 

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class AdmissionCheckService(
     IGrainFactory grains,
     AttendanceStore attendees,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -23,7 +23,7 @@ internal sealed class AdmissionCheckService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var certificate = Uuids.TryParse(uuid, out var id) ? await grains.GetCertificateGrain(id).GetAsync() : null;
         if (certificate is null || certificate.Campaign != slug)
         {
@@ -50,7 +50,7 @@ internal sealed class AdmissionCheckService(
         var question = Scan.CreateForStaff(Guid.Empty, slug, TallyEventType.Seen, scanTime) with { Zone = zone.Id };
         var entry = AdmissionRules.Decide(history, certificate.GetTermsAt, visit, question, scanTime, inside);
 
-        await audit.AddAccessAsync(caller, slug, $"{id}");
+        await access.RecordReadAsync($"{id}");
         var explainer = new AdmissionExplainer(history, certificate, entry, visit, language);
         var answer = entry.Answer!.Value;
         return new AdmissionCheck(

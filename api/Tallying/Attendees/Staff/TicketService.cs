@@ -10,33 +10,30 @@ internal sealed class TicketService(
     AttendanceStore attendees,
     HolderStore holders,
     StaffZones zones,
-    PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
     /// <summary>Checks an attendee in if the zone's rules allow it. A refusal is recorded and returned.</summary>
     /// <remarks>The refusal of an erased ticket cannot be overridden.</remarks>
     public Task<StaffScanResult> CheckInAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
-            ScanAsync(caller, slug, uuid, TallyEventType.Seen, request)
+        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.LateCheck, uuid, access =>
+            ScanAsync(access, uuid, TallyEventType.Seen, request)
         );
 
     public Task<StaffScanResult> CheckOutAsync(Caller caller, string slug, string uuid, StaffScanRequest request) =>
-        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
-            ScanAsync(caller, slug, uuid, TallyEventType.Exit, request)
+        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.LateCheck, uuid, access =>
+            ScanAsync(access, uuid, TallyEventType.Exit, request)
         );
 
     /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, request.FormatAuditSubject(uuid), async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, request.FormatAuditSubject(uuid), async access =>
         {
             var change = request.ToChange();
-            await zones.EnsureExistsAsync(slug, zone: null);
-            await grains.EnsureCampaignIsOpenAsync(slug);
+            await access.RequireAsync(Needs.Exists | Needs.Open);
             var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
             var outcome = await grains.GetCertificateGrain(id).ChangeAsync(slug, change);
-            cache.Invalidate(caller);
             TallyProblems.ThrowIfRejected(outcome);
             return id;
         });
@@ -68,8 +65,7 @@ internal sealed class TicketService(
         stored.ReaderId == requested.ReaderId && stored.Type == requested.Type && stored.ZoneId == requested.ZoneId;
 
     private async Task<StaffScanResult> ScanAsync(
-        Caller caller,
-        string slug,
+        CampaignAccess access,
         string uuid,
         TallyEventType type,
         StaffScanRequest request
@@ -84,12 +80,14 @@ internal sealed class TicketService(
         if (waived is not null)
         {
             // The desk applies the entry rules, but cannot override them.
-            caller.EnsureScope(TallyScopes.Write, slug);
+            await access.RequireAsync(Needs.Write);
         }
 
+        var slug = access.Slug;
         var zone = request.Zone ?? Zone.MainId;
+        await access.RequireAsync(Needs.Exists);
         await zones.EnsureExistsAsync(slug, zone);
-        await grains.EnsureCampaignIsOpenAsync(slug);
+        await access.RequireAsync(Needs.Open);
         var certificate = Uuids.TryParse(uuid, out var id) ? await grains.GetCertificateGrain(id).GetAsync() : null;
         if (certificate?.Campaign != slug)
         {
@@ -113,11 +111,9 @@ internal sealed class TicketService(
         if (response is null)
         {
             // The campaign was closed after the check above.
-            await grains.EnsureCampaignIsOpenAsync(slug);
+            await access.RequireAsync(Needs.Open);
             throw new ProblemException(TallyProblems.CampaignDeleted);
         }
-
-        cache.Invalidate(caller);
 
         if (response.Stored is not { Answer: { } answer } stored || !IsSameAction(stored, scan))
         {
@@ -130,7 +126,7 @@ internal sealed class TicketService(
             zone,
             stored.Time,
             WireNames.Format(answer),
-            answer.CanBeOverridden() && !certificate.Erased && caller.HasScope(TallyScopes.Write, slug)
+            answer.CanBeOverridden() && !certificate.Erased && access.Caller.HasScope(TallyScopes.Write, slug)
         );
     }
 

@@ -10,7 +10,7 @@ internal sealed class BulkScanService(
     ReaderService readers,
     StaffZones zones,
     PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -33,14 +33,12 @@ internal sealed class BulkScanService(
         bool endReader
     )
     {
-        var reader = await audit.DoForCampaignAsync(
+        var reader = await actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.Open,
+            async _ =>
             {
-                await grains.EnsureCampaignIsOpenAsync(slug);
                 var id = await readers.GetUuidAsync(slug, readerId);
                 if (endReader && await grains.GetReaderGrain(id).EndAsync() is null)
                 {
@@ -59,17 +57,15 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of a reader's latest void.</summary>
     public async Task<BulkScanProgress> GetVoidProgressAsync(Caller caller, string slug, string readerId)
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
         return await GetProgressAsync(GetVoidGrain(slug, await readers.GetUuidAsync(slug, readerId)));
     }
 
     /// <summary>Undoes all entries and exits from before the event. See <see cref="EarlyEntry"/>.</summary>
     public async Task<BulkScanProgress> VoidEarlyScansAsync(Caller caller, string slug)
     {
-        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        var grain = await actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, async _ =>
         {
-            await grains.GetCampaignOrThrowAsync(slug);
-            await grains.EnsureCampaignIsOpenAsync(slug);
             var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
 
             // No scan comes before an event without dates.
@@ -84,8 +80,7 @@ internal sealed class BulkScanService(
     /// <summary>Returns the progress of the latest <see cref="VoidEarlyScansAsync"/>.</summary>
     public async Task<BulkScanProgress> GetEarlyVoidProgressAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
         return await GetProgressAsync(grains.GetEarlyVoidGrain(slug));
     }
 
@@ -94,21 +89,27 @@ internal sealed class BulkScanService(
     public async Task<BulkScanProgress> CheckOutEverybodyAsync(Caller caller, string slug, string? zone)
     {
         var about = TextRules.IsSlug(zone) ? $"{slug} zone {zone}" : slug;
-        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, about, async () =>
-        {
-            await zones.EnsureExistsAsync(slug, zone);
-            await grains.EnsureCampaignIsOpenAsync(slug);
-            var started = grains.GetCheckOutGrain(slug, zone);
-            await started.StartAsync(BulkScanCommand.CreateCheckOut(slug, zone));
-            return started;
-        });
+        var grain = await actions.RunAsync(
+            caller,
+            slug,
+            Needs.Write | Needs.Exists | Needs.LateCheck,
+            about,
+            async access =>
+            {
+                await zones.EnsureExistsAsync(slug, zone);
+                await access.RequireAsync(Needs.Open);
+                var started = grains.GetCheckOutGrain(slug, zone);
+                await started.StartAsync(BulkScanCommand.CreateCheckOut(slug, zone));
+                return started;
+            }
+        );
         return await WaitAsync(caller, grain);
     }
 
     /// <summary>Returns the progress of the latest check-out of a zone, or of all zones.</summary>
     public async Task<BulkScanProgress> GetCheckOutProgressAsync(Caller caller, string slug, string? zone)
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         await zones.EnsureExistsAsync(slug, zone);
         return await GetProgressAsync(grains.GetCheckOutGrain(slug, zone));
     }

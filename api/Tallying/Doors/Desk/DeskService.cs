@@ -5,13 +5,12 @@ namespace Actors.Api.Tallying.Doors;
 /// a specific term, returns few results without paging, and is rate-limited and audited.
 /// </summary>
 internal sealed class DeskService(
-    IGrainFactory grains,
     CampaignStore campaigns,
     AttendeeSearchService attendance,
     DeskAttendeeReader attendees,
     EntryRulesLookup rules,
     ActionLimiter limiter,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <summary>How many searches one token or user can make in ten minutes, in all campaigns together.</summary>
@@ -28,7 +27,7 @@ internal sealed class DeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Desk);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Desk);
         var all = await campaigns.ListAsync(cancellationToken);
         return all.Where(line => line is { Stage: CampaignStage.Open, IsArchived: false })
             .Where(line => caller.HasScope(TallyScopes.Desk, line.Slug))
@@ -38,14 +37,8 @@ internal sealed class DeskService(
     /// <summary>Returns the campaign's name, and the rules that name its zones and ticket types.</summary>
     public async Task<(string Name, EntryRules Rules)> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Desk, slug);
-        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
-        if (campaign is null)
-        {
-            throw new ProblemException(TallyProblems.CampaignUnknown);
-        }
-
-        return (campaign.Name, await rules.GetCurrentAsync(slug));
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Desk | Needs.Stored);
+        return (access.Campaign.Name, await rules.GetCurrentAsync(slug));
     }
 
     public async Task<ListPage<DeskAttendee>> SearchAtDeskAsync(
@@ -55,7 +48,7 @@ internal sealed class DeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Desk, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Desk);
         if (search.Length > Barcodes.MaxLength || !TextRules.IsSingleLine(search) || !SearchTerms.IsSpecific(search))
         {
             throw ProblemException.ForField(
@@ -66,7 +59,7 @@ internal sealed class DeskService(
 
         await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
         var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return await attendees.AddDetailsAsync(slug, page, cancellationToken);
     }
 
@@ -78,10 +71,9 @@ internal sealed class DeskService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Desk, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Desk | Needs.Exists);
         await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         var tickets = await attendees.ListBookingAsync(slug, booking, cancellationToken);
         return tickets.Count > 0 ? tickets : throw new ProblemException(Problem.NotFound);
     }

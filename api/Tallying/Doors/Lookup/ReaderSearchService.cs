@@ -37,7 +37,12 @@ internal sealed class ReaderSearchService(
         }
 
         await limiter.CountReadAsync(caller, s_searchLimit, reader.Campaign, cancellationToken);
-        var campaign = await grains.GetCampaignOrThrowAsync(reader.Campaign);
+        var campaign = await grains.GetCampaignGrain(reader.Campaign).GetAsync();
+        if (campaign is null or { Lifecycle.Stage: >= CampaignStage.Deleting })
+        {
+            throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+
         if (ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.None)
         {
             await audit.AddAsync(caller, TallyProblems.NamesNotAllowed.Status, reader.Campaign);

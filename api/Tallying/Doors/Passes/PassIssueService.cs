@@ -6,8 +6,7 @@ internal sealed class PassIssueService(
     EntryRulesLookup rules,
     NewTicketMailer mailer,
     ActionLimiter limiter,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private static readonly ActionLimit s_limit = ActionLimit.ForRequests("desk-members", 120);
@@ -16,22 +15,26 @@ internal sealed class PassIssueService(
     {
         // The UUID is derived, so that the desk cannot name another certificate.
         var id = HashedUuid.Create(Encoding.UTF8.GetBytes($"member:{slug}:{request.RequestId}"));
-        return audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, $"{id}", async () =>
-        {
-            CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
-            var current = await rules.GetCurrentAsync(slug);
-            var command = request.ToCommand(slug, current);
-            caller.EnsureScope(caller.GetIssuingScope(slug, current.FindType(request.Type)), slug);
-            await limiter.CountAsync(caller, s_limit, CancellationToken.None);
-            await CreateAsync(id, command);
-            cache.Invalidate(caller);
-            return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
-        });
+        return actions.RunAsync(
+            caller,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.Exists | Needs.Editable,
+            $"{id}",
+            async access =>
+            {
+                var current = await rules.GetCurrentAsync(slug);
+                var command = request.ToCommand(slug, current);
+                await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(request.Type)));
+                await limiter.CountAsync(caller, s_limit, CancellationToken.None);
+                await CreateAsync(id, command);
+                return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
+            }
+        );
     }
 
     /// <summary>Emails a ticket that staff have just added. Returns false if it cannot be sent.</summary>
     public Task<bool> SendNewTicketAsync(Caller caller, string slug, Guid id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{id}", async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, $"{id}", async _ =>
         {
             await limiter.CountMailingAsync(caller, CancellationToken.None);
             return await mailer.TryQueueAsync(caller, slug, id);

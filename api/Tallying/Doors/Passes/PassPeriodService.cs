@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Gives a ticket type's period to the certificates that were issued before the type had one.</summary>
-internal sealed class PassPeriodService(IGrainFactory grains, PassStore store, EntryRulesLookup rules, AuditTrail audit)
+internal sealed class PassPeriodService(
+    IGrainFactory grains,
+    PassStore store,
+    EntryRulesLookup rules,
+    CampaignActions actions
+)
 {
     private const int BatchSize = 1_000;
     private const int MaxConcurrency = 32;
@@ -13,15 +18,14 @@ internal sealed class PassPeriodService(IGrainFactory grains, PassStore store, E
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         return await store.CountEndlessAsync(slug, type, cancellationToken);
     }
 
     /// <summary>Changes the next batch of certificates.</summary>
     public Task<AppliedPeriod> ApplyPeriodAsync(Caller caller, string slug, string type) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, type, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable, type, async _ =>
         {
-            CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
             if ((await rules.GetCurrentAsync(slug)).FindType(type)?.ValidFor is null)
             {
                 throw new ProblemException(PassProblems.NoPeriod);

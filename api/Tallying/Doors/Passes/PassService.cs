@@ -6,18 +6,13 @@ internal sealed class PassService(
     AttendanceStore attendees,
     HolderStore holders,
     EntryRulesLookup rules,
-    PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
     public async Task<PassView> GetPassAsync(Caller caller, string slug, string uuid)
     {
-        if (!caller.HasScope(TallyScopes.Desk, slug))
-        {
-            caller.EnsureScope(TallyScopes.Read, slug);
-        }
-
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk | Needs.Exists);
         return await ReadAsync(slug, uuid);
     }
 
@@ -29,28 +24,31 @@ internal sealed class PassService(
         Guid id,
         ExtendPassRequest request
     ) =>
-        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, () =>
-            ChangeAsync(caller, slug, uuid, current => request.ToCommand(id, current))
+        actions.RunAsync(caller, slug, Needs.Write | Needs.OrDesk | Needs.Exists | Needs.LateCheck, uuid, access =>
+            ChangeAsync(access, uuid, current => request.ToCommand(id, current))
         );
 
     public Task<PassView> UndoPassExtensionAsync(Caller caller, string slug, string uuid, Guid id) =>
-        audit.DoForCampaignAsync(caller, caller.GetDeskScope(slug), slug, uuid, async () =>
-            (await ChangeAsync(caller, slug, uuid, _ => new PassCommand(PassAction.Undo, id))).Pass
+        actions.RunAsync(
+            caller,
+            slug,
+            Needs.Write | Needs.OrDesk | Needs.Exists | Needs.LateCheck,
+            uuid,
+            async access => (await ChangeAsync(access, uuid, _ => new PassCommand(PassAction.Undo, id))).Pass
         );
 
     private async Task<(PassView Pass, bool IsNew)> ChangeAsync(
-        Caller caller,
-        string slug,
+        CampaignAccess access,
         string uuid,
         Func<EntryRules, PassCommand> createCommand
     )
     {
+        var slug = access.Slug;
         var pass = await ReadAsync(slug, uuid);
-        await grains.EnsureCampaignIsEditableAsync(slug);
+        await access.RequireAsync(Needs.Editable);
         var current = await rules.GetCurrentAsync(slug);
-        caller.EnsureScope(caller.GetIssuingScope(slug, current.FindType(pass.Type)), slug);
+        await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(pass.Type)));
         var status = await grains.GetCertificateGrain(pass.CertificateId).ChangePassAsync(slug, createCommand(current));
-        cache.Invalidate(caller);
         if (PassProblems.FromStatus(status) is { } problem)
         {
             throw new ProblemException(problem);
@@ -61,7 +59,6 @@ internal sealed class PassService(
 
     private async Task<PassView> ReadAsync(string slug, string uuid)
     {
-        await grains.GetCampaignOrThrowAsync(slug);
         var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
         if (await attendees.FindAsync(slug, [id], CancellationToken.None) is not [var attendee])
         {

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>
 /// Saves and reads a reader by its UUID, which is its credential. Staff use <see cref="ReaderService"/>.
 /// </summary>
-internal sealed class ReaderCredentialService(IGrainFactory grains, AuditTrail audit)
+internal sealed class ReaderCredentialService(IGrainFactory grains, CampaignActions actions)
 {
     /// <summary>
     /// Creates or updates a reader. The audit log records the reader's public ID, because its UUID is a credential.
@@ -13,12 +13,10 @@ internal sealed class ReaderCredentialService(IGrainFactory grains, AuditTrail a
         RouteValues.ThrowIfInvalidSlug(campaign);
         var id = RouteValues.ParseUuid(uuid, TallyProblems.ReaderUnknown);
         var about = $"reader {ReaderRules.GetPublicId(id)}";
-        return audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, about, async () =>
+        return actions.RunAsync(caller, campaign, Needs.Write | Needs.Editable, about, async access =>
         {
-            await grains.EnsureCampaignIsEditableAsync(campaign);
-            var grain = grains.GetReaderGrain(id);
             var zone = await grains.ValidateReaderZoneAsync(campaign, reader.Zone);
-            CampaignHint.Set(id, campaign);
+            var grain = access.GetReaderGrain(id);
             var status = await grain.SaveAsync(reader.ToReader(campaign, $"Reader {id.ToString()[..8]}", zone));
             if (TallyProblems.FromStatus(status) is { } problem)
             {
@@ -31,7 +29,7 @@ internal sealed class ReaderCredentialService(IGrainFactory grains, AuditTrail a
 
     public async Task<ReaderInfo> GetReaderAsync(Caller caller, string campaign, string uuid)
     {
-        caller.EnsureScope(TallyScopes.Write, campaign);
+        await actions.AuthorizeAsync(caller, campaign, Needs.Write);
         return await FindReaderAsync(campaign, uuid) ?? throw new ProblemException(TallyProblems.ReaderUnknown);
     }
 

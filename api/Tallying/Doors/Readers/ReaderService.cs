@@ -13,7 +13,7 @@ public sealed class ReaderService(
     SpeedWarningStore speedWarnings,
     IReaderBadgePrinting badges,
     PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -46,7 +46,7 @@ public sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         return await cache.ReadAsync(caller, slug, cancel => LoadReaderListAsync(slug, cancel), cancellationToken);
     }
 
@@ -69,7 +69,7 @@ public sealed class ReaderService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var reader = await GetStoredAsync(await GetUuidAsync(slug, readerId));
         return await DescribeAsync(reader, cancellationToken);
     }
@@ -82,15 +82,13 @@ public sealed class ReaderService(
     /// <summary>Creates a reader. The call is idempotent if the request has a secret.</summary>
     public async Task<ReaderLink> AddReaderAsync(Caller caller, string slug, CreateReaderRequest request)
     {
-        var reader = await audit.DoForCampaignAsync(
+        var reader = await actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            () => CreateAsync(ValidateSlug(slug), request),
+            Needs.Write | Needs.LateCheck,
+            access => CreateAsync(access, request),
             FormatAuditSubject
         );
-        cache.Invalidate(caller);
         return ReaderLink.From(caller, reader);
     }
 
@@ -98,7 +96,7 @@ public sealed class ReaderService(
     public async Task<ReaderLink> GetReaderLinkAsync(Caller caller, string slug, string readerId) =>
         ReaderLink.From(
             caller,
-            await WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).GetAsync())
+            await WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).GetAsync())
         );
 
     public Task<ReaderInfo> UpdateReaderAsync(
@@ -106,19 +104,19 @@ public sealed class ReaderService(
         string slug,
         string readerId,
         ChangeReaderRequest request
-    ) => WithReaderAsync(caller, slug, readerId, async id =>
+    ) => WithReaderAsync(caller, slug, readerId, async (access, id) =>
         {
-            var campaign = await grains.GetCampaignOrThrowAsync(slug);
-            var current = ReaderRules.ApplyCampaignPermissions(await GetStoredAsync(id), campaign.Doors);
-            return await grains.GetReaderGrain(id).UpdateAsync(await ParseChangeAsync(request, current));
+            await access.RequireAsync(Needs.Exists);
+            var current = ReaderRules.ApplyCampaignPermissions(await GetStoredAsync(id), access.Campaign.Doors);
+            return await grains.GetReaderGrain(id).UpdateAsync(await ParseChangeAsync(access, request, current));
         });
 
     public Task<ReaderInfo> EndReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).EndAsync());
+        WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).EndAsync());
 
     /// <summary>Reactivates an expired reader, so that a recovered phone can upload its remaining scans.</summary>
     public Task<ReaderInfo> ReopenReaderAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, id => grains.GetReaderGrain(id).ReopenAsync());
+        WithReaderAsync(caller, slug, readerId, (_, id) => grains.GetReaderGrain(id).ReopenAsync());
 
     /// <summary>
     /// Expires a reader and creates a replacement with the same settings. A retry returns the same replacement, unless
@@ -126,7 +124,7 @@ public sealed class ReaderService(
     /// </summary>
     public async Task<ReaderLink> ReplaceReaderAsync(Caller caller, string slug, string readerId)
     {
-        var reader = await WithReaderAsync(caller, slug, readerId, async id =>
+        var reader = await WithReaderAsync(caller, slug, readerId, async (_, id) =>
         {
             var replacement = await grains.GetReaderGrain(id).ReplaceAsync();
             if (replacement is not null)
@@ -140,7 +138,7 @@ public sealed class ReaderService(
     }
 
     public Task DismissSpeedWarningAsync(Caller caller, string slug, string readerId) =>
-        WithReaderAsync(caller, slug, readerId, async id =>
+        WithReaderAsync(caller, slug, readerId, async (_, id) =>
         {
             await grains.GetReaderGrain(id).DismissSpeedWarningAsync();
             return await grains.GetReaderGrain(id).GetAsync();
@@ -157,11 +155,12 @@ public sealed class ReaderService(
             ? uuid
             : throw ProblemException.ForField("secret", Translatable("'secret' must be a random UUID."));
 
-    private async Task<ReaderInfo> CreateAsync(string slug, CreateReaderRequest request)
+    private async Task<ReaderInfo> CreateAsync(CampaignAccess access, CreateReaderRequest request)
     {
+        var slug = ValidateSlug(access.Slug);
         ProblemException.ThrowIfInvalid(request);
         var id = request.Secret is null ? Guid.NewGuid() : ParseSecret(request.Secret);
-        await grains.EnsureCampaignIsEditableAsync(slug);
+        await access.RequireAsync(Needs.Editable);
         var defaults = new ReaderInfo(
             slug,
             request.Name,
@@ -177,15 +176,14 @@ public sealed class ReaderService(
             defaults = defaults with { NameSearch = NameSearch.AtLeastOnline };
         }
 
-        var change = await ParseChangeAsync(request.ToChange(), defaults);
+        var change = await ParseChangeAsync(access, request.ToChange(), defaults);
         if (request.Direction is null)
         {
             var direction = DirectionRules.GetDefault(await rules.GetCurrentAsync(slug), change.Zone ?? Zone.MainId);
             change = change with { Direction = direction };
         }
 
-        CampaignHint.Set(id, slug);
-        var status = await grains.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
+        var status = await access.GetReaderGrain(id).CreateAsync(ReaderRules.Apply(defaults, change));
         if (TallyProblems.FromStatus(status) is { } problem)
         {
             throw new ProblemException(problem);
@@ -194,11 +192,15 @@ public sealed class ReaderService(
         return await GetStoredAsync(id);
     }
 
-    private async Task<ReaderChange> ParseChangeAsync(ChangeReaderRequest request, ReaderInfo current)
+    private async Task<ReaderChange> ParseChangeAsync(
+        CampaignAccess access,
+        ChangeReaderRequest request,
+        ReaderInfo current
+    )
     {
         var zone = await grains.ValidateReaderZoneAsync(current.Campaign, request.Zone);
-        var campaign = await grains.GetCampaignOrThrowAsync(current.Campaign);
-        if (request.NameSearch is "online" or "offline" && campaign.Doors?.OfflineRoster is false)
+        await access.RequireAsync(Needs.Exists);
+        if (request.NameSearch is "online" or "offline" && access.Campaign.Doors?.OfflineRoster is false)
         {
             throw ProblemException.ForField(
                 "nameSearch",
@@ -225,22 +227,20 @@ public sealed class ReaderService(
         Caller caller,
         string slug,
         string readerId,
-        Func<Guid, Task<ReaderInfo?>> operation,
+        Func<CampaignAccess, Guid, Task<ReaderInfo?>> operation,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
                 var id = await GetUuidAsync(slug, readerId);
-                await grains.EnsureCampaignIsOpenAsync(slug);
+                await access.RequireAsync(Needs.Open);
 
                 // The reader was just found, so it can only be missing or refuse if its campaign has closed since.
-                var reader = await operation(id) ?? throw new ProblemException(TallyProblems.CampaignClosed);
-                cache.Invalidate(caller);
+                var reader = await operation(access, id) ?? throw new ProblemException(TallyProblems.CampaignClosed);
                 return reader;
             },
             FormatAuditSubject,

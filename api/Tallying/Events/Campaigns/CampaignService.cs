@@ -5,8 +5,7 @@ internal sealed class CampaignService(
     IGrainFactory grains,
     CampaignStore campaigns,
     CampaignLifecycleStore lifecycles,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <param name="archived">Whether to list the archived campaigns instead of the others.</param>
@@ -17,7 +16,7 @@ internal sealed class CampaignService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Read);
         var all = await campaigns.ListAsync(cancellationToken);
         var readable = all.Where(line => line.IsArchived == archived && caller.HasScope(TallyScopes.Read, line.Slug));
         return readable.Page(
@@ -35,11 +34,11 @@ internal sealed class CampaignService(
         SaveCampaign campaign,
         bool checksOutNightly = false
     ) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
-            about: "",
-            async () =>
+            slug: "",
+            Needs.Admin | Needs.AllCampaigns | Needs.AnyState,
+            async _ =>
             {
                 var slug = TextRules.ToSlug(campaign.Name);
                 RouteValues.ThrowIfInvalidSlug(slug);
@@ -51,7 +50,6 @@ internal sealed class CampaignService(
                     ? [new(Zone.MainId, DayEnds: EventHours.SuggestDayEnd(details), CheckOut: true)]
                     : null;
                 await UpdateEntryRulesAsync(slug, details, campaign.Capacity, zones);
-                cache.Invalidate(caller);
                 return created;
             },
             static created => created.Slug
@@ -62,7 +60,7 @@ internal sealed class CampaignService(
         Caller caller,
         string slug,
         SaveCampaign campaign
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+    ) => actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, async access =>
         {
             if (!TextRules.IsSlug(slug))
             {
@@ -73,11 +71,12 @@ internal sealed class CampaignService(
             var isNew = await GetCampaignGrain(slug).GetAsync() is null;
             if (isNew)
             {
-                caller.EnsureScope(TallyScopes.Admin);
+                await access.RequireAsync(Needs.Admin | Needs.AllCampaigns);
             }
 
+            // The lifecycle is read from its table, because it outlives a deleted campaign.
+            CampaignAccess.RequireState(Needs.Editable, await lifecycles.GetAsync(slug, CancellationToken.None));
             var saved = await StoreAsync(slug, campaign);
-            cache.Invalidate(caller);
             return (saved, isNew);
         });
 
@@ -88,14 +87,12 @@ internal sealed class CampaignService(
         string[] readableMetadata,
         bool? offlineRoster
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
-            slug,
-            async () =>
+            Needs.Admin | Needs.Open,
+            async _ =>
             {
-                await grains.EnsureCampaignIsOpenAsync(slug);
                 var fields = ValidateFieldNames(readableMetadata);
                 return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
@@ -105,8 +102,8 @@ internal sealed class CampaignService(
 
     public async Task<CampaignInfo> GetCampaignAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        return await GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Stored);
+        return access.Campaign;
     }
 
     /// <summary>Returns whether a campaign exists and is not being deleted. No authorisation is required.</summary>
@@ -116,16 +113,15 @@ internal sealed class CampaignService(
 
     /// <summary>Returns a campaign's public keys. No authorisation is required.</summary>
     public async Task<ImmutableArray<SigningKeyInfo>> GetKeysAsync(string slug) =>
-        (await GetCampaignOrThrowAsync(slug)).Keys;
+        (await GetCampaignGrain(slug).GetAsync())?.Keys ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 
     /// <summary>Creates a new signing key. Certificates signed with older keys remain valid.</summary>
     public Task<CampaignInfo> RotateKeyAsync(Caller caller, string slug) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
-            slug,
-            async () =>
+            Needs.Admin | Needs.AnyState,
+            async _ =>
                 await GetCampaignGrain(slug).RotateKeyAsync() switch
                 {
                     { Status: RotateKeyStatus.Rotated, Campaign: { } campaign } => campaign,
@@ -141,10 +137,10 @@ internal sealed class CampaignService(
     /// <param name="after">The log position after which to read, or 0 for the beginning.</param>
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return page;
     }
 
@@ -159,7 +155,7 @@ internal sealed class CampaignService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var page = new ConflictPage(after, More: true, []);
 
         // Even without a filter, a stored page is empty if undos have removed all its conflicts.
@@ -171,7 +167,7 @@ internal sealed class CampaignService(
             page = stored with { Conflicts = [.. stored.Conflicts.Where(IsSelected)] };
         }
 
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return page;
 
         bool IsSelected(ConflictInfo conflict) => isResolved is null || isResolved == conflict.ResolvedAt.HasValue;
@@ -179,26 +175,22 @@ internal sealed class CampaignService(
 
     /// <summary>Marks a conflict as resolved for all readers.</summary>
     public Task<ConflictInfo> ResolveConflictAsync(Caller caller, string slug, string eventId) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, eventId, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Open, eventId, async _ =>
         {
-            await grains.EnsureCampaignIsOpenAsync(slug);
             var conflict = await GetCampaignGrain(slug)
                 .ResolveConflictAsync(RouteValues.ParseUuid(eventId, TallyProblems.ConflictUnknown));
-            cache.Invalidate(caller);
             return conflict ?? throw new ProblemException(TallyProblems.ConflictUnknown);
         });
 
     public async Task<CampaignStatistics> GetStatisticsAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         return await GetCampaignGrain(slug).GetStatisticsAsync()
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
     }
 
     private async Task<CampaignInfo> StoreAsync(string slug, SaveCampaign campaign)
     {
-        // The lifecycle is read from its table, because it outlives a deleted campaign.
-        CampaignChecks.EnsureEditable(await lifecycles.GetAsync(slug, CancellationToken.None));
         var change = ToChange(campaign);
         var details = await ParseEventDetailsAsync(slug, campaign);
         var saved = await grains.GetCampaignGrain(slug).ApplyAsync(change);
@@ -290,7 +282,4 @@ internal sealed class CampaignService(
         RouteValues.ThrowIfInvalidSlug(slug);
         return grains.GetCampaignGrain(slug);
     }
-
-    private async Task<CampaignInfo> GetCampaignOrThrowAsync(string slug) =>
-        await GetCampaignGrain(slug).GetAsync() ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 }

@@ -5,24 +5,24 @@ internal sealed class EntryRulesService(
     IGrainFactory grains,
     SignUpStore signUps,
     TicketUsageStore usages,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <summary>Returns the rules that are in force now.</summary>
     public async Task<EntryRules> GetRulesAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        return await ReadAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Stored);
+        return await ReadAsync(access.Campaign);
     }
 
     /// <summary>Creates or replaces a zone. The main zone keeps its capacity if the body has none.</summary>
     /// <returns>The rules after the change, and whether the ID was unused before.</returns>
     public Task<(EntryRules Rules, bool IsNew)> SaveZoneAsync(Caller caller, string slug, string id, ZoneBody body) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, id, async access =>
         {
-            var before = await ReadAsync(slug);
+            var before = await ReadAsync(access.Campaign);
             var zone = EntryRulesParser.ParseZone(id, body, before);
-            var saved = await ChangeAsync(slug, new EntryRulesChange(Zones: [zone]));
+            var saved = await ChangeAsync(access, new EntryRulesChange(Zones: [zone]));
             if (zone.Id == Zone.MainId)
             {
                 // The campaign's capacity applies if the main zone has none, so it must not keep a former value.
@@ -34,20 +34,20 @@ internal sealed class EntryRulesService(
 
     /// <summary>Refuses every entry into a zone. Attendees can still check out.</summary>
     public Task<EntryRules> CloseZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, id, async access =>
         {
-            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
-            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
+            var zone = GetZoneOrThrow(await ReadAsync(access.Campaign), id);
+            return await ChangeAsync(access, new EntryRulesChange(Zones: [zone with { Windows = [] }]));
         });
 
     /// <summary>Gives a closed zone the opening times that it had before it was closed.</summary>
     public Task<EntryRules> ReopenZoneAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, id, async access =>
         {
-            var zone = GetZoneOrThrow(await ReadAsync(slug), id);
+            var zone = GetZoneOrThrow(await ReadAsync(access.Campaign), id);
             var history = await grains.GetEntryRulesGrain(slug).GetAsync();
             var windows = zone.Windows is [] ? MovedRules.GetTimesForReopening(history, id) : zone.Windows;
-            return await ChangeAsync(slug, new EntryRulesChange(Zones: [zone with { Windows = windows }]));
+            return await ChangeAsync(access, new EntryRulesChange(Zones: [zone with { Windows = windows }]));
         });
 
     /// <summary>Creates or replaces a ticket type.</summary>
@@ -57,11 +57,11 @@ internal sealed class EntryRulesService(
         string slug,
         string id,
         TicketTypeBody body
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+    ) => actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, id, async access =>
         {
-            var before = await ReadAsync(slug);
+            var before = await ReadAsync(access.Campaign);
             var type = EntryRulesParser.ParseTicketType(id, body, before);
-            var saved = await ChangeAsync(slug, new EntryRulesChange(Types: [type]));
+            var saved = await ChangeAsync(access, new EntryRulesChange(Types: [type]));
             return (saved, before.FindType(id) is null);
         });
 
@@ -69,9 +69,9 @@ internal sealed class EntryRulesService(
     /// Deletes a ticket type, if it exists. Certificates keep the type's ID, so it must not limit any of them.
     /// </summary>
     public Task<EntryRules> DeleteTicketTypeAsync(Caller caller, string slug, string id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, id, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, id, async access =>
         {
-            var rules = await ReadAsync(slug);
+            var rules = await ReadAsync(access.Campaign);
             if (rules.Zones.FirstOrDefault(zone => zone.Types?.Contains(id) is true) is { } user)
             {
                 throw new ProblemException(
@@ -104,16 +104,16 @@ internal sealed class EntryRulesService(
                 );
             }
 
-            return await ChangeAsync(slug, new EntryRulesChange(TypesToRemove: [id]));
+            return await ChangeAsync(access, new EntryRulesChange(TypesToRemove: [id]));
         });
 
     /// <summary>Sets the days of several ticket types as one change.</summary>
     public Task<EntryRules> SetTypeDaysAsync(Caller caller, string slug, IReadOnlyList<TypeDaysRow> rows) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, async access =>
         {
-            var rules = await ReadAsync(slug);
+            var rules = await ReadAsync(access.Campaign);
             var types = rows.Select(row => row.ToType(rules, rules.Zones[0].DayEnds));
-            return await ChangeAsync(slug, new EntryRulesChange(Types: [.. types]));
+            return await ChangeAsync(access, new EntryRulesChange(Types: [.. types]));
         });
 
     /// <summary>Applies a preset as one change.</summary>
@@ -127,26 +127,18 @@ internal sealed class EntryRulesService(
         int? entries,
         Language language,
         IReadOnlyList<TypeDaysRow>? days = null
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, presetId, async () =>
+    ) => actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, presetId, async access =>
         {
-            var rules = await ReadAsync(slug);
-            return await ChangeAsync(slug, new RulePresets(rules, entries, language).CreateChange(presetId, days));
+            var rules = await ReadAsync(access.Campaign);
+            return await ChangeAsync(access, new RulePresets(rules, entries, language).CreateChange(presetId, days));
         });
 
     /// <exception cref="ProblemException">The zone does not exist.</exception>
     public static Zone GetZoneOrThrow(EntryRules rules, string id) =>
         rules.FindZone(id) ?? throw new ProblemException(EntryRulesProblems.ZoneUnknown);
 
-    private async Task<EntryRules> ReadAsync(string slug)
-    {
-        var campaign = TextRules.IsSlug(slug) ? await grains.GetCampaignGrain(slug).GetAsync() : null;
-        if (campaign is null)
-        {
-            throw new ProblemException(TallyProblems.CampaignUnknown);
-        }
-
-        return WithCapacity((await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent(), campaign);
-    }
+    private async Task<EntryRules> ReadAsync(CampaignInfo campaign) =>
+        WithCapacity((await grains.GetEntryRulesGrain(campaign.Slug).GetAsync()).GetCurrent(), campaign);
 
     /// <summary>Gives the main zone the campaign's capacity, if it has none of its own.</summary>
     public static EntryRules WithCapacity(EntryRules rules, CampaignInfo campaign)
@@ -158,10 +150,10 @@ internal sealed class EntryRulesService(
         };
     }
 
-    private async Task<EntryRules> ChangeAsync(string slug, EntryRulesChange change)
+    private async Task<EntryRules> ChangeAsync(CampaignAccess access, EntryRulesChange change)
     {
-        await grains.EnsureCampaignIsEditableAsync(slug);
-        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(change);
+        await access.RequireAsync(Needs.Editable);
+        var outcome = await grains.GetEntryRulesGrain(access.Slug).ChangeAsync(change);
         if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
         {
             throw new ProblemException(problem);

@@ -9,8 +9,8 @@ internal sealed class CodeService(
     TicketLookup tickets,
     EventSites sites,
     MailServerProvider mailServer,
-    ActionLimiter actions,
-    AuditTrail audit,
+    ActionLimiter actionLimiter,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -22,7 +22,8 @@ internal sealed class CodeService(
 
     public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var context = await GetContextAsync(slug);
         var sample = context.CreateLinks(Guid.Empty, caller.BaseUrl);
         var template = await mails.FindTemplateAsync(slug, cancellationToken);
         return new(
@@ -40,11 +41,11 @@ internal sealed class CodeService(
 
     /// <summary>Saves the message for later emails, including those that are waiting and those to walk-ins.</summary>
     public Task<TicketMessage> SaveTicketMessageAsync(Caller caller, string slug, TicketMessage message) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
         {
-            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var context = await GetContextAsync(slug);
             var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
-            await grains.EnsureCampaignIsEditableAsync(slug);
+            await access.RequireAsync(Needs.Editable);
             await mails.SaveTemplateAsync(template, CancellationToken.None);
             return message;
         });
@@ -56,7 +57,8 @@ internal sealed class CodeService(
         bool skipShopTickets = false
     )
     {
-        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var context = await GetContextAsync(slug);
         return await counter.PlanAsync(slug, context.Rules, cancellationToken, skipShopTickets);
     }
 
@@ -71,8 +73,8 @@ internal sealed class CodeService(
         CancellationToken cancellationToken
     )
     {
-        await AuthorizeAndGetContextAsync(caller, slug);
-        await audit.AddAccessAsync(caller, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Stored);
+        await access.RecordReadAsync();
         return state is { } only
             ? await mails.ListInStateAsync(slug, query, only, cancellationToken)
             : await mails.ListAsync(slug, query, failed, cancellationToken);
@@ -83,19 +85,18 @@ internal sealed class CodeService(
     /// idempotent and continues if the caller disconnects.
     /// </summary>
     public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
-                var context = await AuthorizeAndGetContextAsync(caller, slug);
+                var context = await GetContextAsync(slug);
                 var message = new TicketMessage(request.Subject, request.Text, request.Language);
                 var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
                 RequireMailServer();
-                await grains.EnsureCampaignIsEditableAsync(slug);
-                await actions.CountMailingAsync(caller, CancellationToken.None);
+                await access.RequireAsync(Needs.Editable);
+                await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
                 await mails.SaveTemplateAsync(template, CancellationToken.None);
                 var now = time.GetUtcNow();
                 var people = await holders.ListAsync(slug, since: null, CancellationToken.None);
@@ -118,9 +119,9 @@ internal sealed class CodeService(
     /// idempotent, and fails if there are such tickets but no mail server.
     /// </summary>
     public Task<MailCountResponse> SendOutdatedAsync(Caller caller, string slug) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
         {
-            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var context = await GetContextAsync(slug);
             var outdated = await counter.ListOutdatedAsync(slug, context.Rules, CancellationToken.None);
             if (outdated.Count == 0)
             {
@@ -128,9 +129,9 @@ internal sealed class CodeService(
             }
 
             RequireMailServer();
-            await grains.EnsureCampaignIsEditableAsync(slug);
+            await access.RequireAsync(Needs.Editable);
             await EnsureSavedMessageIsValidAsync(context);
-            await actions.CountMailingAsync(caller, CancellationToken.None);
+            await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
             return MailCountResponse.From(await mails.RequestOutdatedAsync(slug, outdated, CancellationToken.None));
         });
 
@@ -139,21 +140,20 @@ internal sealed class CodeService(
     /// again.
     /// </summary>
     public Task<int> StopMailingAsync(Caller caller, string slug) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Stored | Needs.AnyState, async _ =>
         {
-            await AuthorizeAndGetContextAsync(caller, slug);
             return await mails.CancelPendingAsync(slug, CancellationToken.None);
         });
 
     /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
     public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuid}", async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{uuid}", async access =>
         {
-            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var context = await GetContextAsync(slug);
             ProblemException.ThrowIfInvalid(request);
             RequireMailServer();
-            await grains.EnsureCampaignIsEditableAsync(slug);
-            await actions.CountMailingAsync(caller, CancellationToken.None);
+            await access.RequireAsync(Needs.Editable);
+            await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
             var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
             var expected = holder.Content;
 
@@ -189,13 +189,13 @@ internal sealed class CodeService(
     /// blocked, without an address or still pending.
     /// </summary>
     public Task<MailCountResponse> ResendCodesAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{uuids.Count} tickets", async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{uuids.Count} tickets", async access =>
         {
-            var context = await AuthorizeAndGetContextAsync(caller, slug);
+            var context = await GetContextAsync(slug);
             RequireMailServer();
-            await grains.EnsureCampaignIsEditableAsync(slug);
+            await access.RequireAsync(Needs.Editable);
             await EnsureSavedMessageIsValidAsync(context);
-            await actions.CountMailingAsync(caller, CancellationToken.None);
+            await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
             var found = new List<Holder>();
             foreach (var uuid in uuids.Distinct())
             {
@@ -223,10 +223,11 @@ internal sealed class CodeService(
     /// <summary>Checks that tickets can be emailed with the saved message, and counts the mailing.</summary>
     public async Task EnsureCanSendAsync(Caller caller, string slug)
     {
-        var context = await AuthorizeAndGetContextAsync(caller, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var context = await GetContextAsync(slug);
         RequireMailServer();
         await EnsureSavedMessageIsValidAsync(context);
-        await actions.CountMailingAsync(caller, CancellationToken.None);
+        await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
     }
 
     private void RequireMailServer()
@@ -246,11 +247,8 @@ internal sealed class CodeService(
             var holder => holder,
         };
 
-    private async Task<TicketContext> AuthorizeAndGetContextAsync(Caller caller, string slug)
-    {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        return await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-    }
+    private async Task<TicketContext> GetContextAsync(string slug) =>
+        await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 
     /// <summary>Checks the saved message, which a changed event may make invalid.</summary>
     private async Task EnsureSavedMessageIsValidAsync(TicketContext context)

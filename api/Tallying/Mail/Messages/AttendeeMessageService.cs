@@ -2,15 +2,14 @@ namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Sends messages to a campaign's attendees, and reports on their delivery.</summary>
 internal sealed class AttendeeMessageService(
-    IGrainFactory grains,
     AttendeeMessageStore store,
     AudienceService audiences,
     TicketLookup tickets,
     EventSites sites,
     MailServerProvider mailServer,
     PollCache cache,
-    ActionLimiter actions,
-    AuditTrail audit
+    ActionLimiter actionLimiter,
+    CampaignActions actions
 )
 {
     private static readonly TimeSpan s_largeListLifetime = TimeSpan.FromSeconds(20);
@@ -22,12 +21,11 @@ internal sealed class AttendeeMessageService(
         Guid id,
         SendAttendeeMessage request
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
                 var context = await tickets.FindContextAsync(slug)
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
@@ -35,34 +33,31 @@ internal sealed class AttendeeMessageService(
                 var template = request.Message.ToTemplate(context, site, fieldPrefix: "message.");
                 var audience = request.Audience ?? new();
                 var isNew = await store.FindAsync(slug, id, CancellationToken.None) is null;
-                var addressees = isNew ? await PrepareAsync(caller, slug, audience) : [];
+                var addressees = isNew ? await PrepareAsync(access, audience) : [];
                 if (!await store.AddAsync(id, template, audience, addressees, CancellationToken.None))
                 {
                     throw new ProblemException(Problem.Conflict, Translatable("Another message has this ID."));
                 }
 
-                cache.Invalidate(caller);
                 return await GetAsync(caller, slug, id, CancellationToken.None);
             },
             message => $"{message.Counts.Total} mails"
         );
 
     public Task<AttendeeMessage> StopAttendeeMessageAsync(Caller caller, string slug, Guid id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, async _ =>
         {
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
             await store.StopAsync(id, CancellationToken.None);
-            cache.Invalidate(caller);
             return message with { IsStopped = true };
         });
 
     public Task<AttendeeMessage> ResumeAttendeeMessageAsync(Caller caller, string slug, Guid id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
         {
             var message = await GetAsync(caller, slug, id, CancellationToken.None);
-            await EnsureCanSendAsync(slug);
+            await EnsureCanSendAsync(access);
             await store.ResumeAsync(id, CancellationToken.None);
-            cache.Invalidate(caller);
             return message with { IsStopped = false };
         });
 
@@ -73,8 +68,7 @@ internal sealed class AttendeeMessageService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         return await store.FindAsync(slug, id, cancellationToken) ?? throw new ProblemException(Problem.NotFound);
     }
 
@@ -85,8 +79,7 @@ internal sealed class AttendeeMessageService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         return await cache.ReadAsync(
             caller,
             (slug, query),
@@ -104,24 +97,25 @@ internal sealed class AttendeeMessageService(
         CancellationToken cancellationToken
     )
     {
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         await GetAsync(caller, slug, id, cancellationToken);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return await store.ListFailuresAsync(id, query, cancellationToken);
     }
 
-    private async Task<IReadOnlyList<Addressee>> PrepareAsync(Caller caller, string slug, MessageAudience audience)
+    private async Task<IReadOnlyList<Addressee>> PrepareAsync(CampaignAccess access, MessageAudience audience)
     {
-        await actions.CountMailingAsync(caller, CancellationToken.None);
-        var addressees = await audiences.ListAsync(caller, slug, audience, CancellationToken.None);
-        await EnsureCanSendAsync(slug);
+        await actionLimiter.CountMailingAsync(access.Caller, CancellationToken.None);
+        var addressees = await audiences.ListAsync(access.Caller, access.Slug, audience, CancellationToken.None);
+        await EnsureCanSendAsync(access);
         return addressees.Any(addressee => addressee.Recipient.Length > 0)
             ? addressees
             : throw new ProblemException(TallyProblems.NoRecipients);
     }
 
-    private async Task EnsureCanSendAsync(string slug)
+    private async Task EnsureCanSendAsync(CampaignAccess access)
     {
-        await grains.EnsureCampaignIsEditableAsync(slug);
+        await access.RequireAsync(Needs.Editable);
         if (mailServer.Current.Host is null)
         {
             throw new ProblemException(CodeService.NoMailServer);

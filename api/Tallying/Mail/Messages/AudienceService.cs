@@ -2,11 +2,11 @@ namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Finds the attendees that a message is for, with the filters and the search of the attendee list.</summary>
 internal sealed class AudienceService(
-    IGrainFactory grains,
     AttendeeMessageStore store,
     AttendeeListReader lists,
     AttendeeCodeLookup codes,
     EntryRulesLookup rules,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -29,8 +29,7 @@ internal sealed class AudienceService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         var query = new AttendeeQuery(audience.Status, audience.Zone, audience.Day, audience.Type);
         var filter = query.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
         filter = await lists.NarrowToFindingAsync(caller, slug, filter, audience.Finding);

@@ -9,8 +9,8 @@ internal sealed class SampleMailService(
     MailQueue queue,
     MailServerProvider mailServer,
     StaffAccountStore accounts,
-    ActionLimiter actions,
-    AuditTrail audit
+    ActionLimiter actionLimiter,
+    CampaignActions actions
 )
 {
     /// <summary>The limit is low, because a test can go to any address.</summary>
@@ -25,12 +25,12 @@ internal sealed class SampleMailService(
         PreviewAsync(caller, slug, message, eventMail.CreateMessage);
 
     public Task<MailCountResponse> SendTestTicketAsync(Caller caller, string slug, SendTestTicket request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, _ =>
             SendTestAsync(caller, slug, request, ticketMail.Create)
         );
 
     public Task<MailCountResponse> TestAttendeeMessageAsync(Caller caller, string slug, SendTestTicket request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, _ =>
             SendTestAsync(caller, slug, request, eventMail.CreateMessage)
         );
 
@@ -45,7 +45,7 @@ internal sealed class SampleMailService(
         Compose compose
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await GetContextAsync(slug);
         var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
         var mail = compose("preview", template, CreateSample(context, template, "camille@example.org"));
@@ -76,7 +76,7 @@ internal sealed class SampleMailService(
             throw new ProblemException(CodeService.NoMailServer);
         }
 
-        await actions.CountAsync(caller, s_testLimit, CancellationToken.None);
+        await actionLimiter.CountAsync(caller, s_testLimit, CancellationToken.None);
         var id = $"{TallyingMailKinds.TestTicket.IdPrefix}{Guid.NewGuid():N}";
         var mail = compose(id, template, CreateSample(context, template, request.To));
         await queue.EnqueueAsync(mail, CancellationToken.None);

@@ -3,11 +3,11 @@ using Actors.Privacy;
 namespace Actors.Api.Tallying.Privacy;
 
 /// <summary>Lets the organisers of a campaign erase one of its attendees.</summary>
-internal sealed class AttendeeErasureService(AttendeeErasures erasures, AuditTrail audit)
+internal sealed class AttendeeErasureService(AttendeeErasures erasures, CampaignActions actions)
 {
     /// <summary>Stores the request, which a silo carries out within seconds. It is idempotent.</summary>
     public Task<AttendeeErasureStatus> EraseAttendeeAsync(Caller caller, string slug, string uuid) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, uuid, async () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.AnyState, uuid, async _ =>
         {
             var erasure = await erasures.RequestAsync(slug, ParseUuid(uuid), CancellationToken.None);
             return ToStatus(erasure ?? throw new ProblemException(TallyProblems.CertificateUnknown));
@@ -21,7 +21,7 @@ internal sealed class AttendeeErasureService(AttendeeErasures erasures, AuditTra
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin);
         var erasure = await erasures.FindAsync(slug, ParseUuid(uuid), cancellationToken);
         return erasure is null ? null : ToStatus(erasure);
     }

@@ -10,8 +10,7 @@ internal sealed class CampaignLifecycleService(
     CampaignLifecycleStore lifecycles,
     ErasureStore erasures,
     EntryRulesLookup rules,
-    PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -20,11 +19,11 @@ internal sealed class CampaignLifecycleService(
     /// <summary>Returns a campaign's lifecycle, even after the campaign has been deleted.</summary>
     public async Task<CampaignLifecycleView> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var lifecycle = await lifecycles.GetAsync(ValidateSlug(slug), cancellationToken);
         if (lifecycle.Stage == CampaignStage.Open)
         {
-            await grains.GetCampaignOrThrowAsync(slug);
+            await access.RequireAsync(Needs.Exists);
         }
 
         return await ToViewAsync(slug, lifecycle);
@@ -36,7 +35,7 @@ internal sealed class CampaignLifecycleService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Read);
         return (await campaigns.ListAsync(cancellationToken))
             .Where(line => line.AnonymiseAt is not null && caller.HasScope(TallyScopes.Read, line.Slug))
             .OrderBy(line => line.AnonymiseAt)
@@ -44,15 +43,14 @@ internal sealed class CampaignLifecycleService(
     }
 
     public Task<CampaignLifecycleView> ArchiveCampaignAsync(Caller caller, string slug, bool isArchived) =>
-        ChangeAsync(caller, slug, isArchived ? $"{slug} archived" : $"{slug} unarchived", grain =>
+        ChangeAsync(caller, slug, Needs.AnyState, isArchived ? $"{slug} archived" : $"{slug} unarchived", grain =>
             grain.SetArchivedAsync(isArchived)
         );
 
     /// <param name="until">The day on which the anonymisation may happen at the earliest.</param>
     public Task<CampaignLifecycleView> PostponeAnonymisationAsync(Caller caller, string slug, DateOnly? until) =>
-        ChangeAsync(caller, slug, $"{slug} until {until:yyyy-MM-dd}", async grain =>
+        ChangeAsync(caller, slug, Needs.Open, $"{slug} until {until:yyyy-MM-dd}", async grain =>
         {
-            await grains.EnsureCampaignIsOpenAsync(slug);
             var timeZone = await rules.GetTimeZoneAsync(slug);
             var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), timeZone).DateTime);
             if (until is not { } day || day <= today || day > today.AddYears(MaxPostponementYears))
@@ -76,11 +74,11 @@ internal sealed class CampaignLifecycleService(
 
     /// <summary>Creates a campaign with the settings of another. The caller must be allowed to create campaigns.</summary>
     public Task<CopiedCampaign> CopyCampaignAsync(Caller caller, string slug, CopyCampaignRequest request) =>
-        audit.DoAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
-            async () =>
+            Needs.Admin | Needs.AllCampaigns | Needs.AnyState,
+            async _ =>
             {
                 ProblemException.ThrowIfInvalid(request);
                 var copy = TextRules.ToSlug(request.Name);
@@ -109,6 +107,7 @@ internal sealed class CampaignLifecycleService(
         ChangeAsync(
             caller,
             slug,
+            Needs.AnyState,
             slug,
             grain =>
                 confirm?.Trim() == slug
@@ -120,20 +119,20 @@ internal sealed class CampaignLifecycleService(
     private Task<CampaignLifecycleView> ChangeAsync(
         Caller caller,
         string slug,
+        Needs state,
         string about,
         Func<ICampaignGrain, Task<CampaignLifecycle?>> change,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
+            Needs.Admin | state,
             about,
-            async () =>
+            async _ =>
             {
                 var lifecycle = await change(grains.GetCampaignGrain(ValidateSlug(slug)))
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-                cache.Invalidate(caller);
                 return await ToViewAsync(slug, lifecycle);
             },
             action: action

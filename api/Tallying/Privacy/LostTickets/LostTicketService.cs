@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Privacy;
 
 /// <summary>Shows staff who holds a ticket that a restore has lost.</summary>
 /// <remarks>The list spans all campaigns that the caller may read, because a campaign can be lost too.</remarks>
-internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
+internal sealed class LostTicketService(LostTicketStore store, StaffActions staffActions, CampaignActions actions)
 {
     public const string PagePath = "/console/lost-tickets";
 
@@ -14,8 +14,9 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
         CancellationToken cancellationToken
     )
     {
+        var access = Authorize(caller, campaign);
         var page = await store.ListAsync(SelectCampaigns(caller, campaign), query, cancellationToken);
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         return page;
     }
 
@@ -26,8 +27,9 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
         CancellationToken cancellationToken
     )
     {
+        var access = Authorize(caller, campaign);
         var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign), cancellationToken);
-        await audit.AddAccessAsync(caller);
+        await access.RecordReadAsync();
         return tickets;
     }
 
@@ -36,12 +38,13 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
     /// </summary>
     public async Task ClearLostTicketsAsync(Caller caller, CancellationToken cancellationToken)
     {
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Write);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Write);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Read);
         var tickets = await store.ListAllAsync(SelectCampaigns(caller, campaign: null), cancellationToken);
         var campaigns = tickets.Select(ticket => ticket.Campaign).Distinct(StringComparer.Ordinal);
         foreach (var slug in campaigns.Where(slug => caller.HasScope(TallyScopes.Write, slug)))
         {
-            await audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+            await actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, async _ =>
             {
                 await store.ClearAsync(slug, cancellationToken);
                 return true;
@@ -49,8 +52,11 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
         }
     }
 
-    public async Task<bool> HasAnyAsync(Caller caller, string campaign, CancellationToken cancellationToken) =>
-        await store.HasAnyAsync(SelectCampaigns(caller, campaign), cancellationToken);
+    public async Task<bool> HasAnyAsync(Caller caller, string campaign, CancellationToken cancellationToken)
+    {
+        Authorize(caller, campaign);
+        return await store.HasAnyAsync(SelectCampaigns(caller, campaign), cancellationToken);
+    }
 
     public static string DescribeOrigin(LostTicket ticket, Language language) =>
         ticket switch
@@ -65,13 +71,16 @@ internal sealed class LostTicketService(LostTicketStore store, AuditTrail audit)
     {
         if (!string.IsNullOrEmpty(campaign))
         {
-            caller.EnsureScope(TallyScopes.Read, campaign);
             return [ColumnText.Truncate(campaign)];
         }
 
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
         return caller.HasScope(TallyScopes.Read)
             ? null
             : [.. CampaignScopes.GetCampaigns(caller.Scopes).Where(slug => caller.HasScope(TallyScopes.Read, slug))];
     }
+
+    private StaffAccess Authorize(Caller caller, string? campaign) =>
+        string.IsNullOrEmpty(campaign)
+            ? actions.AuthorizeForAnyCampaign(caller, Needs.Read)
+            : staffActions.Authorize(caller.ForCampaign(TallyScopes.Read, campaign), TallyScopes.Read);
 }

@@ -8,7 +8,7 @@ internal sealed class EventMoveService(
     CodeMailCounter mails,
     EarlyEntryReadiness earlyEntries,
     PollCache cache,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -24,8 +24,8 @@ internal sealed class EventMoveService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
-        var (history, command) = await ParseAsync(slug, request);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable);
+        var (history, command) = await ParseAsync(access.Campaign, request);
         var moved = MovedRules.Create(history, command);
         var texts = new MoveTexts(history.GetCurrent(), moved, language);
         var counts = await planner.CountAsync(slug, history, command.Schedule, cancellationToken);
@@ -59,9 +59,9 @@ internal sealed class EventMoveService(
     /// <summary>Starts a move, and waits a few seconds for it to finish. It emails no attendee.</summary>
     public async Task<MoveProgress> MoveEventAsync(Caller caller, string slug, MoveEventRequest request)
     {
-        var grain = await audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, async () =>
+        var grain = await actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable, async access =>
         {
-            var (_, command) = await ParseAsync(slug, request);
+            var (_, command) = await ParseAsync(access.Campaign, request);
             var started = grains.GetEventMoveGrain(slug);
             var problem = EntryRulesProblems.FromStatus(await started.StartAsync(command));
             return problem is null ? started : throw new ProblemException(problem);
@@ -85,8 +85,7 @@ internal sealed class EventMoveService(
 
     public async Task<MoveProgress> GetProgressAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
         if (await grains.GetEventMoveGrain(slug).IsRunningAsync())
         {
             return new MoveProgress(IsRunning: true, OutdatedTickets: null, TicketsWithoutAddress: null);
@@ -103,10 +102,12 @@ internal sealed class EventMoveService(
         && SignUpRules.GetEventWindow(moved)?.From < time.GetUtcNow().AddHours(page.Settings.OfferHours)
         && (await grains.GetSignUpGrain(slug).GetPlacesAsync()).Total.Offered > 0;
 
-    private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(string slug, MoveEventRequest request)
+    private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(
+        CampaignInfo campaign,
+        MoveEventRequest request
+    )
     {
-        var campaign = await grains.GetCampaignOrThrowAsync(slug);
-        CampaignChecks.EnsureEditable(campaign.Lifecycle);
+        var slug = campaign.Slug;
         var history = await grains.GetEntryRulesGrain(slug).GetAsync();
         var current = history.GetCurrent().Event;
         var schedule = request.ParseSchedule(current);

@@ -10,6 +10,7 @@ internal sealed class EventOverviewService(
     SampleEventService samples,
     PollCache cache,
     PublicOptions publicOptions,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -48,7 +49,7 @@ internal sealed class EventOverviewService(
 
     public async Task<bool> IsRunningAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         return (await ListRunningSlugsAsync(caller, cancellationToken)).Contains(slug);
     }
 
@@ -61,7 +62,7 @@ internal sealed class EventOverviewService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScopeForAnyCampaign(TallyScopes.Read);
+        actions.AuthorizeForAnyCampaign(caller, Needs.Read);
         var now = time.GetUtcNow();
         var all = await store.ListSchedulesAsync(publicOptions.Zone.Id, cancellationToken);
         var readable = all.Where(schedule => caller.HasScope(TallyScopes.Read, schedule.Slug)).ToList();

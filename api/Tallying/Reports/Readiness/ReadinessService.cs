@@ -6,6 +6,7 @@ internal sealed class ReadinessService(
     ReadinessStore store,
     IEnumerable<IReadinessSource> sources,
     PollCache cache,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -16,8 +17,8 @@ internal sealed class ReadinessService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        var campaign = await grains.GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var campaign = access.Campaign;
         var history = await grains.GetEntryRulesGrain(slug).GetAsync();
         var rules = history.GetCurrent();
         var now = time.GetUtcNow();

@@ -8,7 +8,8 @@ internal sealed class SampleEventService(
     CampaignLifecycleStore lifecycles,
     SampleDoors doors,
     CertificateLinks links,
-    PollCache cache
+    PollCache cache,
+    StaffActions actions
 )
 {
     /// <summary>Returns the slug of the sample event, even if its creation was interrupted, or null.</summary>
@@ -18,7 +19,7 @@ internal sealed class SampleEventService(
     /// <summary>Runs the doors and returns the links, if the slug is that of the complete sample event.</summary>
     public async Task<SampleEventView?> WatchAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(Scopes.Admin);
+        actions.Authorize(caller, Scopes.Admin);
         var sample = await cache.ReadAsync(caller, nameof(SampleEvent), FindOpenAsync, cancellationToken);
         if (sample is null || sample.Slug != slug)
         {

@@ -2,14 +2,12 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Reads and saves bookings, for the console and the HTTP API.</summary>
 internal sealed class BookingService(
-    IGrainFactory grains,
     BookingStore store,
     BookingWriter writer,
     CertificateSecrets secrets,
     CodeService codes,
     NewTicketMailer mailer,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private static readonly Problem s_holderUnclear = new(
@@ -35,10 +33,9 @@ internal sealed class BookingService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var tickets = await store.ListTicketsAsync(slug, id, cancellationToken);
-        await audit.AddAccessAsync(caller, slug, $"{id}");
+        await access.RecordReadAsync($"{id}");
         return tickets is [{ Booking: { } booking }, ..] ? BookingView.From(booking, tickets) : null;
     }
 
@@ -50,7 +47,7 @@ internal sealed class BookingService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var secret = await secrets.FindAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var command = request.ToCommand(slug);
         var booking = BookingRules.Create(secret, command.Reference, command.BuyerName ?? "", command.BuyerEmail ?? "");
@@ -59,15 +56,14 @@ internal sealed class BookingService(
 
     /// <remarks>The audit log gets only the booking's ID, because a reference can identify a person.</remarks>
     public Task<SaveBookingOutcome.Saved> SaveBookingAsync(Caller caller, string slug, BookingRequest request) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
                 var command = request.ToCommand(slug);
-                CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+                await access.RequireAsync(Needs.Exists | Needs.Editable);
                 if (command.Send)
                 {
                     await mailer.EnsureMessageAsync(caller, slug);
@@ -75,7 +71,6 @@ internal sealed class BookingService(
                 }
 
                 var outcome = await writer.SaveAsync(command, CancellationToken.None);
-                cache.Invalidate(caller);
                 return outcome as SaveBookingOutcome.Saved ?? throw ToException(outcome);
             },
             saved => $"{saved.Booking.Id}"

@@ -12,14 +12,13 @@ namespace Actors.Api.Tallying.Sources;
 /// action continues if the caller disconnects.
 /// </remarks>
 internal sealed class AttendeeBulkService(
-    IGrainFactory grains,
     AttendeeSearchService attendance,
     AttendeeBatch batch,
     TicketService tickets,
     CodeService codes,
     StaffZones zones,
     EntryRulesLookup rules,
-    AuditTrail audit,
+    CampaignActions actions,
     TimeProvider time
 )
 {
@@ -50,7 +49,7 @@ internal sealed class AttendeeBulkService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
         EnsureWithinLimit(uuids.Count);
         return await batch.ListPrintableAsync(slug, uuids, cancellationToken);
     }
@@ -190,15 +189,14 @@ internal sealed class AttendeeBulkService(
         Func<Task<BulkActionResult>> operation,
         [CallerMemberName] string action = ""
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.LateCheck,
+            async access =>
             {
                 EnsureWithinLimit(uuids.Count);
-                CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
+                await access.RequireAsync(Needs.Exists | Needs.Open);
                 return await operation();
             },
             describe: null,

@@ -2,10 +2,10 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Changes the validity of many tickets. It is idempotent, and their QR codes stay valid.</summary>
 internal sealed class BulkValidityService(
-    IGrainFactory grains,
     AttendeeBatch batch,
     CertificateService certificates,
-    EntryRulesLookup rulesLookup
+    EntryRulesLookup rulesLookup,
+    CampaignActions actions
 )
 {
     /// <param name="first">The first valid day, or null for no limit.</param>
@@ -18,9 +18,9 @@ internal sealed class BulkValidityService(
         DateOnly? last
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         AttendeeBulkService.EnsureWithinLimit(uuids.Count);
-        await grains.EnsureCampaignIsEditableAsync(slug);
+        await access.RequireAsync(Needs.Editable);
         if (last < first)
         {
             throw new ProblemException(Problem.Invalid, Translatable("The last day must not be before the first day."));

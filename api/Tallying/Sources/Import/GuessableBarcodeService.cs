@@ -3,12 +3,12 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Reads and changes whether a campaign's readers check guessable barcodes offline.</summary>
-internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore barcodes, AuditTrail audit)
+internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore barcodes, CampaignActions actions)
 {
     /// <summary>Returns the campaign's guessable barcodes, or null if it has none.</summary>
     public async Task<GuessableBarcodes?> FindAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var isOffline = await IsCheckedOfflineAsync(slug);
         var counts = await barcodes.CountAsync(slug, cancellationToken);
         return counts.Guessable == 0 ? null : new GuessableBarcodes(counts.Guessable, isOffline);
@@ -23,14 +23,12 @@ internal sealed class GuessableBarcodeService(IGrainFactory grains, BarcodeStore
     }
 
     public Task<CampaignInfo> SetCheckedOfflineAsync(Caller caller, string slug, bool isOffline) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
-            slug,
-            async () =>
+            Needs.Admin | Needs.Open,
+            async _ =>
             {
-                await grains.EnsureCampaignIsOpenAsync(slug);
                 var change = new DoorSettings(
                     Gates: null,
                     ReadableMetadata: null,

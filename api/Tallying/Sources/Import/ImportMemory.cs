@@ -3,7 +3,7 @@ using Actors.Api.Importing;
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Remembers the choices of a campaign's imports, so that the console can propose them again.</summary>
-internal sealed class ImportMemory(ImportProgressStore store)
+internal sealed class ImportMemory(ImportProgressStore store, CampaignActions actions)
 {
     /// <summary>An event can have several lists, and an undo goes back to the choices before it.</summary>
     private const int MaxImports = 10;
@@ -16,7 +16,7 @@ internal sealed class ImportMemory(ImportProgressStore store)
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var imports = await ListAsync(slug, cancellationToken);
         var sameLayout = imports.Find(import => import.HasLayoutOf(table));
         return (table.HeaderLine == 0 ? sameLayout : sameLayout ?? imports.FirstOrDefault())?.ApplyTo(table);

@@ -40,7 +40,6 @@ internal sealed class ImportPlanner(
         CancellationToken cancellationToken
     )
     {
-        CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
         var secret = (TextRules.IsSlug(slug) ? await secrets.FindAsync(slug) : null)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         var known = await holders.ListAsync(slug, since: null, cancellationToken);

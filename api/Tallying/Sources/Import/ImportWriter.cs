@@ -10,7 +10,7 @@ internal sealed class ImportWriter(
     ImportJournal journal,
     CertificateSecrets secrets,
     ReplacementService replacements,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private const int ProgressSteps = 20;
@@ -127,12 +127,12 @@ internal sealed class ImportWriter(
 
         foreach (var row in rows.Where(row => row.Result.Outcome is ImportOutcome.Revoked))
         {
-            await audit.DoForCampaignAsync(
+            await actions.RunAsync(
                 caller,
-                TallyScopes.Write,
                 slug,
+                Needs.Write | Needs.AnyState,
                 $"{row.CertificateId}",
-                () => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
+                _ => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
                 action: "Revoke"
             );
         }

@@ -6,7 +6,6 @@ namespace Actors.Api.Tallying.Sources;
 /// Imports attendees from a file. Each row updates the attendee's existing certificate or creates a new one.
 /// </summary>
 internal sealed class PeopleImport(
-    IGrainFactory grains,
     ImportPlanner planner,
     ImportWriter writer,
     ImportJournal journal,
@@ -14,7 +13,7 @@ internal sealed class PeopleImport(
     ImportMemory memory,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <summary>Returns what an import would do, without saving anything.</summary>
@@ -25,16 +24,17 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         using var lease = await limiter.AcquireAsync(caller, QuantityColumn.EstimateTickets(table), cancellationToken);
+        await access.RequireAsync(Needs.Exists | Needs.Editable);
         var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
         {
-            caller.EnsureScope(TallyScopes.Admin, slug);
+            await access.RequireAsync(Needs.Admin);
         }
 
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         return CreateResult(table, plan, isOffline);
     }
 
@@ -45,8 +45,7 @@ internal sealed class PeopleImport(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         return await progressStore.FindAsync(slug, cancellationToken);
     }
 
@@ -63,18 +62,19 @@ internal sealed class PeopleImport(
         IProgress<int>? progress,
         CancellationToken cancellationToken
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
+            Needs.Write | Needs.LateCheck,
             $"{table.Rows.Count} rows",
-            async () =>
+            async access =>
             {
                 using var lease = await limiter.AcquireAsync(
                     caller,
                     QuantityColumn.EstimateTickets(table),
                     cancellationToken
                 );
+                await access.RequireAsync(Needs.Exists | Needs.Editable);
                 var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
                 plan.Questions.ThrowIfOpen();
 
@@ -82,7 +82,7 @@ internal sealed class PeopleImport(
                 var changesSetting = table.OfflineGuessableBarcodes == !isOffline;
                 if (changesSetting)
                 {
-                    caller.EnsureScope(TallyScopes.Admin, slug);
+                    await access.RequireAsync(Needs.Admin);
                 }
 
                 var id = await journal.StartAsync(slug, plan, changesSetting ? isOffline : null);

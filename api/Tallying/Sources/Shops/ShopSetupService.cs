@@ -5,15 +5,14 @@ internal sealed class ShopSetupService(
     IGrainFactory grains,
     EntryRulesLookup rules,
     TokenService tokens,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     public Task SetShopDeviceAsync(Caller caller, string slug, ShopDeviceRequest request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, access =>
         {
             ProblemException.ThrowIfInvalid(request);
-            return ConnectAsync(caller, slug, shop => shop.ConnectAsync(request.Combine()));
+            return ConnectAsync(access, shop => shop.ConnectAsync(request.Combine()));
         });
 
     public Task<ShopEvent[]> ListEventsAsync(Caller caller, string slug) =>
@@ -29,39 +28,32 @@ internal sealed class ShopSetupService(
         Language language
     )
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin);
         var choice = request.Parse();
         var preview = await ReadAsync(caller, slug, shop => shop.PreviewAsync(choice));
         return ShopPreviewView.From(preview, choice, await rules.GetCurrentAsync(slug), language);
     }
 
     public Task ConnectShopAsync(Caller caller, string slug, ShopChoiceRequest request) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
-            ConnectAsync(caller, slug, shop => shop.StartAsync(request.Parse()))
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.LateCheck, access =>
+            ConnectAsync(access, shop => shop.StartAsync(request.Parse()))
         );
 
     public Task SynchroniseShopAsync(Caller caller, string slug, bool allOrders) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, () =>
-            ChangeAsync(caller, slug, shop => shop.RefreshAsync(allOrders))
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Editable, _ =>
+            ChangeAsync(slug, shop => shop.RefreshAsync(allOrders))
         );
 
     /// <summary>An archived campaign can be disconnected too, but keeps its tickets.</summary>
     public Task DisconnectShopAsync(Caller caller, string slug, bool deleteTickets, bool keepDevice) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Admin,
             slug,
+            Needs.Admin | Needs.Exists | (deleteTickets ? Needs.Editable : Needs.AnyState),
             deleteTickets ? $"{slug} deleteTickets" : slug,
-            async () =>
+            async _ =>
             {
-                var campaign = await grains.GetCampaignOrThrowAsync(slug);
-                if (deleteTickets)
-                {
-                    CampaignChecks.EnsureEditable(campaign.Lifecycle);
-                }
-
                 await grains.GetShopGrain(slug).DisconnectAsync(deleteTickets, keepDevice);
-                cache.Invalidate(caller);
                 return true;
             }
         );
@@ -69,25 +61,23 @@ internal sealed class ShopSetupService(
     private async Task<T> ReadAsync<T>(Caller caller, string slug, Func<IShopGrain, Task<ShopAnswer<T>>> read)
         where T : class
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
         var answer = await read(grains.GetShopGrain(slug));
         ShopErrors.ThrowIfFailed(answer.Failure);
         return answer.Value!;
     }
 
     /// <summary>A connection would keep creating tickets after the caller's access has expired.</summary>
-    private async Task<bool> ConnectAsync(Caller caller, string slug, Func<IShopGrain, Task<ShopFailure?>> connect)
+    private async Task<bool> ConnectAsync(CampaignAccess access, Func<IShopGrain, Task<ShopFailure?>> connect)
     {
-        await tokens.EnsurePermanentAsync(caller, TallyScopes.Admin, slug, CancellationToken.None);
-        return await ChangeAsync(caller, slug, connect);
+        await tokens.EnsurePermanentAsync(access.Caller, TallyScopes.Admin, access.Slug, CancellationToken.None);
+        await access.RequireAsync(Needs.Exists | Needs.Editable);
+        return await ChangeAsync(access.Slug, connect);
     }
 
-    private async Task<bool> ChangeAsync(Caller caller, string slug, Func<IShopGrain, Task<ShopFailure?>> change)
+    private async Task<bool> ChangeAsync(string slug, Func<IShopGrain, Task<ShopFailure?>> change)
     {
-        CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
         ShopErrors.ThrowIfFailed(await change(grains.GetShopGrain(slug)));
-        cache.Invalidate(caller);
         return true;
     }
 }

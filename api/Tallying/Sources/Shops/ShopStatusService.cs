@@ -6,7 +6,8 @@ internal sealed class ShopStatusService(
     ShopOverviewStore orders,
     ShopScanOverviewStore scans,
     EntryRulesLookup rules,
-    PollCache cache
+    PollCache cache,
+    CampaignActions actions
 )
 {
     private static readonly ListQuery s_totalOnly = new(Limit: 1);
@@ -14,8 +15,7 @@ internal sealed class ShopStatusService(
     /// <summary>Returns the state without the figures, which is cheap enough for any page.</summary>
     public async Task<ShopStatus> GetStatusAsync(Caller caller, string slug)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         return await grains.GetShopGrain(slug).GetStatusAsync();
     }
 
@@ -66,8 +66,7 @@ internal sealed class ShopStatusService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await orders.ListProblemsAsync(slug, query, cancellationToken);
         return page.Select(order => new ShopOrderNotice(
             order.OrderCode,
@@ -94,10 +93,10 @@ internal sealed class ShopStatusService(
         ));
     }
 
-    public Task<bool> IsFromShopAsync(Caller caller, CertificateInfo ticket, CancellationToken cancellationToken)
+    public async Task<bool> IsFromShopAsync(Caller caller, CertificateInfo ticket, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, ticket.Campaign);
-        return orders.IsLinkedAsync(ticket.Id, cancellationToken);
+        await actions.AuthorizeAsync(caller, ticket.Campaign, Needs.Read);
+        return await orders.IsLinkedAsync(ticket.Id, cancellationToken);
     }
 
     private async Task<Figures> CountAsync(string slug, ShopStatus status, CancellationToken cancellationToken) =>

@@ -5,7 +5,7 @@ internal sealed class SignUpListService(
     IGrainFactory grains,
     SignUpStore store,
     EntryRulesLookup rulesLookup,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private static readonly Problem s_booked = new(
@@ -23,10 +23,9 @@ internal sealed class SignUpListService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await store.ListAsync(slug, states, query, cancellationToken);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         var rules = await rulesLookup.GetCurrentAsync(slug);
         return new([.. page.Items.Select(signUp => SignUpLine.From(signUp, rules))], page.Total);
     }
@@ -39,7 +38,7 @@ internal sealed class SignUpListService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var signUp = await store.FindByBookingAsync(slug, booking, cancellationToken);
         return signUp is null ? null : SignUpLine.From(signUp, await rulesLookup.GetCurrentAsync(slug));
     }
@@ -50,15 +49,14 @@ internal sealed class SignUpListService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Read, ticket.Campaign);
+        await actions.AuthorizeAsync(caller, ticket.Campaign, Needs.Read);
         return ticket.Revoked && await store.IsSelfCancelledAsync(ticket.Id, cancellationToken);
     }
 
     /// <summary>Deletes a sign-up that has no tickets, if it exists.</summary>
     public Task RemoveSignUpAsync(Caller caller, string slug, Guid id) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, slug, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.AnyState, async _ =>
         {
-            await grains.GetCampaignOrThrowAsync(slug);
             return await grains.GetSignUpGrain(slug).WithdrawAsync(id) ? id : throw new ProblemException(s_booked);
         });
 }

@@ -8,8 +8,7 @@ internal sealed class SignUpSettingsService(
     EventSites sites,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <summary>Returns whether other computers cannot open the links of a site.</summary>
@@ -18,14 +17,14 @@ internal sealed class SignUpSettingsService(
     /// <summary>Returns the settings without counting the places.</summary>
     public async Task<SignUpSettings> GetSettingsAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        return (await ReadAsync(slug, cancellationToken)).Settings;
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return (await ReadAsync(access.Campaign, cancellationToken)).Settings;
     }
 
     public async Task<SignUpOverview> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Read, slug);
-        var page = await ReadAsync(slug, cancellationToken);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var page = await ReadAsync(access.Campaign, cancellationToken);
         return CreateOverview(caller, page, await grains.GetSignUpGrain(slug).GetPlacesAsync());
     }
 
@@ -57,18 +56,18 @@ internal sealed class SignUpSettingsService(
     ) => PreviewAsync(caller, slug, (saved, _) => saved with { IsPublished = false }, language, cancellationToken);
 
     public Task<SignUpOverview> SaveSignUpSettingsAsync(Caller caller, string slug, SignUpSettingsBody body) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
-            SaveAsync(caller, slug, (_, rules) => body.Parse(rules))
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
+            SaveAsync(access, (_, rules) => body.Parse(rules))
         );
 
     public Task<SignUpOverview> UnpublishSignUpAsync(Caller caller, string slug) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
-            SaveAsync(caller, slug, (saved, _) => saved with { IsPublished = false })
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
+            SaveAsync(access, (saved, _) => saved with { IsPublished = false })
         );
 
     public Task<SignUpOverview> AllowAttendanceCertificatesAsync(Caller caller, string slug, bool isAllowed) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Admin, slug, slug, () =>
-            SaveAsync(caller, slug, (saved, _) => saved with { AllowsCertificates = isAllowed })
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
+            SaveAsync(access, (saved, _) => saved with { AllowsCertificates = isAllowed })
         );
 
     private async Task<SignUpChangePreview> PreviewAsync(
@@ -79,8 +78,8 @@ internal sealed class SignUpSettingsService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Admin, slug);
-        var change = await PrepareAsync(caller, slug, edit, cancellationToken);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open);
+        var change = await PrepareAsync(access, edit, cancellationToken);
         var grain = grains.GetSignUpGrain(slug);
         var before = CreateOverview(caller, change.Before, await grain.PreviewAsync(change.Before.Settings));
         var after = CreateOverview(caller, change.After, await grain.PreviewAsync(change.After.Settings));
@@ -100,39 +99,35 @@ internal sealed class SignUpSettingsService(
     }
 
     private async Task<SignUpOverview> SaveAsync(
-        Caller caller,
-        string slug,
+        CampaignAccess access,
         Func<SignUpSettings, EntryRules, SignUpSettings> edit
     )
     {
-        var page = (await PrepareAsync(caller, slug, edit, CancellationToken.None)).After;
-        var grain = grains.GetSignUpGrain(slug);
+        var page = (await PrepareAsync(access, edit, CancellationToken.None)).After;
+        var grain = grains.GetSignUpGrain(access.Slug);
         var status = await grain.SaveSettingsAsync(page.Settings, page.Site);
-        cache.Invalidate(caller);
         return status switch
         {
-            SaveSignUpStatus.Saved => CreateOverview(caller, page, await grain.GetPlacesAsync()),
+            SaveSignUpStatus.Saved => CreateOverview(access.Caller, page, await grain.GetPlacesAsync()),
             SaveSignUpStatus.CampaignClosed => throw new ProblemException(TallyProblems.CampaignAnonymised),
             _ => throw ProblemException.ForField(ProblemException.WholeBody, Problem.Invalid.Title),
         };
     }
 
     private async Task<SettingsChange> PrepareAsync(
-        Caller caller,
-        string slug,
+        CampaignAccess access,
         Func<SignUpSettings, EntryRules, SignUpSettings> edit,
         CancellationToken cancellationToken
     )
     {
-        var campaign = await grains.GetCampaignOrThrowAsync(slug);
-        CampaignChecks.EnsureOpen(campaign.Lifecycle);
+        var slug = access.Slug;
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();
-        var before = await ReadAsync(slug, cancellationToken);
+        var before = await ReadAsync(access.Campaign, cancellationToken);
         var settings = edit(before.Settings, rules);
         var publishes = settings.IsPublished && !before.Settings.IsPublished;
         if (publishes)
         {
-            CampaignChecks.EnsureEditable(campaign.Lifecycle);
+            await access.RequireAsync(Needs.Editable);
             if (mailServer.Current.Host is null)
             {
                 throw new ProblemException(CodeService.NoMailServer);
@@ -141,21 +136,20 @@ internal sealed class SignUpSettingsService(
 
         // A later change by a script that calls an internal address must not break the links in emails.
         var site =
-            publishes || IsLocal(before.Site) ? await sites.ChooseAsync(caller, slug, TallyScopes.Admin) : before.Site;
+            publishes || IsLocal(before.Site)
+                ? await sites.ChooseAsync(access.Caller, slug, TallyScopes.Admin)
+                : before.Site;
         if (publishes && site.Length == 0)
         {
             throw new ProblemException(EventSites.NoPublicAddress);
         }
 
-        return new(before, before with { Settings = settings, Site = site }, rules, campaign.Capacity);
+        return new(before, before with { Settings = settings, Site = site }, rules, access.Campaign.Capacity);
     }
 
-    private async Task<SignUpEvent> ReadAsync(string slug, CancellationToken cancellationToken)
-    {
-        var campaign = await grains.GetCampaignOrThrowAsync(slug);
-        return await store.FindEventAsync(slug, cancellationToken)
-            ?? new(slug, campaign.Name, new SignUpSettings(), Site: "", IsActive: true, Details: null);
-    }
+    private async Task<SignUpEvent> ReadAsync(CampaignInfo campaign, CancellationToken cancellationToken) =>
+        await store.FindEventAsync(campaign.Slug, cancellationToken)
+        ?? new(campaign.Slug, campaign.Name, new SignUpSettings(), Site: "", IsActive: true, Details: null);
 
     private SignUpOverview CreateOverview(Caller caller, SignUpEvent page, SignUpPlaces places)
     {

@@ -9,8 +9,7 @@ internal sealed class ImportUndoService(
     GuessableBarcodeService guessable,
     ImportMemory memory,
     BulkLimiter limiter,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     public static readonly Problem NotUndoable = new(
@@ -21,8 +20,7 @@ internal sealed class ImportUndoService(
 
     public async Task<LatestImport?> FindLatestAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         if (await journal.FindAsync(slug, cancellationToken) is not { } import)
         {
             return null;
@@ -45,10 +43,10 @@ internal sealed class ImportUndoService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        var import = await GetUndoableAsync(slug, id, cancellationToken);
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var import = await GetUndoableAsync(access, id, cancellationToken);
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
-        await audit.AddAccessAsync(caller, slug);
+        await access.RecordReadAsync();
         var totals = new UndoTotals(caller.HasScope(TallyScopes.Read, slug));
         await foreach (var steps in undoer.PlanAsync(slug, id, cancellationToken))
         {
@@ -62,12 +60,12 @@ internal sealed class ImportUndoService(
     /// <summary>Undoes the import. It continues if the caller disconnects, and can be repeated.</summary>
     /// <param name="progress">Receives the number of tickets processed so far.</param>
     public Task<UndoReport> UndoImportAsync(Caller caller, string slug, Guid id, IProgress<int>? progress) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, $"{id}", async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{id}", async access =>
         {
             using var lease = await limiter.AcquireAsync(caller, rows: 0, CancellationToken.None);
             try
             {
-                return await UndoAsync(caller, slug, id, progress);
+                return await UndoAsync(access, id, progress);
             }
             catch (Exception exception) when (Outages.IsOutage(exception))
             {
@@ -79,21 +77,19 @@ internal sealed class ImportUndoService(
                     Cause = exception,
                 };
             }
-            finally
-            {
-                cache.Invalidate(caller);
-            }
         });
 
-    private async Task<UndoReport> UndoAsync(Caller caller, string slug, Guid id, IProgress<int>? progress)
+    private async Task<UndoReport> UndoAsync(CampaignAccess access, Guid id, IProgress<int>? progress)
     {
-        var import = await GetUndoableAsync(slug, id, CancellationToken.None);
+        var caller = access.Caller;
+        var slug = access.Slug;
+        var import = await GetUndoableAsync(access, id, CancellationToken.None);
         await journal.SetStateAsync(id, ImportState.Undoing, CancellationToken.None);
         var totals = new UndoTotals(caller.HasScope(TallyScopes.Read, slug));
         await foreach (var steps in undoer.PlanAsync(slug, id, CancellationToken.None))
         {
             // A later import relies on the tickets that it has found.
-            await GetUndoableAsync(slug, id, CancellationToken.None);
+            await GetUndoableAsync(access, id, CancellationToken.None);
             Array.ForEach(await undoer.ApplyAsync(slug, id, steps, CancellationToken.None), totals.Add);
             progress?.Report(totals.Processed);
         }
@@ -115,10 +111,14 @@ internal sealed class ImportUndoService(
         return report;
     }
 
-    private async Task<RecordedImport> GetUndoableAsync(string slug, Guid id, CancellationToken cancellationToken)
+    private async Task<RecordedImport> GetUndoableAsync(
+        CampaignAccess access,
+        Guid id,
+        CancellationToken cancellationToken
+    )
     {
-        CampaignChecks.EnsureEditable((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
-        var latest = await journal.FindAsync(slug, cancellationToken);
+        await access.RequireAsync(Needs.Exists | Needs.Editable);
+        var latest = await journal.FindAsync(access.Slug, cancellationToken);
         return latest?.Id == id ? latest : throw new ProblemException(NotUndoable);
     }
 

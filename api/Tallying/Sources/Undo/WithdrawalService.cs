@@ -8,8 +8,7 @@ internal sealed class WithdrawalService(
     AttendeeListReader lists,
     AttendeeSearchService attendees,
     BulkLimiter limiter,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     private const int MaxTickets = 200_000;
@@ -18,8 +17,7 @@ internal sealed class WithdrawalService(
 
     private static readonly ParallelOptions s_parallel = new() { MaxDegreeOfParallelism = FanOut.DefaultLimit };
 
-    public static string GetScope(Withdrawal action) =>
-        action is Withdrawal.Delete ? TallyScopes.Admin : TallyScopes.Write;
+    public static Needs GetNeeds(Withdrawal action) => action is Withdrawal.Delete ? Needs.Admin : Needs.Write;
 
     /// <summary>Returns the attendees who match a search and filters, on all pages.</summary>
     public async Task<IReadOnlyList<Guid>> ListMatchingAsync(
@@ -47,7 +45,7 @@ internal sealed class WithdrawalService(
         return await usages.ListMatchingAsync(slug, search, filter, cancellationToken);
     }
 
-    public Task<WithdrawalReport> PreviewAsync(
+    public async Task<WithdrawalReport> PreviewAsync(
         Caller caller,
         string slug,
         Withdrawal action,
@@ -55,8 +53,8 @@ internal sealed class WithdrawalService(
         CancellationToken cancellationToken
     )
     {
-        caller.EnsureScope(GetScope(action), slug);
-        return RunAsync(caller, slug, action, ids, Task.FromResult, cancellationToken);
+        await actions.AuthorizeAsync(caller, slug, GetNeeds(action) | Needs.Exists | Needs.Open);
+        return await RunAsync(caller, slug, action, ids, Task.FromResult, cancellationToken);
     }
 
     public Task<WithdrawalReport> RevokeTicketsAsync(
@@ -65,8 +63,12 @@ internal sealed class WithdrawalService(
         IReadOnlyCollection<Guid> ids,
         IProgress<int>? progress
     ) =>
-        audit.DoForCampaignAsync(caller, GetScope(Withdrawal.Revoke), slug, $"{ids.Count} tickets", () =>
-            WithdrawAsync(caller, slug, Withdrawal.Revoke, ids, progress)
+        actions.RunAsync(
+            caller,
+            slug,
+            GetNeeds(Withdrawal.Revoke) | Needs.Exists | Needs.Open,
+            $"{ids.Count} tickets",
+            _ => WithdrawAsync(caller, slug, Withdrawal.Revoke, ids, progress)
         );
 
     public Task<WithdrawalReport> DeleteTicketsAsync(
@@ -75,8 +77,12 @@ internal sealed class WithdrawalService(
         IReadOnlyCollection<Guid> ids,
         IProgress<int>? progress
     ) =>
-        audit.DoForCampaignAsync(caller, GetScope(Withdrawal.Delete), slug, $"{ids.Count} tickets", () =>
-            WithdrawAsync(caller, slug, Withdrawal.Delete, ids, progress)
+        actions.RunAsync(
+            caller,
+            slug,
+            GetNeeds(Withdrawal.Delete) | Needs.Exists | Needs.Open,
+            $"{ids.Count} tickets",
+            _ => WithdrawAsync(caller, slug, Withdrawal.Delete, ids, progress)
         );
 
     private static bool Applies(Withdrawal action, TicketUsage usage) =>
@@ -98,7 +104,6 @@ internal sealed class WithdrawalService(
         async Task<HashSet<Guid>> ApplyAsync(HashSet<Guid> batch)
         {
             var done = action is Withdrawal.Delete ? await DeleteAsync(slug, batch) : await RevokeAsync(slug, batch);
-            cache.Invalidate(caller);
             count += done.Count;
             progress?.Report(count);
             return done;
@@ -115,7 +120,6 @@ internal sealed class WithdrawalService(
         CancellationToken cancellationToken
     )
     {
-        CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
         if (ids.Count > MaxTickets)
         {
             throw ProblemException.ForField(

@@ -112,7 +112,7 @@ internal static class CertificateEndpoints
         Caller caller,
         IGrainFactory grains,
         CertificateLinks links,
-        AuditTrail audit,
+        CampaignActions actions,
         string campaign,
         string uuid,
         string? key,
@@ -142,7 +142,8 @@ internal static class CertificateEndpoints
 
         if (!hasKey)
         {
-            await audit.AddAccessAsync(caller, campaign, $"{id}");
+            var access = await actions.AuthorizeAsync(caller, campaign, Needs.Write);
+            await access.RecordReadAsync($"{id}");
         }
 
         var hasLabel = label is "1" || TemplateJson.ParseBoolean(label) is true;

@@ -6,8 +6,7 @@ internal sealed class CertificateService(
     CertificateSecrets secrets,
     CertificateLinks links,
     HolderStore holders,
-    PollCache cache,
-    AuditTrail audit
+    CampaignActions actions
 )
 {
     /// <summary>Creates or updates a certificate.</summary>
@@ -21,26 +20,18 @@ internal sealed class CertificateService(
         string uuid,
         CertificateBody certificate,
         CertificateContent? expected = null
-    ) =>
-        audit.DoCountedAsync(
-            caller.ForCampaign(TallyScopes.Write, campaign),
-            TallyScopes.Write,
-            campaign,
-            uuid,
-            async () =>
-            {
-                RouteValues.ThrowIfInvalidSlug(campaign);
-                ProblemException.ThrowIfInvalid(certificate);
-                var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
-                await grains.EnsureCampaignIsEditableAsync(campaign);
-                var command = await certificate.ToCommandAsync(campaign, secrets, expected);
-                CampaignHint.Set(id, command.Campaign);
-                var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
-                cache.Invalidate(caller);
-                TallyProblems.ThrowIfRejected(outcome);
-                return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
-            }
-        );
+    ) => actions.RunCountedAsync(caller, campaign, Needs.Write | Needs.LateCheck, uuid, async access =>
+        {
+            RouteValues.ThrowIfInvalidSlug(campaign);
+            ProblemException.ThrowIfInvalid(certificate);
+            var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+            await access.RequireAsync(Needs.Editable);
+            var command = await certificate.ToCommandAsync(campaign, secrets, expected);
+            CampaignHint.Set(id, command.Campaign);
+            var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
+            TallyProblems.ThrowIfRejected(outcome);
+            return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
+        });
 
     /// <summary>
     /// Returns a certificate. Its QR code URL and short code are included only if the caller has the write scope.
@@ -52,24 +43,20 @@ internal sealed class CertificateService(
     )
     {
         var mayWrite = caller.HasScope(TallyScopes.Write, campaign);
-        if (!mayWrite)
-        {
-            caller.EnsureScope(TallyScopes.Read, campaign);
-        }
-
+        var access = await actions.AuthorizeAsync(caller, campaign, mayWrite ? Needs.Write : Needs.Read);
         var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
         if (await grains.GetCertificateGrain(id).GetAsync() is not { } certificate || certificate.Campaign != campaign)
         {
             throw new ProblemException(TallyProblems.CertificateUnknown);
         }
 
-        await audit.AddAccessAsync(caller, campaign, $"{id}");
+        await access.RecordReadAsync($"{id}");
         return (certificate, mayWrite ? await links.CreateAsync(caller, campaign, id) : null);
     }
 
     public async Task<bool> ExistsAsync(Caller caller, string campaign, string uuid)
     {
-        caller.EnsureScope(TallyScopes.Write, campaign);
+        await actions.AuthorizeAsync(caller, campaign, Needs.Write);
         return Uuids.TryParse(uuid, out var id)
             && (await grains.GetCertificateGrain(id).GetAsync())?.Campaign == campaign;
     }
@@ -79,17 +66,16 @@ internal sealed class CertificateService(
         Caller caller,
         string campaign,
         string uuid
-    ) => audit.DoForCampaignAsync(caller, TallyScopes.Write, campaign, uuid, async () =>
+    ) => actions.RunAsync(caller, campaign, Needs.Write | Needs.LateCheck, uuid, async access =>
         {
             var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
-            await grains.EnsureCampaignIsOpenAsync(campaign);
+            await access.RequireAsync(Needs.Open);
             var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
                 ?? throw new ProblemException(TallyProblems.CertificateUnknown);
             await holders.EnsureNotTransferredAsync(id);
 
             // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
             await grains.GetTicketReplacementGrain(id).RevokeAsync(campaign);
-            cache.Invalidate(caller);
             return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
         });
 
@@ -103,17 +89,12 @@ internal sealed class CertificateService(
         Language language,
         CancellationToken cancellationToken
     ) =>
-        audit.DoForCampaignAsync(
+        actions.RunAsync(
             caller,
-            TallyScopes.Write,
             slug,
-            slug,
-            async () =>
+            Needs.Write | Needs.Stored | Needs.Editable,
+            async access =>
             {
-                RouteValues.ThrowIfInvalidSlug(slug);
-                var campaign = await grains.GetCampaignGrain(slug).GetAsync()
-                    ?? throw new ProblemException(TallyProblems.CampaignUnknown);
-                CampaignChecks.EnsureEditable(campaign.Lifecycle);
                 if (idempotencyKey.Length > 0)
                 {
                     var secret = await secrets.FindAsync(slug)
@@ -123,7 +104,7 @@ internal sealed class CertificateService(
 
                 var import = new BatchImport(grains, secrets, links, caller, language);
                 var report = await RunBatchAsync(import, rows, cancellationToken);
-                var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(campaign, language) : null;
+                var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(access.Campaign, language) : null;
                 return report with { BarcodeHint = hint };
             },
             static report => $"{report.Saved} saved, {report.RefusedCount} refused"

@@ -4,17 +4,15 @@ namespace Actors.Api.Tallying.Ticketing;
 /// Gives a ticket a new code, because it was lost or because another person takes it over. The old code is revoked, and
 /// used entries stay used. Both operations are idempotent: a retry returns the same UUID.
 /// </summary>
-internal sealed class ReplacementService(IGrainFactory grains, HolderStore holders, PollCache cache, AuditTrail audit)
+internal sealed class ReplacementService(IGrainFactory grains, HolderStore holders, CampaignActions actions)
 {
     /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, slug, uuid, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
         {
-            CampaignChecks.EnsureOpen((await grains.GetCampaignOrThrowAsync(slug)).Lifecycle);
             var id = (await GetHolderAsync(slug, uuid)).Id;
             var replacement = await grains.GetTicketReplacementGrain(id).ReplaceAsync(slug)
                 ?? throw new ProblemException(TallyProblems.CertificateErased);
-            cache.Invalidate(caller);
 
             // Checking afterwards also covers a transfer that was still in progress.
             await holders.EnsureNotTransferredAsync(id);
@@ -30,8 +28,7 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
         ImmutableArray<TextPair> metadata
     )
     {
-        caller.EnsureScope(TallyScopes.Write, slug);
-        await grains.GetCampaignOrThrowAsync(slug);
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
         new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
         if (Attendee.FindName(data) is null)
@@ -51,11 +48,9 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
 
     /// <summary>Transfers a ticket, and returns the new UUID. The command must have been validated.</summary>
     public Task<Guid> TransferCertificateAsync(Caller caller, Guid certificate, SaveCertificate newHolder) =>
-        audit.DoForCampaignAsync(caller, TallyScopes.Write, newHolder.Campaign, $"{certificate}", async () =>
+        actions.RunAsync(caller, newHolder.Campaign, Needs.Write | Needs.Editable, $"{certificate}", async _ =>
         {
-            await grains.EnsureCampaignIsEditableAsync(newHolder.Campaign);
             var outcome = await grains.GetTicketReplacementGrain(certificate).TransferAsync(newHolder);
-            cache.Invalidate(caller);
             TallyProblems.ThrowIfRejected(outcome);
             return outcome.Certificate!.Id;
         });

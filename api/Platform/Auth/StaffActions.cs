@@ -1,0 +1,141 @@
+using System.Runtime.CompilerServices;
+
+namespace Actors.Api.Auth;
+
+/// <summary>
+/// The guard through which services do everything that staff and API clients ask for. A read starts with
+/// <see cref="Authorize"/>, and a change runs inside <see cref="RunAsync"/>.
+/// </summary>
+public sealed class StaffActions(AuditTrail audit, PollCache cache)
+{
+    /// <summary>Throws unless the caller has this scope or the admin scope.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
+    public StaffAccess Authorize(Caller caller, string scope) =>
+        caller.HasScope(scope) ? new StaffAccess(caller, audit) : throw CreateDenial(caller, scope);
+
+    /// <summary>Throws unless the caller has this scope for at least one campaign.</summary>
+    /// <exception cref="ProblemException">The caller lacks the scope.</exception>
+    public StaffAccess AuthorizeForAnyCampaign(Caller caller, string scope) =>
+        caller.HasScopeForAnyCampaign(scope) ? new StaffAccess(caller, audit) : throw CreateDenial(caller, scope);
+
+    /// <summary>
+    /// Runs an administrative action if the caller has the scope. Before returning, it writes the caller, IP address
+    /// and outcome to the audit log, and clears the console's cached lists.
+    /// </summary>
+    /// <param name="about">The target of the action, such as the id of a terminal.</param>
+    /// <param name="describe">Describes the resource that the action created; null if it creates none.</param>
+    /// <param name="action">
+    /// The name of the calling service method. An action in the console has no HTTP method, so the audit log shows this
+    /// name instead.
+    /// </param>
+    /// <exception cref="ProblemException">The caller lacks the scope, or the action was rejected.</exception>
+    public async Task<T> RunAsync<T>(
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> operation,
+        Func<T, string>? describe = null,
+        [CallerMemberName] string action = ""
+    )
+    {
+        var outcome = StatusCodes.Status500InternalServerError;
+        try
+        {
+            Authorize(caller, scope);
+            var result = await operation();
+            if (describe is null)
+            {
+                outcome = StatusCodes.Status200OK;
+            }
+            else
+            {
+                about = describe(result);
+                outcome = StatusCodes.Status201Created;
+            }
+
+            return result;
+        }
+        catch (Exception exception)
+        {
+            outcome = GetOutcome(exception);
+            MarkAsAudited(exception);
+            throw;
+        }
+        finally
+        {
+            var isAuthorized = caller.HasScope(scope);
+            if (isAuthorized)
+            {
+                // An action that failed may have made a part of its changes.
+                cache.Invalidate(caller);
+            }
+
+            await audit.AddActionAsync(caller, isAuthorized, outcome, about, action);
+        }
+    }
+
+    /// <summary>
+    /// Runs a frequent operation, such as sending a message, if the caller has the scope. Calls by authorized API
+    /// clients are not audited. Calls from the console and calls without the scope are.
+    /// </summary>
+    public Task<T> RunRoutineAsync<T>(
+        Caller caller,
+        string scope,
+        string about,
+        Func<Task<T>> operation,
+        [CallerMemberName] string action = ""
+    ) =>
+        caller.IsConsole || !caller.HasScope(scope)
+            ? RunAsync(caller, scope, about, operation, describe: null, action)
+            : operation();
+
+    /// <summary>
+    /// Runs a frequent operation, such as creating a certificate, if the caller has the scope. An API client's first
+    /// successful call gets its own audit row. Its later calls are only counted, in a summary row.
+    /// </summary>
+    /// <param name="collection">
+    /// What the operation acts on, such as a campaign's slug. Calls are counted separately for each value.
+    /// </param>
+    public async Task<T> RunCountedAsync<T>(
+        Caller caller,
+        string scope,
+        string collection,
+        string about,
+        Func<Task<T>> operation,
+        [CallerMemberName] string action = ""
+    )
+    {
+        if (caller.IsConsole || !caller.HasScope(scope))
+        {
+            return await RunAsync(caller, scope, about, operation, describe: null, action);
+        }
+
+        try
+        {
+            var result = await operation();
+            await audit.AddAccessAsync(caller, collection);
+            return result;
+        }
+        catch (Exception exception)
+        {
+            MarkAsAudited(exception);
+            await audit.AddAsync(caller, GetOutcome(exception), about);
+            throw;
+        }
+    }
+
+    private static ProblemException CreateDenial(Caller caller, string scope) =>
+        new(Problem.MissingScope, caller.ExplainMissingScope(scope));
+
+    /// <summary>Some error formats report errors with status 200. They count as 400, to show as failures.</summary>
+    private static int GetOutcome(Exception exception) =>
+        Math.Max(ProblemServices.GetStatusCode(exception), StatusCodes.Status400BadRequest);
+
+    private static void MarkAsAudited(Exception exception)
+    {
+        if (exception is ProblemException rejection)
+        {
+            rejection.IsAudited = true;
+        }
+    }
+}
