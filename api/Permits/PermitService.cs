@@ -97,6 +97,7 @@ internal sealed class PermitService(
             {
                 IssueStatus.UnknownDossier => throw new ProblemException(PermitProblems.DossierUnknown),
                 IssueStatus.UnknownCampaign => throw new ProblemException(PermitProblems.CampaignUnknown),
+                IssueStatus.ArchivedCampaign => throw new ProblemException(TallyProblems.CampaignArchived),
                 IssueStatus.NotValid => throw new ProblemException(PermitProblems.NoValidPermit),
                 _ => outcome.Certificate!.Id,
             };

@@ -10,4 +10,7 @@ public enum IssueStatus
 
     /// <summary>The dossier has no valid permit: it was not accepted, lacks required data, or has expired.</summary>
     NotValid,
+
+    /// <summary>The campaign is archived, so it takes no new certificates.</summary>
+    ArchivedCampaign,
 }

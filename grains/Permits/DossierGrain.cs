@@ -224,6 +224,11 @@ internal sealed partial class DossierGrain(
                 return new(IssueStatus.UnknownCampaign, Certificate: null);
             }
 
+            if (target is { Lifecycle.IsArchived: true })
+            {
+                return new(IssueStatus.ArchivedCampaign, Certificate: null);
+            }
+
             if (certificate is not null)
             {
                 await permitCertificates.RevokeAsync(certificate);

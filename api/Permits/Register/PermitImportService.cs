@@ -16,9 +16,10 @@ internal sealed class PermitImportService(
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
         actions.Authorize(caller, PermitScopes.Write);
-        actions.Authorize(caller, PermitScopes.Read);
+        var access = actions.Authorize(caller, PermitScopes.Read);
         var questions = new QuestionList(table);
         var plan = await PlanAsync(table, questions, cancellationToken);
+        await access.RecordReadAsync();
         return new ImportResult(table, [.. plan.Select(permit => permit.Row)]) { Questions = questions.Questions };
     }
 

@@ -39,8 +39,12 @@ internal sealed class MemberImport(
     public static IReadOnlyList<ImportField> Fields { get; } = [s_surnameField, UnionNumberField, s_studentNumberField];
 
     /// <summary>Returns what an import would do. Nothing is stored.</summary>
-    public async Task<ImportResult> PreviewAsync(ImportTable table, CancellationToken cancellationToken) =>
-        (await PlanAsync(table, new QuestionList(table), cancellationToken)).Result;
+    public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
+    {
+        // The preview shows the stored names and numbers of the members that the file changes or omits.
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        return (await PlanAsync(table, new QuestionList(table), cancellationToken)).Result;
+    }
 
     /// <summary>Stores the valid rows atomically. The import continues if the caller disconnects.</summary>
     public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table)

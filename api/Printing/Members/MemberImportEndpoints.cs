@@ -42,18 +42,22 @@ internal static class MemberImportEndpoints
     {
         var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
         var result = preview
-            ? await members.PreviewAsync(table, http.RequestAborted)
+            ? await members.PreviewAsync(caller, table, http.RequestAborted)
             : await members.ImportAsync(caller, table);
         return ImportEndpoints.CreateResponse(http, result);
     }
 
     private static async Task<IResult> ExportRefusedAsync(
         HttpContext http,
+        Caller caller,
         MemberImport members,
         [AsParameters] ImportQuery query
     )
     {
         var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
-        return await ImportEndpoints.ExportRefusedAsync(http, await members.PreviewAsync(table, http.RequestAborted));
+        return await ImportEndpoints.ExportRefusedAsync(
+            http,
+            await members.PreviewAsync(caller, table, http.RequestAborted)
+        );
     }
 }

@@ -29,6 +29,25 @@ public sealed class PermitStaffTests(PermitApi api)
     }
 
     [Fact]
+    public async Task IssuePermit_InAnArchivedCampaign_IsRefused()
+    {
+        var dossier = new SampleDossier().WithNumber(400_911).WithDates(api.Today, api.Today.AddDays(30));
+        var path = $"/api/dossiers/{dossier.Key}";
+        await api.PutDossierAsync(dossier);
+        using var campaign = await api.SendAsync(HttpMethod.Put, "/api/campaigns/past", """{"name":"Past"}""");
+        using var archived = await api.SendAsync(
+            HttpMethod.Put,
+            "/api/campaigns/past/archive",
+            """{"isArchived":true}"""
+        );
+
+        using var issued = await api.SendAsync(HttpMethod.Post, $"{path}/certificate", """{"campaignId":"past"}""");
+
+        await issued.ShouldBeProblemAsync(HttpStatusCode.Conflict, "campaign_archived");
+        Assert.Null((await api.GetJsonAsync(path))["certificateId"]);
+    }
+
+    [Fact]
     public async Task IssuePermit_Twice_CreatesOneCertificate()
     {
         const string Body = """{"campaignId":"permits"}""";

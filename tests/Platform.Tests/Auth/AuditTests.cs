@@ -9,6 +9,20 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
+    [Theory]
+    [InlineData("/api/print/members/import", "Surname,Member number\nLee,7")]
+    [InlineData("/api/permits/import", "Last name,Valid from,Expiry date\nLee,2020-01-31,2098-01-31")]
+    public async Task ImportPreview_WhichShowsStoredPeople_IsRecorded(string path, string csv)
+    {
+        using var admin = api.CreateClientWithToken();
+        using var file = new StringContent(csv, encoding: null, "text/csv");
+
+        using var preview = await admin.PostAsync($"{path}?preview=true".ToUri(), file, Cancellation);
+
+        Assert.Equal(HttpStatusCode.OK, preview.StatusCode);
+        Assert.Contains(await ReadWholeAuditLogAsync(admin), line => (string?)line["what"] == $"POST {path}");
+    }
+
     [Fact]
     public async Task AuditLog_AfterTokenOperations_RecordsCallerAndActionButNoSecrets()
     {

@@ -34,7 +34,7 @@ internal sealed class PassIssueService(
 
     /// <summary>Emails a ticket that staff have just added. Returns false if it cannot be sent.</summary>
     public Task<bool> SendNewTicketAsync(Caller caller, string slug, Guid id) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.AnyState, $"{id}", async _ =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Editable, $"{id}", async _ =>
         {
             await limiter.CountMailingAsync(caller, CancellationToken.None);
             return await mailer.TryQueueAsync(caller, slug, id);

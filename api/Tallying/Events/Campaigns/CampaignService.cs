@@ -120,7 +120,7 @@ internal sealed class CampaignService(
         actions.RunAsync(
             caller,
             slug,
-            Needs.Admin | Needs.AnyState,
+            Needs.Admin | Needs.Open,
             async _ =>
                 await GetCampaignGrain(slug).RotateKeyAsync() switch
                 {
