@@ -11,10 +11,13 @@ namespace Actors.Tallying;
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.bulk-scan-progress")]
 public sealed record BulkScanProgress(
-    BulkScanStatus Status,
+    WorkStatus Status,
     DateTimeOffset RequestedAt,
     long Written = 0,
     long Failed = 0,
     long TooOld = 0,
     long RevokedWalkIns = 0
-);
+)
+{
+    public WorkProgress ToWorkProgress() => new(Status, Written, Total: null, Failed);
+}

@@ -78,11 +78,7 @@ internal sealed class PairingGrain(
             await this.WriteOrDeactivateAsync(state.ClearStateAsync);
         }
 
-        if (await this.GetReminder(ExpiryReminder) is { } reminder)
-        {
-            await this.UnregisterReminder(reminder);
-        }
-
+        await this.UnregisterReminderIfExistsAsync(ExpiryReminder);
         DeactivateOnIdle();
     }
 }

@@ -4,9 +4,9 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IBulkScanGrain"/>
 /// <remarks>
-/// Each timer tick processes one page of the scan log and stores the cursor. Ticks do not interleave with commands.
+/// Each step processes one page of the scan log and stores the cursor.
 /// Repeating a page is safe: event IDs are deterministic, and the query skips the passages that have been handled.
-/// After the scan log, a void revokes the reader's walk-ins, also one page per tick.
+/// After the scan log, a void revokes the reader's walk-ins, also one page per step.
 /// </remarks>
 [CampaignPlacement]
 [GrainType("bulkscan")]
@@ -19,135 +19,71 @@ internal sealed partial class BulkScanGrain(
     RetentionPeriods retention,
     TimeProvider time,
     ILogger<BulkScanGrain> logger
-) : Grain, IBulkScanGrain, IRemindable
+) : DurableWorkGrain<BulkScanIntent>(state, logger), IBulkScanGrain
 {
-    private const string ResumeReminder = "resume";
-
-    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_callTimeout = TimeSpan.FromSeconds(5);
-
-    /// <summary>The state as last saved. Interleaved calls read it, so they never see unsaved progress.</summary>
-    private BulkScanIntent? _intent;
-    private IGrainTimer? _timer;
-
-    public override Task OnActivateAsync(CancellationToken cancellationToken)
-    {
-        _intent = state.RecordExists ? state.State : null;
-        if (_intent?.Progress.Status == BulkScanStatus.Running)
-        {
-            ScheduleStep();
-        }
-
-        return Task.CompletedTask;
-    }
 
     public async Task StartAsync(BulkScanCommand command)
     {
-        if (_intent?.Command.Id == command.Id)
+        if (Intent?.Command.Id == command.Id)
         {
             return;
         }
 
         var position = await tallyLog.GetLastPositionAsync(command.Campaign, CancellationToken.None);
-        var next = new BulkScanIntent(command, position, new BulkScanProgress(BulkScanStatus.Running, GetNow()));
-        if (_intent is { Progress.Status: not BulkScanStatus.Done } unfinished)
+        var next = new BulkScanIntent(command, position, new BulkScanProgress(WorkStatus.Running, GetNow()));
+        if (Intent is { Progress.Status: not WorkStatus.Done } unfinished)
         {
             next = next.TakeOver(unfinished);
         }
 
-        // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
-        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
         if (command.Reader is { } reader)
         {
             // Select the walk-ins now, so that those that the reader adds while the void is running stay valid.
             await walkIns.VoidAsync(ReaderRules.GetPublicId(reader), command.Since, CancellationToken.None);
         }
 
-        await SaveAsync(next);
-        ScheduleStep();
+        await BeginAsync(next);
+        ContinueInBackground();
     }
 
-    public Task<BulkScanProgress?> GetProgressAsync() => Task.FromResult(_intent?.Progress);
+    public Task<BulkScanProgress?> GetProgressAsync() => Task.FromResult(Intent?.Progress);
 
-    public async Task ClearAsync()
-    {
-        // A reminder without an intent unregisters itself, so a crash between these two steps does no harm.
-        if (state.RecordExists)
-        {
-            await this.ClearIfStoredAsync(state);
-            _intent = null;
-            await UnregisterResumeReminderAsync();
-        }
-    }
+    public Task ClearAsync() => ClearIntentAsync();
 
-    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    protected override bool IsResult(BulkScanIntent intent) => intent.Progress.Status is WorkStatus.Done;
+
+    protected override async Task<NextStep> StepAsync(BulkScanIntent intent, CancellationToken cancellationToken)
     {
-        if (_intent is { Progress.Status: not BulkScanStatus.Done })
+        if ((await rules.GetAsync(intent.Command.Campaign)).IsClosed)
         {
-            ScheduleStep();
+            return NextStep.None;
         }
-        else
+
+        var page = await store.ReadPageAsync(intent, cancellationToken);
+        if (page.NextCursor is not { } nextCursor)
         {
-            await UnregisterResumeReminderAsync();
+            return await RevokeWalkInsOrEndAttemptAsync(intent, cancellationToken);
         }
+
+        var processed = await ProcessAsync(intent, page.Passages, cancellationToken);
+        await CheckpointAsync(processed with { Cursor = nextCursor });
+        return NextStep.Now;
     }
 
     private DateTimeOffset GetNow() => TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
 
-    private void ScheduleStep()
-    {
-        if (_timer is null)
-        {
-            var once = new GrainTimerCreationOptions(TimeSpan.Zero, Timeout.InfiniteTimeSpan) { KeepAlive = true };
-            _timer = this.RegisterGrainTimer(RunStepAsync, once);
-        }
-        else
-        {
-            _timer.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
-        }
-    }
-
-    private async Task RunStepAsync(CancellationToken cancellationToken)
-    {
-        if (_intent is not { Progress.Status: not BulkScanStatus.Done } intent)
-        {
-            return;
-        }
-
-        try
-        {
-            if ((await rules.GetAsync(intent.Command.Campaign)).IsClosed)
-            {
-                await ClearAsync();
-                return;
-            }
-
-            var page = await store.ReadPageAsync(intent, cancellationToken);
-            if (page.NextCursor is not { } nextCursor)
-            {
-                await RevokeWalkInsOrEndAttemptAsync(intent, cancellationToken);
-                return;
-            }
-
-            var processed = await ProcessAsync(intent, page.Passages, cancellationToken);
-            await SaveAsync(processed with { Cursor = nextCursor });
-            ScheduleStep();
-        }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
-        {
-            LogInterrupted(exception, intent.Command.Campaign);
-        }
-    }
-
-    private async Task RevokeWalkInsOrEndAttemptAsync(BulkScanIntent intent, CancellationToken cancellationToken)
+    private async Task<NextStep> RevokeWalkInsOrEndAttemptAsync(
+        BulkScanIntent intent,
+        CancellationToken cancellationToken
+    )
     {
         ImmutableArray<Guid> voided = intent.Command.Reader is { } reader
             ? await walkIns.ListVoidedAsync(ReaderRules.GetPublicId(reader), intent.WalkInCursor, cancellationToken)
             : [];
         if (voided.IsEmpty)
         {
-            await EndAttemptAsync(intent);
-            return;
+            return await EndAttemptAsync(intent);
         }
 
         var failed = 0;
@@ -162,7 +98,7 @@ internal sealed partial class BulkScanGrain(
                 }
                 catch (Exception exception) when (exception is not OutOfMemoryException)
                 {
-                    LogCertificateFailed(exception, new MaskedUuid(certificate));
+                    LogCertificateFailed(Logger, exception, new MaskedUuid(certificate));
                     failed++;
                     return false;
                 }
@@ -174,8 +110,8 @@ internal sealed partial class BulkScanGrain(
             Progress = intent.Progress with { RevokedWalkIns = intent.Progress.RevokedWalkIns + revoked },
             WalkInCursor = voided[^1],
         };
-        await SaveAsync(processed.AddFailures(failed));
-        ScheduleStep();
+        await CheckpointAsync(processed.AddFailures(failed));
+        return NextStep.Now;
     }
 
     /// <returns>False if the walk-in had no valid certificate.</returns>
@@ -186,26 +122,26 @@ internal sealed partial class BulkScanGrain(
         return wasValid;
     }
 
-    private async Task EndAttemptAsync(BulkScanIntent intent)
+    private async Task<NextStep> EndAttemptAsync(BulkScanIntent intent)
     {
         if (intent.RetryCursor is not { } retryCursor)
         {
-            var done = intent.Progress with { Status = BulkScanStatus.Done, Failed = 0 };
-            await SaveAsync(intent with { Progress = done });
-            await UnregisterResumeReminderAsync();
-            return;
+            var done = intent.Progress with { Status = WorkStatus.Done, Failed = 0 };
+            await CheckpointAsync(intent with { Progress = done });
+            return NextStep.None;
         }
 
         // Transient faults have been retried already, so the rest waits for the reminder.
         var retry = intent with
         {
-            Progress = intent.Progress with { Status = BulkScanStatus.Retrying },
+            Progress = intent.Progress with { Status = WorkStatus.Retrying },
             Cursor = retryCursor,
             RetryCursor = null,
             WalkInCursor = null,
             Attempt = intent.Attempt + 1,
         };
-        await SaveAsync(retry);
+        await CheckpointAsync(retry);
+        return NextStep.Later;
     }
 
     /// <summary>Writes the staff events for a page, and returns the intent with the new counts.</summary>
@@ -263,7 +199,7 @@ internal sealed partial class BulkScanGrain(
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                LogCertificateFailed(exception, new MaskedUuid(row.Certificate));
+                LogCertificateFailed(Logger, exception, new MaskedUuid(row.Certificate));
                 return (written, rows.Length - index);
             }
         }
@@ -335,29 +271,9 @@ internal sealed partial class BulkScanGrain(
     private static Task<T> CallAsync<T>(Func<Task<T>> call) =>
         Retry.ExecuteAsync(_ => call(), s_callTimeout, TimeProvider.System, CancellationToken.None);
 
-    private async Task SaveAsync(BulkScanIntent next)
-    {
-        await this.StoreAsync(state, next);
-        _intent = next;
-    }
-
-    private async Task UnregisterResumeReminderAsync()
-    {
-        if (await this.GetReminder(ResumeReminder) is { } reminder)
-        {
-            await this.UnregisterReminder(reminder);
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "A void or check-out in campaign {Campaign} was interrupted. It will be resumed within a minute."
-    )]
-    private partial void LogInterrupted(Exception exception, string campaign);
-
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "A void or check-out failed for certificate {Certificate}. It will be retried."
     )]
-    private partial void LogCertificateFailed(Exception exception, MaskedUuid certificate);
+    private static partial void LogCertificateFailed(ILogger logger, Exception exception, MaskedUuid certificate);
 }

@@ -1,61 +1,44 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="ICampaignCopyGrain"/>
-/// <remarks>
-/// The grain stores the command before it starts. After a failure, a reminder runs all steps again. Each step only
-/// creates what is missing.
-/// </remarks>
+/// <remarks>The copy is a single step, which creates only what is missing.</remarks>
 [CampaignPlacement]
 [GrainType("campaigncopy")]
 internal sealed class CampaignCopyGrain(
-    [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> intent,
+    [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> state,
     CampaignStore campaigns,
     CodeMailStore mails,
     SignUpStore signUps,
     CertificateSecrets secrets,
-    TimeProvider time
-) : Grain, ICampaignCopyGrain, IRemindable
+    TimeProvider time,
+    ILogger<CampaignCopyGrain> logger
+) : DurableWorkGrain<CopyCampaign>(state, logger), ICampaignCopyGrain
 {
-    private const string ResumeReminder = "resume";
     private const int MaxConcurrentCalls = 8;
-    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
+
+    private CopyCampaignStatus _lastOutcome;
 
     private string Slug => this.GetId();
 
     public async Task<CopyCampaignStatus> CopyAsync(CopyCampaign command)
     {
-        if (intent.RecordExists)
+        if (Intent is not null)
         {
-            await CompleteAsync();
+            await RunStepAsync(CancellationToken.None);
         }
 
-        // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
-        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
-        await this.StoreAsync(intent, command);
-        return await CompleteAsync();
+        await BeginAsync(command);
+        await RunStepAsync(CancellationToken.None);
+        return _lastOutcome;
     }
 
-    public async Task ReceiveReminder(string reminderName, TickStatus status)
+    protected override async Task<NextStep> StepAsync(CopyCampaign intent, CancellationToken cancellationToken)
     {
-        if (intent.RecordExists)
-        {
-            await CompleteAsync();
-        }
-        else
-        {
-            await UnregisterResumeReminderAsync();
-        }
+        _lastOutcome = await CreateMissingPartsAsync(intent);
+        return NextStep.None;
     }
 
-    private async Task<CopyCampaignStatus> CompleteAsync()
-    {
-        var status = await RunStepsAsync(intent.State);
-        await this.ClearIfStoredAsync(intent);
-        await UnregisterResumeReminderAsync();
-        return status;
-    }
-
-    private async Task<CopyCampaignStatus> RunStepsAsync(CopyCampaign command)
+    private async Task<CopyCampaignStatus> CreateMissingPartsAsync(CopyCampaign command)
     {
         var source = await GrainFactory.GetCampaignGrain(command.Source).GetAsync();
         if (source is null or { Lifecycle.Stage: >= CampaignStage.Deleting })
@@ -134,14 +117,6 @@ internal sealed class CampaignCopyGrain(
             CampaignHint.Set(id, copy.Campaign);
             var status = await GrainFactory.GetReaderGrain(id).CreateAsync(copy);
             return status == SaveReaderStatus.Saved;
-        }
-    }
-
-    private async Task UnregisterResumeReminderAsync()
-    {
-        if (await this.GetReminder(ResumeReminder) is { } reminder)
-        {
-            await this.UnregisterReminder(reminder);
         }
     }
 }

@@ -6,103 +6,66 @@ namespace Actors.Tallying;
 /// </remarks>
 [CampaignPlacement]
 [GrainType("eventmove")]
-internal sealed partial class EventMoveGrain(
-    [PersistentState("event-move-intent")] IPersistentState<MoveIntent> intent,
+internal sealed class EventMoveGrain(
+    [PersistentState("event-move-intent")] IPersistentState<MoveIntent> state,
     MovePlanner planner,
     ILogger<EventMoveGrain> logger
-) : Grain, IEventMoveGrain, IRemindable
+) : DurableWorkGrain<MoveIntent>(state, logger), IEventMoveGrain
 {
-    private const string ResumeReminder = "resume";
     private const int TicketsPerStep = 500;
-    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
 
     private Queue<TicketMove[]> _batches = [];
 
     /// <summary>The revision of the rules for which the batches were planned, or null if there is no plan.</summary>
     private long? _plannedRevision;
-    private IGrainTimer? _timer;
+
+    /// <summary>The counts of the current plan.</summary>
+    private WorkProgress _progress = new(WorkStatus.Running);
 
     private string Slug => this.GetId();
 
-    public override Task OnActivateAsync(CancellationToken cancellationToken)
-    {
-        if (intent.RecordExists)
-        {
-            ScheduleStep();
-        }
-
-        return Task.CompletedTask;
-    }
-
     public async Task<ChangeEntryRulesStatus> StartAsync(MoveEvent command)
     {
-        // Register the reminder first. Otherwise a crash in between would leave an intent that is never resumed.
-        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
-        await this.StoreAsync(intent, new MoveIntent(command));
+        await BeginAsync(new MoveIntent(command));
         _plannedRevision = null;
+        _progress = new(WorkStatus.Running);
         var status = await MoveRulesAsync(command);
-        ScheduleStep();
+        ContinueInBackground();
         return status;
     }
 
-    public Task<bool> IsRunningAsync() => Task.FromResult(intent.RecordExists);
+    public Task<WorkProgress> GetProgressAsync() => Task.FromResult(_progress with { Status = Status });
 
-    public Task ReceiveReminder(string reminderName, TickStatus status)
+    protected override async Task<NextStep> StepAsync(MoveIntent intent, CancellationToken cancellationToken)
     {
-        ScheduleStep();
-        return Task.CompletedTask;
-    }
-
-    private void ScheduleStep()
-    {
-        var paused = new GrainTimerCreationOptions(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan)
+        if (!intent.AreRulesMoved)
         {
-            KeepAlive = true,
-        };
-        _timer ??= this.RegisterGrainTimer(RunStepAsync, paused);
-        _timer.Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan);
-    }
-
-    private async Task RunStepAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            if (intent.RecordExists)
-            {
-                await AdvanceAsync(intent.State.Command, cancellationToken);
-                ScheduleStep();
-            }
-            else if (await this.GetReminder(ResumeReminder, cancellationToken) is { } reminder)
-            {
-                await this.UnregisterReminder(reminder, cancellationToken);
-            }
+            await MoveRulesAsync(intent.Command);
+            return NextStep.Now;
         }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
-        {
-            _plannedRevision = null;
-            LogInterrupted(exception, Slug);
-        }
-    }
 
-    private async Task AdvanceAsync(MoveEvent command, CancellationToken cancellationToken)
-    {
         var history = await GrainFactory.GetEntryRulesGrain(Slug).GetAsync();
-        if (!intent.State.AreRulesMoved)
+        if (history.IsClosed)
         {
-            await MoveRulesAsync(command);
+            return NextStep.None;
         }
-        else if (!history.IsClosed && _plannedRevision != history.Revision)
+
+        if (_plannedRevision != history.Revision)
         {
-            await MoveReadersAndPlanAsync(command, history, cancellationToken);
+            await MoveReadersAndPlanAsync(intent.Command, history, cancellationToken);
+            return NextStep.Now;
         }
-        else if (!history.IsClosed && _batches.TryDequeue(out var batch))
+
+        if (_batches.TryPeek(out var batch))
         {
-            await FanOut.RunAndCountAsync(batch, FanOut.DefaultLimit, MoveTicketAsync, cancellationToken);
+            var failed = await ProcessItemsAsync(batch, MoveTicketAsync, cancellationToken);
+            _batches.Dequeue();
+            _progress = _progress.Add(batch.Length, failed);
+            return NextStep.Now;
         }
-        else
-        {
-            await this.ClearIfStoredAsync(intent);
-        }
+
+        _plannedRevision = null;
+        return _progress.Failed > 0 ? NextStep.Later : NextStep.None;
     }
 
     private async Task<ChangeEntryRulesStatus> MoveRulesAsync(MoveEvent command)
@@ -110,7 +73,7 @@ internal sealed partial class EventMoveGrain(
         var outcome = await GrainFactory.GetEntryRulesGrain(Slug).MoveAsync(command);
         if (outcome.Status != ChangeEntryRulesStatus.Saved)
         {
-            await this.ClearIfStoredAsync(intent);
+            await ClearIntentAsync();
             return outcome.Status;
         }
 
@@ -127,7 +90,7 @@ internal sealed partial class EventMoveGrain(
             await GrainFactory.GetSignUpGrain(Slug).FollowMoveAsync(times);
         }
 
-        await this.StoreAsync(intent, new MoveIntent(command, AreRulesMoved: true));
+        await CheckpointAsync(new MoveIntent(command, AreRulesMoved: true));
         return outcome.Status;
     }
 
@@ -151,6 +114,7 @@ internal sealed partial class EventMoveGrain(
         var moves = await planner.PlanTicketsAsync(Slug, timeline, cancellationToken);
         var chosen = moves.Where(move => move.IsPast ? command.PastCertificates : command.Certificates);
         _batches = new(chosen.Where(move => move.IsChange).Chunk(TicketsPerStep));
+        _progress = new(WorkStatus.Running, Total: _batches.Sum(batch => batch.Length));
         _plannedRevision = history.Revision;
     }
 
@@ -175,10 +139,4 @@ internal sealed partial class EventMoveGrain(
 
         return saved.Status == SaveCertificateStatus.Saved;
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Moving campaign {Campaign} was interrupted. It will be resumed within a minute."
-    )]
-    private partial void LogInterrupted(Exception exception, string campaign);
 }

@@ -2,9 +2,8 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="ITicketReplacementGrain"/>
 /// <remarks>
-/// The grain stores the pending operation (its intent) before it starts. After a failure, a reminder runs all steps
-/// again, which is safe because they are idempotent. This is not part of <see cref="CertificateGrain"/>, because
-/// loading the intent there would slow down that grain's activation, and with it scans.
+/// This is not part of <see cref="CertificateGrain"/>, because loading the intent there would slow down that grain's
+/// activation, and with it scans.
 /// <para>
 /// The grain moves only its own certificate's passages, and only to the direct replacement. If that has been replaced
 /// too, its grain moves them on. A passage therefore has one owner and cannot be copied twice.
@@ -13,7 +12,7 @@ namespace Actors.Tallying;
 [CampaignPlacement]
 [GrainType("attendee")]
 internal sealed class TicketReplacementGrain(
-    [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> intent,
+    [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> state,
     AttendanceStore attendance,
     CertificateStore certificates,
     BarcodeStore barcodes,
@@ -21,16 +20,14 @@ internal sealed class TicketReplacementGrain(
     PassageStore passages,
     CertificateSecrets secrets,
     EntryRulesCache rules,
-    TimeProvider time
-) : Grain, ITicketReplacementGrain, IRemindable, IMayBeEmpty
+    TimeProvider time,
+    ILogger<TicketReplacementGrain> logger
+) : DurableWorkGrain<ReplacementIntent>(state, logger), ITicketReplacementGrain, IMayBeEmpty
 {
     /// <summary>
-    /// The most events that one call stores. A longer history is moved by further calls to this grain.
+    /// The most events that one call stores. A longer history is moved in the background.
     /// </summary>
     internal const int MaxEventsPerCall = 100;
-
-    private const string ResumeReminder = "resume";
-    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMinutes(1);
 
     /// <summary>The planned events that have not been sent yet.</summary>
     private readonly Queue<PassageMoves.Step> _steps = new();
@@ -42,7 +39,7 @@ internal sealed class TicketReplacementGrain(
 
     private Guid Id => Guid.ParseExact(this.GetId(), "N");
 
-    bool IMayBeEmpty.IsEmpty => !intent.RecordExists;
+    bool IMayBeEmpty.IsEmpty => Intent is null;
 
     public async Task<Guid?> ReplaceAsync(string campaign)
     {
@@ -53,8 +50,8 @@ internal sealed class TicketReplacementGrain(
             return null;
         }
 
-        await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: true));
-        await ContinueIntentAsync();
+        await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true));
+        await RunStepAsync(CancellationToken.None);
         return await GetReplacementIdAsync(campaign);
     }
 
@@ -76,8 +73,8 @@ internal sealed class TicketReplacementGrain(
             }
 
             var content = newHolder with { Expected = null };
-            await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: true, content));
-            await ContinueIntentAsync();
+            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true, content));
+            await RunStepAsync(CancellationToken.None);
         }
 
         var replacement = (await certificates.FindAsync(await GetReplacementIdAsync(campaign))).Content;
@@ -96,12 +93,12 @@ internal sealed class TicketReplacementGrain(
     /// </remarks>
     public async Task<bool> ResumeAsync()
     {
-        if (!intent.RecordExists)
+        if (Intent is null)
         {
             return false;
         }
 
-        await ContinueIntentAsync();
+        await RunStepAsync(CancellationToken.None);
         return true;
     }
 
@@ -123,35 +120,59 @@ internal sealed class TicketReplacementGrain(
     public async Task UndoAsync(Guid undoId, Scan scan)
     {
         // The scan may have been copied since the caller read it. The copy must then be undone too.
-        if (!intent.RecordExists && await HasReplacementAsync(scan.Campaign))
+        if (Intent is null && await HasReplacementAsync(scan.Campaign))
         {
-            await StoreIntentAsync(new ReplacementIntent(scan.Campaign, IsReplacement: false));
+            await BeginAsync(new ReplacementIntent(scan.Campaign, IsReplacement: false));
         }
 
         // Readers are not notified here, because their silos poll the scan log.
         await GrainFactory.GetCertificateGrain(Id).ScanAsync(PassageMoves.CreateUndo(undoId, scan, GetNow()));
-        if (intent.RecordExists)
+        if (Intent is not null)
         {
-            await ContinueIntentAsync();
+            await RunStepAsync(CancellationToken.None);
         }
     }
 
     public async Task MovePassagesAsync(string campaign)
     {
-        if (!intent.RecordExists)
+        if (Intent is null)
         {
             if (!await HasReplacementAsync(campaign) || !await HasStepsAsync(campaign))
             {
                 return;
             }
 
-            await StoreIntentAsync(new ReplacementIntent(campaign, IsReplacement: false));
+            await BeginAsync(new ReplacementIntent(campaign, IsReplacement: false));
         }
 
-        await ContinueIntentAsync();
+        await RunStepAsync(CancellationToken.None);
     }
 
-    public Task ReceiveReminder(string reminderName, TickStatus status) => ContinueIntentAsync();
+    protected override async Task<NextStep> StepAsync(ReplacementIntent intent, CancellationToken cancellationToken)
+    {
+        var (campaign, isReplacement, newHolder) = intent;
+        if ((await rules.GetAsync(campaign)).IsClosed)
+        {
+            // The campaign is being erased, so the remaining steps would fail forever.
+            _steps.Clear();
+            return NextStep.None;
+        }
+
+        if (isReplacement && !await HasReplacementAsync(campaign))
+        {
+            await RevokeAndReissueAsync(campaign, newHolder);
+        }
+
+        if (!await TryFinishMovingAsync(campaign))
+        {
+            return NextStep.Now;
+        }
+
+        // If the replacement has been replaced too, its grain must pass on what has changed.
+        await GrainFactory.GetTicketReplacementGrain(await GetReplacementIdAsync(campaign)).MovePassagesAsync(campaign);
+        _sentIds.Clear();
+        return NextStep.None;
+    }
 
     /// <summary>Returns why the replacement would be rejected. After the revocation, it is too late for that.</summary>
     private async Task<SaveCertificateStatus?> ValidateTransferAsync(CertificateInfo current, SaveCertificate newHolder)
@@ -170,52 +191,6 @@ internal sealed class TicketReplacementGrain(
 
         var isTaken = await barcodes.IsAnyTakenAsync(current.Campaign, wanted, except: Id);
         return isTaken ? SaveCertificateStatus.BarcodeTaken : null;
-    }
-
-    private async Task StoreIntentAsync(ReplacementIntent next)
-    {
-        // Register the reminder before storing the intent. Otherwise, a crash in between would leave an intent that is
-        // never resumed.
-        await this.RegisterOrUpdateReminder(ResumeReminder, s_retryInterval, s_retryInterval);
-        await this.StoreAsync(intent, next);
-    }
-
-    private async Task ContinueIntentAsync()
-    {
-        if (intent.RecordExists && (await rules.GetAsync(intent.State.Campaign)).IsClosed)
-        {
-            // The campaign is being erased, so the remaining steps would fail forever.
-            await this.ClearIfStoredAsync(intent);
-            _steps.Clear();
-        }
-
-        if (intent.RecordExists)
-        {
-            var (campaign, isReplacement, newHolder) = intent.State;
-            if (isReplacement && !await HasReplacementAsync(campaign))
-            {
-                await RevokeAndReissueAsync(campaign, newHolder);
-            }
-
-            if (!await TryFinishMovingAsync(campaign))
-            {
-                // Continue in a new call, so that the current caller does not time out.
-                await this.AsReference<ITicketReplacementGrain>().MovePassagesAsync(campaign);
-                return;
-            }
-
-            // If the replacement has been replaced too, its grain must pass on what has changed.
-            await GrainFactory
-                .GetTicketReplacementGrain(await GetReplacementIdAsync(campaign))
-                .MovePassagesAsync(campaign);
-            await this.WriteOrDeactivateAsync(intent.ClearStateAsync);
-            _sentIds.Clear();
-        }
-
-        if (await this.GetReminder(ResumeReminder) is { } reminder)
-        {
-            await this.UnregisterReminder(reminder);
-        }
     }
 
     private async Task RevokeAndReissueAsync(string campaign, SaveCertificate? newHolder)

@@ -11,7 +11,7 @@ public interface IEventMoveGrain : IGrainWithStringKey
     [Alias("start"), Idempotent]
     Task<ChangeEntryRulesStatus> StartAsync(MoveEvent command);
 
-    /// <summary>Returns whether a move is unfinished.</summary>
-    [Alias("is-running"), Idempotent, AlwaysInterleave]
-    Task<bool> IsRunningAsync();
+    /// <summary>Returns the progress of the tickets. The status is done unless a move is unfinished.</summary>
+    [Alias("progress"), Idempotent, AlwaysInterleave]
+    Task<WorkProgress> GetProgressAsync();
 }

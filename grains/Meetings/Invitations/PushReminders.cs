@@ -33,7 +33,7 @@ internal sealed class PushReminders(
             await saved.Grain.RegisterOrUpdateReminder(
                 MeetingGrain.NotifyReminderName,
                 due > now ? due - now : TimeSpan.Zero,
-                MeetingReminderExtensions.RetryInterval
+                ReminderExtensions.RetryInterval
             );
         }
         else

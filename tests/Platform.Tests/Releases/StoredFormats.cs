@@ -59,10 +59,12 @@ internal static class StoredFormats
         var enums = s_productTypes.Where(type => type is { IsEnum: true, IsPublic: true }).ToHashSet();
 
         // A stored reminder holds its name and a grain ID, which contains the grain's type.
-        foreach (var grain in s_productTypes.Where(type => type.IsAssignableTo(typeof(IRemindable))))
+        foreach (
+            var grain in s_productTypes.Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(IRemindable)))
+        )
         {
             var reminders = grain
-                .GetFields(AllMemberFlags)
+                .GetFields(AllMemberFlags | BindingFlags.FlattenHierarchy)
                 .Where(field => field.IsLiteral && field.Name.Contains("Reminder", StringComparison.Ordinal))
                 .Select(field => field.GetRawConstantValue())
                 .OfType<string>();

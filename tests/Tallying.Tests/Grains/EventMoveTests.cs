@@ -26,11 +26,18 @@ public sealed class EventMoveTests
 
         await GetGrain().StartAsync(new MoveEvent(new("UTC", new(2037, 3, 18), new(2037, 3, 20))));
         await Poll.UntilAsync(async () => await CountMovedAsync() == 1, Cancellation);
-        Assert.True(await GetGrain().IsRunningAsync());
+        await Poll.UntilAsync(
+            async () => await GetGrain().GetProgressAsync() is { Status: WorkStatus.Retrying },
+            Cancellation
+        );
+        Assert.Equal(new(WorkStatus.Retrying, Processed: 1, Total: 2, Failed: 1), await GetGrain().GetProgressAsync());
         await world.Cluster.StopAsync(graceful: false);
         outage.End(Slug);
         await world.Cluster.StartAgainAsync();
-        await Poll.UntilAsync(async () => !await GetGrain().IsRunningAsync(), Cancellation);
+        await Poll.UntilAsync(
+            async () => await GetGrain().GetProgressAsync() is { Status: WorkStatus.Done },
+            Cancellation
+        );
 
         Assert.Equal(2, await CountMovedAsync());
 

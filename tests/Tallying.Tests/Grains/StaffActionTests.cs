@@ -18,7 +18,7 @@ public sealed class StaffActionTests
 
         await GetVoidGrain().StartAsync(BulkScanCommand.CreateVoid(TallyWorld.CampaignSlug, reader, since: null));
 
-        var stalled = await WaitForAsync(GetVoidGrain(), BulkScanStatus.Retrying);
+        var stalled = await WaitForAsync(GetVoidGrain(), WorkStatus.Retrying);
         Assert.Equal(2, stalled.Written);
         Assert.Equal(1, stalled.Failed);
 
@@ -31,7 +31,7 @@ public sealed class StaffActionTests
             Cancellation
         );
 
-        var done = await WaitForAsync(GetVoidGrain(), BulkScanStatus.Done);
+        var done = await WaitForAsync(GetVoidGrain(), WorkStatus.Done);
         Assert.Equal(3, done.Written);
         Assert.Equal(0, done.Failed);
 
@@ -50,13 +50,13 @@ public sealed class StaffActionTests
         _filter.Broken = world.GetCertificateGrain(early).GetGrainId();
         var grain = world.Cluster.Grains.GetCheckOutGrain(TallyWorld.CampaignSlug, zone: null);
         await grain.StartAsync(BulkScanCommand.CreateCheckOut(TallyWorld.CampaignSlug, zone: null));
-        await WaitForAsync(grain, BulkScanStatus.Retrying);
+        await WaitForAsync(grain, WorkStatus.Retrying);
 
         world.AdvanceSeconds(1);
         await world.ScanAsync(reader, world.CreateScan(late));
         _filter.Broken = null;
         await world.Cluster.AdvanceUntilAsync(
-            async () => await grain.GetProgressAsync() is { Status: BulkScanStatus.Done },
+            async () => await grain.GetProgressAsync() is { Status: WorkStatus.Done },
             TimeSpan.FromSeconds(10),
             Cancellation
         );
@@ -107,7 +107,7 @@ public sealed class StaffActionTests
         Assert.Equal(ReaderRules.GetPublicId(readerId), warning.ReaderId);
     }
 
-    private static async Task<BulkScanProgress> WaitForAsync(IBulkScanGrain grain, BulkScanStatus status)
+    private static async Task<BulkScanProgress> WaitForAsync(IBulkScanGrain grain, WorkStatus status)
     {
         await Poll.UntilAsync(async () => (await grain.GetProgressAsync())?.Status == status, Cancellation);
         return (await grain.GetProgressAsync())!;

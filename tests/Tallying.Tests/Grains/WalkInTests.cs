@@ -31,7 +31,7 @@ public sealed class WalkInTests
         filter.FailsSigning = false;
         filter.Broken = world.GetCertificateGrain(broken).GetGrainId();
         await GetVoidGrain().StartAsync(BulkScanCommand.CreateVoid(Slug, rogue, since: null));
-        await Poll.UntilAsync(() => HasStatusAsync(BulkScanStatus.Retrying), Cancellation);
+        await Poll.UntilAsync(() => HasStatusAsync(WorkStatus.Retrying), Cancellation);
 
         var stalled = (await GetVoidGrain().GetProgressAsync())!;
         Assert.Equal(2, stalled.RevokedWalkIns);
@@ -44,7 +44,7 @@ public sealed class WalkInTests
         var addedAfterTheVoid = Guid.NewGuid();
         await IssueAsync(rogue, addedAfterTheVoid);
         await world.Cluster.AdvanceUntilAsync(() => IsRevokedAsync(broken), TimeSpan.FromSeconds(10), Cancellation);
-        await Poll.UntilAsync(() => HasStatusAsync(BulkScanStatus.Done), Cancellation);
+        await Poll.UntilAsync(() => HasStatusAsync(WorkStatus.Done), Cancellation);
 
         Assert.Equal(3, (await GetVoidGrain().GetProgressAsync())!.RevokedWalkIns);
         Assert.False(await IsRevokedAsync(addedAfterTheVoid));
@@ -57,7 +57,7 @@ public sealed class WalkInTests
 
         IBulkScanGrain GetVoidGrain() => world.Cluster.Grains.GetVoidGrain(Slug, ReaderRules.GetPublicId(rogue));
 
-        async Task<bool> HasStatusAsync(BulkScanStatus status) =>
+        async Task<bool> HasStatusAsync(WorkStatus status) =>
             (await GetVoidGrain().GetProgressAsync())?.Status == status;
 
         async Task<bool> IsRevokedAsync(Guid certificate) =>

@@ -115,5 +115,5 @@ internal static class BulkScanEndpoints
     }
 
     private static Results<Ok<T>, Accepted<T>> ToResult<T>(BulkScanProgress progress, T body, string progressPath) =>
-        progress.Status == BulkScanStatus.Done ? TypedResults.Ok(body) : TypedResults.Accepted(progressPath, body);
+        progress.Status == WorkStatus.Done ? TypedResults.Ok(body) : TypedResults.Accepted(progressPath, body);
 }

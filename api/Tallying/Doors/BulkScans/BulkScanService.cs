@@ -3,23 +3,20 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>Staff actions on many certificates: voiding scans, and checking everybody out.</summary>
 /// <remarks>
 /// Each action waits up to <see cref="s_maxWait"/>. If the returned status is not
-/// <see cref="BulkScanStatus.Done"/>, the work continues in the background.
+/// <see cref="WorkStatus.Done"/>, the work continues in the background.
 /// </remarks>
 internal sealed class BulkScanService(
     IGrainFactory grains,
     ReaderService readers,
     StaffZones zones,
     PollCache cache,
-    CampaignActions actions,
-    TimeProvider time
+    CampaignActions actions
 )
 {
     /// <summary>
     /// Most actions finish within this time, and it is well below the timeouts of clients and proxies.
     /// </summary>
     private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(15);
-
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
 
     /// <summary>Undoes a reader's entries and exits, revokes its walk-ins, and dismisses its speed warning.</summary>
     /// <param name="readerId">The reader's public ID or its UUID.</param>
@@ -128,15 +125,8 @@ internal sealed class BulkScanService(
 
     private async Task<BulkScanProgress> WaitAsync(Caller caller, IBulkScanGrain grain)
     {
-        var startedAt = time.GetTimestamp();
-        var progress = await GetProgressAsync(grain);
-        while (progress.Status == BulkScanStatus.Running && time.GetElapsedTime(startedAt) < s_maxWait)
-        {
-            await Task.Delay(s_pollInterval, time);
-            progress = await GetProgressAsync(grain);
-        }
-
+        await WorkPolling.WaitAsync(async () => (await GetProgressAsync(grain)).ToWorkProgress(), s_maxWait);
         cache.Invalidate(caller);
-        return progress;
+        return await GetProgressAsync(grain);
     }
 }

@@ -6,5 +6,5 @@ namespace Actors.Api.Tallying.Doors;
 public sealed record CheckOutProgress(BulkScanStatus Status, DateTimeOffset RequestedAt, long CheckedOut, long Failed)
 {
     internal static CheckOutProgress From(BulkScanProgress progress) =>
-        new(progress.Status, progress.RequestedAt, progress.Written, progress.Failed);
+        new((BulkScanStatus)progress.Status, progress.RequestedAt, progress.Written, progress.Failed);
 }

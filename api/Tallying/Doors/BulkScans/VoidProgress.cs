@@ -16,7 +16,7 @@ public sealed record VoidProgress(
 {
     internal static VoidProgress From(BulkScanProgress progress) =>
         new(
-            progress.Status,
+            (BulkScanStatus)progress.Status,
             progress.RequestedAt,
             progress.Written,
             progress.Failed,

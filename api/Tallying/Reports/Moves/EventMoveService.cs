@@ -13,7 +13,6 @@ internal sealed class EventMoveService(
 )
 {
     private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(25);
 
     /// <summary>Returns what <see cref="MoveEventAsync"/> would change.</summary>
     public async Task<MovePreview> PreviewAsync(
@@ -67,12 +66,7 @@ internal sealed class EventMoveService(
             return problem is null ? started : throw new ProblemException(problem);
         });
 
-        var startedAt = time.GetTimestamp();
-        while (await grain.IsRunningAsync() && time.GetElapsedTime(startedAt) < s_maxWait)
-        {
-            await Task.Delay(s_pollInterval, time);
-        }
-
+        await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
         if (await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
         {
             // Shorten the open offers now, instead of within a minute.
@@ -86,9 +80,12 @@ internal sealed class EventMoveService(
     public async Task<MoveProgress> GetProgressAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
-        if (await grains.GetEventMoveGrain(slug).IsRunningAsync())
+        if (await grains.GetEventMoveGrain(slug).GetProgressAsync() is { Status: not WorkStatus.Done } work)
         {
-            return new MoveProgress(IsRunning: true, OutdatedTickets: null, TicketsWithoutAddress: null);
+            return new MoveProgress(IsRunning: true, OutdatedTickets: null, TicketsWithoutAddress: null)
+            {
+                Work = work,
+            };
         }
 
         var rules = (await grains.GetEntryRulesGrain(slug).GetAsync()).GetCurrent();

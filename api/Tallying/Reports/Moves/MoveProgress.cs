@@ -4,4 +4,8 @@ namespace Actors.Api.Tallying.Reports;
 /// <param name="IsRunning">Whether certificates or readers are still being moved.</param>
 /// <param name="OutdatedTickets">The number of tickets emailed with other times, or null while it runs.</param>
 /// <param name="TicketsWithoutAddress">The number of tickets that no email reaches, or null while it runs.</param>
-public sealed record MoveProgress(bool IsRunning, int? OutdatedTickets, int? TicketsWithoutAddress);
+public sealed record MoveProgress(bool IsRunning, int? OutdatedTickets, int? TicketsWithoutAddress)
+{
+    /// <summary>The progress that the console shows while the move runs.</summary>
+    internal WorkProgress? Work { get; init; }
+}

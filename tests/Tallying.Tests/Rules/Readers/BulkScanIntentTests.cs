@@ -30,6 +30,6 @@ public sealed class BulkScanIntentTests
         new(
             BulkScanCommand.CreateVoid("fair", Guid.NewGuid(), since is { } hour ? At(hour) : null),
             RequestPosition: 0,
-            new BulkScanProgress(BulkScanStatus.Running, At(requestedAt))
+            new BulkScanProgress(WorkStatus.Running, At(requestedAt))
         );
 }

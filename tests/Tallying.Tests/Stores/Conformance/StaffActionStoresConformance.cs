@@ -154,7 +154,7 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
     }
 
     private async Task<BulkScanIntent> CreateIntentAsync(BulkScanCommand command) =>
-        new(command, await Log.GetLastPositionAsync(Campaign, Cancellation), new(BulkScanStatus.Running, At(60)));
+        new(command, await Log.GetLastPositionAsync(Campaign, Cancellation), new(WorkStatus.Running, At(60)));
 
     private async Task<List<Guid>> ReadAllAsync(BulkScanIntent intent)
     {

@@ -1,7 +1,7 @@
-namespace Actors.Meetings;
+namespace Actors;
 
 /// <summary>Registers and removes the Orleans reminders that complete interrupted work.</summary>
-internal static class MeetingReminderExtensions
+public static class ReminderExtensions
 {
     /// <summary>How soon an Orleans reminder fires again after a failure. Orleans' minimum is one minute.</summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(1);
