@@ -42,6 +42,8 @@ public sealed record CertificateInfo(
     public TicketTerms GetCurrentTerms() =>
         new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0);
 
+    public CertificateContent GetContent() => new(Data, Metadata, ValidityStart, ValidityEnd);
+
     public bool HasContent(CertificateContent content) =>
         Data.SequenceEqual(content.Data)
         && Metadata.SequenceEqual(content.Metadata)

@@ -15,14 +15,10 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("get"), Idempotent, AlwaysInterleave]
     Task<CertificateInfo?> GetAsync();
 
-    /// <summary>Revokes the certificate permanently.</summary>
-    /// <returns>The revoked certificate, or null if it does not exist in this campaign.</returns>
+    /// <summary>Revokes this certificate permanently. It is one step of revoking or replacing a ticket.</summary>
+    /// <param name="unless">This grain checks only the cases that do not concern replacements.</param>
     [Alias("revoke"), Idempotent]
-    Task<CertificateInfo?> RevokeAsync(string campaign);
-
-    /// <summary>Revokes the certificate unless it has been checked in, and returns whether it is revoked.</summary>
-    [Alias("revoke-unused"), Idempotent]
-    Task<bool> RevokeUnusedAsync(string campaign);
+    Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None);
 
     /// <summary>Returns the requested fields of the certificate's metadata. Unknown keys are ignored.</summary>
     /// <returns>The fields, or null if the certificate does not exist in this campaign.</returns>
@@ -37,13 +33,13 @@ public interface ICertificateGrain : IGrainWithStringKey
     [Alias("scan"), Idempotent]
     Task<ScanResponse?> ScanAsync(Scan scan);
 
-    /// <summary>Changes the ticket type, the block, the note or the barcodes. The QR code stays the same.</summary>
+    /// <summary>Applies an edit to the stored certificate, and signs it again if its content changes.</summary>
     /// <returns>
     /// The changed certificate. The status is <see cref="SaveCertificateStatus.OtherCampaign"/> if the certificate does
     /// not exist in this campaign, and <see cref="SaveCertificateStatus.Revoked"/> if it can no longer be changed.
     /// </returns>
     [Alias("change"), Idempotent]
-    Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change);
+    Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketEdit edit);
 
     /// <summary>Tops up or renews the certificate, or takes that back. Its existing QR codes stay valid.</summary>
     [Alias("change-pass"), Idempotent]

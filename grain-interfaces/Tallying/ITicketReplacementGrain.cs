@@ -40,9 +40,8 @@ public interface ITicketReplacementGrain : IGrainWithStringKey
     Task<bool> ResumeAsync();
 
     /// <summary>Revokes the certificate and all its replacements, including one that is still being created.</summary>
-    /// <returns>False if there was no valid certificate to revoke.</returns>
     [Alias("revoke"), Idempotent]
-    Task<bool> RevokeAsync(string campaign);
+    Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless);
 
     /// <summary>Undoes a check-in or check-out.</summary>
     /// <remarks>

@@ -14,6 +14,7 @@ internal sealed partial class BulkScanGrain(
     [PersistentState("bulk-scan-intent")] IPersistentState<BulkScanIntent> state,
     BulkScanStore store,
     WalkInStore walkIns,
+    Tickets tickets,
     ITallyLog tallyLog,
     EntryRulesCache rules,
     RetentionPeriods retention,
@@ -117,7 +118,7 @@ internal sealed partial class BulkScanGrain(
     /// <returns>False if the walk-in had no valid certificate.</returns>
     private async Task<bool> RevokeWalkInAsync(string campaign, Guid certificate)
     {
-        var wasValid = await CallAsync(() => GrainFactory.GetTicketReplacementGrain(certificate).RevokeAsync(campaign));
+        var wasValid = await CallAsync(() => tickets.RevokeAsync(campaign, certificate)) is RevokeStatus.Revoked;
         await walkIns.AdvanceAsync(certificate, WalkInState.Revoked, CancellationToken.None);
         return wasValid;
     }

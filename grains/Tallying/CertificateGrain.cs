@@ -134,22 +134,14 @@ internal sealed partial class CertificateGrain(
         return await SaveWithChangeAsync(next, command.Ticket);
     }
 
-    public async Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketChange change)
+    public async Task<SaveCertificateOutcome> ChangeAsync(string campaign, TicketEdit edit)
     {
         if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
         {
             return new(SaveCertificateStatus.OtherCampaign, Certificate: null);
         }
 
-        if (certificate.Revoked || certificate.Erased)
-        {
-            return Reject(SaveCertificateStatus.Revoked);
-        }
-
-        // Another ticket type can have another period, which is part of the signed content.
-        return change.Type is null
-            ? await SaveWithChangeAsync(certificate, change)
-            : await SaveAsync(CertificateEdits.ToCommand(certificate, change));
+        return await SaveAsync(TicketCommands.Change(certificate, edit));
     }
 
     public async Task<PassStatus> ChangePassAsync(string campaign, PassCommand command)
@@ -168,15 +160,32 @@ internal sealed partial class CertificateGrain(
             return status;
         }
 
-        var saved = await SaveAsync(CertificateEdits.ToCommand(next, new TicketChange(Pass: next.Pass)));
+        var saved = await SaveAsync(TicketCommands.Copy(next));
         return saved.Status == SaveCertificateStatus.Saved ? PassStatus.Saved : PassStatus.Withdrawn;
     }
 
-    public async Task<CertificateInfo?> RevokeAsync(string campaign)
+    public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless = RevokeUnless.None)
     {
+        if (unless != RevokeUnless.None)
+        {
+            // Another activation may have changed or admitted the certificate.
+            _cached = await store.FindAsync(Id);
+        }
+
         if (_cached.Content is not { } certificate || certificate.Campaign != campaign)
         {
-            return null;
+            return RevokeStatus.Unknown;
+        }
+
+        if (unless.HasFlag(RevokeUnless.Purchased) && certificate.Barcodes is not null)
+        {
+            return RevokeStatus.Purchased;
+        }
+
+        var isInUse = !certificate.Revoked && _cached.State.Zones.Any(visit => visit.Entries > 0);
+        if (unless.HasFlag(RevokeUnless.CheckedIn) && isInUse)
+        {
+            return RevokeStatus.CheckedIn;
         }
 
         if (certificate.Revoked)
@@ -191,15 +200,7 @@ internal sealed partial class CertificateGrain(
         }
 
         await StopDuplicateActivationsAsync(campaign, isRevocation: true);
-        return _cached.Content;
-    }
-
-    public async Task<bool> RevokeUnusedAsync(string campaign)
-    {
-        // Another activation may have admitted the certificate.
-        _cached = await store.FindAsync(Id);
-        var isInUse = _cached.Content is { Revoked: false } && _cached.State.Zones.Any(visit => visit.Entries > 0);
-        return !isInUse && await RevokeAsync(campaign) is not null;
+        return certificate.Revoked ? RevokeStatus.AlreadyRevoked : RevokeStatus.Revoked;
     }
 
     public async Task EraseAsync(string campaign, bool revoke)
@@ -284,15 +285,9 @@ internal sealed partial class CertificateGrain(
     {
         // Another activation may have created the certificate, which must not be overwritten.
         _cached = await store.FindAsync(Id);
-        var status = await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
-
-        // Only the reader that added the walk-in gets this status. A ticket with a shop's barcode is a purchase.
-        if (command.IsCancelled && status == IssueWalkInStatus.Issued && _cached.Content is { Barcodes: null })
-        {
-            await RevokeAsync(command.Campaign);
-        }
-
-        return status;
+        return await walkIns.IssueAsync(Id, _cached.Content, command, details =>
+            SaveAsync(TicketCommands.Issue(command.Campaign, new(Id, details)))
+        );
     }
 
     /// <remarks>

@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 internal sealed class EventMoveGrain(
     [PersistentState("event-move-intent")] IPersistentState<MoveIntent> state,
     MovePlanner planner,
+    Tickets tickets,
     ILogger<EventMoveGrain> logger
 ) : DurableWorkGrain<MoveIntent>(state, logger), IEventMoveGrain
 {
@@ -120,17 +121,8 @@ internal sealed class EventMoveGrain(
 
     private async Task<bool> MoveTicketAsync(TicketMove move)
     {
-        CampaignHint.Set(move.Certificate, Slug);
-        var grain = GrainFactory.GetCertificateGrain(move.Certificate);
-        if (await grain.GetAsync() is not { } ticket)
-        {
-            return false;
-        }
-
-        var expected = new CertificateContent(ticket.Data, ticket.Metadata, move.Before.Start, move.Before.End);
-        var saved = await grain.SaveAsync(
-            new SaveCertificate(Slug, ticket.Data, ticket.Metadata, move.After.Start, move.After.End, expected)
-        );
+        var edit = new TicketEdit(Validity: move.After, ExpectedValidity: move.Before);
+        var saved = await tickets.ChangeAsync(Slug, move.Certificate, edit);
         if (saved.Status is SaveCertificateStatus.Changed or SaveCertificateStatus.Revoked)
         {
             // The certificate was edited or replaced after the plan was made.

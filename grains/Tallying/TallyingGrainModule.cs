@@ -118,6 +118,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<Tickets>()
             .AddSingleton<PassStore>()
             .AddSingleton<TicketTimesStore>()
             .AddSingleton<MovePlanner>()

@@ -15,6 +15,7 @@ internal sealed class TicketReplacementGrain(
     [PersistentState("attendee-intent")] IPersistentState<ReplacementIntent> state,
     AttendanceStore attendance,
     CertificateStore certificates,
+    HolderStore holders,
     BarcodeStore barcodes,
     BookingTransfers bookings,
     PassageStore passages,
@@ -102,19 +103,35 @@ internal sealed class TicketReplacementGrain(
         return true;
     }
 
-    public async Task<bool> RevokeAsync(string campaign)
+    public async Task<RevokeStatus> RevokeAsync(string campaign, RevokeUnless unless)
     {
         await ResumeAsync();
-        var certificate = GrainFactory.GetCertificateGrain(Id);
-        var wasRevoked = await certificate.GetAsync() is { Revoked: true };
-        if (await certificate.RevokeAsync(campaign) is null)
+
+        // This changes nothing if the certificate has been replaced, because it is then revoked already.
+        var status = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign, unless);
+        if (status is not (RevokeStatus.Revoked or RevokeStatus.AlreadyRevoked))
         {
-            return false;
+            return status;
         }
 
-        return await HasReplacementAsync(campaign)
-            ? await GrainFactory.GetTicketReplacementGrain(await GetReplacementIdAsync(campaign)).RevokeAsync(campaign)
-            : !wasRevoked;
+        if (unless.HasFlag(RevokeUnless.Transferred) && await holders.IsTransferredAsync(Id, CancellationToken.None))
+        {
+            return RevokeStatus.Transferred;
+        }
+
+        if (!await HasReplacementAsync(campaign))
+        {
+            return status;
+        }
+
+        if (unless.HasFlag(RevokeUnless.Replaced))
+        {
+            return RevokeStatus.Replaced;
+        }
+
+        // After an undone transfer, the chain leads through another person's certificate back to this holder.
+        var replacement = GrainFactory.GetTicketReplacementGrain(await GetReplacementIdAsync(campaign));
+        return await replacement.RevokeAsync(campaign, unless & ~RevokeUnless.Transferred);
     }
 
     public async Task UndoAsync(Guid undoId, Scan scan)
@@ -201,14 +218,15 @@ internal sealed class TicketReplacementGrain(
         // Record the replacement first. Otherwise, sign-up could give the revoked ticket's place away.
         var replacementId = await GetReplacementIdAsync(campaign);
         await attendance.SaveReplacementAsync(Id, replacementId, CancellationToken.None);
-        var old = await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign)
+        await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign);
+        var old = await GrainFactory.GetCertificateGrain(Id).GetAsync()
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
         if (newHolder is not null)
         {
             await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);
         }
 
-        var content = newHolder ?? new(campaign, old.Data, old.Metadata, old.ValidityStart, old.ValidityEnd);
+        var content = newHolder ?? TicketCommands.Copy(old);
         var ticket = newHolder is null
             ? TicketChange.CopyFrom(old)
             : change with
@@ -242,7 +260,7 @@ internal sealed class TicketReplacementGrain(
         if (certificate is { Revoked: false, Barcodes: { } own } && own.Intersect(released).Any())
         {
             // If the change is rejected, the barcodes stay taken, which the caller handles.
-            var change = new TicketChange(Barcodes: [.. own.Except(released)]);
+            var change = new TicketEdit(Barcodes: [.. own.Except(released)]);
             _ = await GrainFactory.GetCertificateGrain(Id).ChangeAsync(campaign, change);
         }
     }

@@ -6,7 +6,7 @@ namespace Actors.Permits;
 internal sealed class PermitCertificates(
     CertificateEraser certificates,
     WorkCalendar calendar,
-    IGrainFactory grains,
+    Tickets tickets,
     TimeProvider time
 )
 {
@@ -30,19 +30,17 @@ internal sealed class PermitCertificates(
             new("Nom", PermitRules.MaskName(permit.LastName)),
             new("Naissance", $"{permit.BirthDate:dd/MM/yyyy}"),
         ];
-        var command = new SaveCertificate(
-            certificate.Campaign,
-            permit.BirthDate is null ? data[..^1] : data,
-            [new(MetadataKey, permit.Key)],
+        var fields = new TicketFields(permit.BirthDate is null ? data[..^1] : data, [new(MetadataKey, permit.Key)]);
+        var validity = new OwnValidity(
             permit.Starts is { } starts ? calendar.GetStartOfDay(starts) : null,
             permit.Ends is { } ends ? calendar.GetStartOfDay(ends.AddDays(1)) : null
         );
-        CampaignHint.Set(certificate.Id, command.Campaign);
-        var status = (await grains.GetCertificateGrain(certificate.Id).SaveAsync(command)).Status;
+        var ticket = new NewTicket(certificate.Id, new(Fields: fields, Validity: validity));
+        var status = (await tickets.IssueAsync(certificate.Campaign, ticket)).Status;
         if (status is SaveCertificateStatus.Revoked)
         {
             // The dossier is about to forget this certificate, and could then no longer withdraw a replacement of it.
-            await grains.GetTicketReplacementGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+            await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
         }
 
         return status;
@@ -54,7 +52,7 @@ internal sealed class PermitCertificates(
     /// </summary>
     public async Task RevokeAsync(DossierCertificate certificate)
     {
-        await grains.GetTicketReplacementGrain(certificate.Id).RevokeAsync(certificate.Campaign);
+        await tickets.RevokeAsync(certificate.Campaign, certificate.Id);
         await certificates.EraseAsync(certificate.Campaign, certificate.Id, revoke: true, CancellationToken.None);
     }
 }

@@ -34,12 +34,35 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     }
 
     [Fact]
+    public async Task Import_RevokesATicketThatIsBeingReplaced_RevokesTheReplacementToo()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await PostAsync(campaign, "import", "Ticket #;Name\n1;Ada Veld");
+        var holders = api.Services.GetRequiredService<HolderStore>();
+        var lost = Assert.Single(await holders.ListAsync(campaign.Slug, since: null, Cancellation)).Id;
+        var tickets = api.Services.GetRequiredService<Tickets>();
+        Outage.Start(campaign.Slug, afterSaves: 0);
+        await Assert.ThrowsAsync<TimeoutException>(() => tickets.ReplaceAsync(campaign.Slug, lost));
+        Outage.End(campaign.Slug);
+
+        const string Refund = "Ticket #;Name;Status\n1;Ada Veld;refunded\n2;Bo Kern;paid";
+        var report = await PostAsync(campaign, "import?revoke=true&suggestions=true", Refund);
+
+        Assert.Equal(1, (int?)report["counts"]!["revoked"]);
+        var current = (await tickets.FindCurrentAsync(campaign.Slug, lost, Cancellation))!.Current;
+        Assert.NotEqual(lost, current.Id);
+        Assert.True(current.Revoked);
+    }
+
+    [Fact]
     public async Task Import_InterruptedBetweenRevokingAndReissuing_FinishesTheTransferWhenRepeated()
     {
         const string Transfer = "Ticket #;Name;Email\n1;Bo Kern;bo@example.org";
         using var campaign = await api.NewCampaignAsync();
         await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Ada Veld;ada@example.org");
-        Outage.Start(campaign.Slug, afterSaves: 1);
+
+        // The request for the transfer and the revocation succeed.
+        Outage.Start(campaign.Slug, afterSaves: 2);
         await PostAsync(campaign, "import", Transfer, HttpStatusCode.ServiceUnavailable);
         Assert.Equal(0, await CountCertificatesAsync(campaign));
 
@@ -74,7 +97,7 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
         using var campaign = await api.NewCampaignAsync();
         await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Ada Veld;ada@example.org");
         var import = await PostAsync(campaign, "import", "Ticket #;Name;Email\n1;Bo Kern;bo@example.org");
-        Outage.Start(campaign.Slug, afterSaves: 1);
+        Outage.Start(campaign.Slug, afterSaves: 2);
         await PostAsync(campaign, $"imports/{import["id"]}/undo", "", HttpStatusCode.ServiceUnavailable);
         Assert.False((bool)(await campaign.GetAsync("/imports/latest"))["undone"]!);
 

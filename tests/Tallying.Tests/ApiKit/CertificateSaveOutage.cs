@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace Actors.ApiKit;
 
-/// <summary>Makes the saves of a campaign's certificates fail as they do in an outage.</summary>
+/// <summary>Makes the writes of a campaign's certificates fail as they do in an outage.</summary>
 internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
 {
     private readonly ConcurrentDictionary<string, int> _remainingSaves = new(StringComparer.Ordinal);
@@ -24,9 +24,14 @@ internal sealed class CertificateSaveOutage : IOutgoingGrainCallFilter
         {
             SaveCertificate command => (command.Campaign, 1),
             ImmutableArray<BatchedSave> saves => (saves[0].Command.Campaign, saves.Length),
+            string slug when IsChangeOrRevocation(context) => (slug, 1),
             _ => ("", 0),
         };
         var isFailing = _remainingSaves.AddOrUpdate(campaign, int.MaxValue, (_, remaining) => remaining - count) < 0;
         return isFailing ? Task.FromException(new TimeoutException("The silo did not respond.")) : context.Invoke();
     }
+
+    private static bool IsChangeOrRevocation(IOutgoingGrainCallContext context) =>
+        context.InterfaceMethod.DeclaringType == typeof(ICertificateGrain)
+        && context.MethodName is nameof(ICertificateGrain.ChangeAsync) or nameof(ICertificateGrain.RevokeAsync);
 }

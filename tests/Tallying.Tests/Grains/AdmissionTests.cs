@@ -18,9 +18,9 @@ public sealed class AdmissionTests
         await AssertCachedRevisionAsync(1);
         Assert.Equal(ScanAnswer.WrongType, await AskAsync(world, door, certificate));
         var admin = world.Cluster.Grains.GetCertificateGrain(certificate);
-        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange("vip", Blocked: true));
+        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketEdit("vip", Blocked: true));
         Assert.Equal(ScanAnswer.Blocked, await AskAsync(world, door, certificate));
-        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketChange(Blocked: false));
+        await admin.ChangeAsync(TallyWorld.CampaignSlug, new TicketEdit(Blocked: false));
         Assert.Equal(ScanAnswer.Admitted, await AskAsync(world, door, certificate));
 
         async Task AssertCachedRevisionAsync(long revision)

@@ -44,7 +44,7 @@ public sealed class CertificateIssuerTests
         await IssueAsync(world, saves);
 
         Assert.NotNull(await grains[0].GetAsync());
-        Assert.True((await grains[1].RevokeAsync(TallyWorld.CampaignSlug))?.Revoked);
+        Assert.Equal(RevokeStatus.Revoked, await grains[1].RevokeAsync(TallyWorld.CampaignSlug));
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(reader, world.CreateScan(saves[2].Id))).GetEffect());
     }
 

@@ -111,10 +111,16 @@ public sealed class CertificateTests
         await using var world = await TallyWorld.StartAsync();
         var id = await world.CreateCertificateAsync();
 
-        Assert.Null(await world.GetCertificateGrain(id).RevokeAsync("other"));
-        Assert.Null(await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.CampaignSlug));
-        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
-        Assert.True((await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
+        Assert.Equal(RevokeStatus.Unknown, await world.GetCertificateGrain(id).RevokeAsync("other"));
+        Assert.Equal(
+            RevokeStatus.Unknown,
+            await world.GetCertificateGrain(Guid.NewGuid()).RevokeAsync(TallyWorld.CampaignSlug)
+        );
+        Assert.Equal(RevokeStatus.Revoked, await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug));
+        Assert.Equal(
+            RevokeStatus.AlreadyRevoked,
+            await world.GetCertificateGrain(id).RevokeAsync(TallyWorld.CampaignSlug)
+        );
         await world.Cluster.RestartAsync();
         Assert.True((await world.GetCertificateGrain(id).GetAsync())!.Revoked);
     }

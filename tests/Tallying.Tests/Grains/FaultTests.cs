@@ -169,7 +169,9 @@ public sealed class FaultTests
         var secret = new CertificateSecret((await world.CampaignGrain.GetSecretAsync())!.Value);
         BarcodeHash[] barcodes = [secret.HashBarcode("4006381333931")];
         var ticket = new TicketChange(Barcodes: barcodes);
-        await world.Cluster.Grains.GetCertificateGrain(former).ChangeAsync(TallyWorld.CampaignSlug, ticket);
+        await world
+            .Cluster.Grains.GetCertificateGrain(former)
+            .ChangeAsync(TallyWorld.CampaignSlug, new(Barcodes: barcodes));
         var newHolder = new SaveCertificate(TallyWorld.CampaignSlug, [new("name", "Bo")], [], null, null, null, ticket);
         var attendee = world.Cluster.Grains.GetTicketReplacementGrain(former);
         _faults.ShouldFailLogAppend = true;

@@ -273,7 +273,10 @@ public sealed class StayTests
         world.AdvanceSeconds(1);
         var first = world.CreateScan(certificate);
         await world.ScanAsync(north, first);
-        Assert.True((await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug))!.Revoked);
+        Assert.Equal(
+            RevokeStatus.Revoked,
+            await world.GetCertificateGrain(certificate).RevokeAsync(TallyWorld.CampaignSlug)
+        );
 
         Assert.Equal(ScanAnswer.Revoked, (await world.ScanAsync(south, before)).GetAnswer());
         Assert.Equal(ScanEffect.CheckedIn, (await world.ScanAsync(north, first)).GetEffect());

@@ -39,7 +39,7 @@ public sealed class BookingRulesTests
         string current,
         string next,
         HolderChange expected
-    ) => Assert.Equal(expected, BookingRules.Classify(ParseOwner(current), ParseOwner(next)));
+    ) => Assert.Equal(expected, HolderChangeRules.Classify(ParseOwner(current), ParseOwner(next)));
 
     private static Booking Parse(string text)
     {

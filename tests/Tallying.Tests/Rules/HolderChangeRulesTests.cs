@@ -31,5 +31,5 @@ public sealed class HolderChangeRulesTests
         string newName,
         string newEmail,
         HolderChange expected
-    ) => Assert.Equal(expected, HolderChangeRules.Classify(oldName, "ada@example.org", newName, newEmail));
+    ) => Assert.Equal(expected, HolderChangeRules.Classify(new(oldName, "ada@example.org"), new(newName, newEmail)));
 }

@@ -97,8 +97,7 @@ public sealed class AttendeeDraft
             var (data, metadata) = ApplyEdits();
             var name = Attendee.FindName(data) ?? "";
             var current = new TicketOwner(_storedName.Full, GetEmail(_metadata), _booking);
-            return BookingRules.Classify(current, new(name, GetEmail(metadata), _booking))
-                >= HolderChange.LikelyTransfer;
+            return HolderChangeRules.IsAnotherPerson(current, new(name, GetEmail(metadata), _booking));
         }
     }
 

@@ -21,7 +21,7 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
     }
 
     /// <exception cref="ProblemException">The request is empty or not valid.</exception>
-    internal TicketChange ToChange()
+    internal TicketEdit ToEdit()
     {
         if (this == new ChangeTicketRequest())
         {
@@ -48,6 +48,6 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
             );
         }
 
-        return new TicketChange(Type, Blocked, note);
+        return new TicketEdit(Type, Blocked, note);
     }
 }

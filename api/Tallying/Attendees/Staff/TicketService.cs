@@ -8,7 +8,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class TicketService(
     IGrainFactory grains,
     AttendanceStore attendees,
-    HolderStore holders,
+    Tickets tickets,
     StaffZones zones,
     CampaignActions actions,
     TimeProvider time
@@ -30,10 +30,10 @@ internal sealed class TicketService(
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, request.FormatAuditSubject(uuid), async access =>
         {
-            var change = request.ToChange();
+            var edit = request.ToEdit();
             await access.RequireAsync(Needs.Exists | Needs.Open);
             var id = (await GetCurrentCertificateAsync(slug, uuid)).Id;
-            var outcome = await grains.GetCertificateGrain(id).ChangeAsync(slug, change);
+            var outcome = await tickets.ChangeAsync(slug, id, edit);
             TallyProblems.ThrowIfRejected(outcome);
             return id;
         });
@@ -137,17 +137,13 @@ internal sealed class TicketService(
             && PassRules.IsRepeat(rules, certificate.GetCurrentTerms(), attendee.State.GetVisit(entry.ZoneId), entry);
     }
 
-    private async Task<CertificateInfo> GetCurrentCertificateAsync(string slug, string uuid)
+    private async Task<Holder> GetCurrentCertificateAsync(string slug, string uuid)
     {
-        if (
-            Uuids.TryParse(uuid, out var id)
-            && await attendees.FindAsync(slug, [id], CancellationToken.None) is [var attendee]
-        )
-        {
-            await holders.EnsureNotTransferredAsync(id);
-            return attendee.Certificate;
-        }
-
-        throw new ProblemException(TallyProblems.CertificateUnknown);
+        var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
+        var ticket = await tickets.FindCurrentAsync(slug, id, CancellationToken.None)
+            ?? throw new ProblemException(TallyProblems.CertificateUnknown);
+        return ticket.WasTransferred
+            ? throw new ProblemException(TallyProblems.CertificateTransferred)
+            : ticket.Current;
     }
 }

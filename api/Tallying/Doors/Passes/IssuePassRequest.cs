@@ -11,7 +11,7 @@ public sealed record IssuePassRequest(
     string? Email = null
 )
 {
-    internal SaveCertificate ToCommand(string campaign, EntryRules rules)
+    internal TicketEdit ToDetails(EntryRules rules)
     {
         ProblemException.ThrowIfInvalid(this);
         if (!TextRules.IsValidName(Name))
@@ -36,13 +36,6 @@ public sealed record IssuePassRequest(
             );
         }
 
-        return new SaveCertificate(
-            campaign,
-            [new TextPair(Attendee.NameField, Name.Trim())],
-            Holder.SetField([], Attendee.EmailField, email),
-            ValidityStart: null,
-            ValidityEnd: null,
-            Ticket: new TicketChange(Type)
-        );
+        return new TicketEdit(Type, Name: Name.Trim(), Email: email);
     }
 }

@@ -2,7 +2,8 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Issues a ticket and emails it in one step. A repeated request completes an interrupted one.</summary>
 internal sealed class PassIssueService(
-    IGrainFactory grains,
+    Tickets tickets,
+    HolderStore holders,
     EntryRulesLookup rules,
     NewTicketMailer mailer,
     ActionLimiter limiter,
@@ -23,10 +24,10 @@ internal sealed class PassIssueService(
             async access =>
             {
                 var current = await rules.GetCurrentAsync(slug);
-                var command = request.ToCommand(slug, current);
+                var details = request.ToDetails(current);
                 await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(request.Type)));
                 await limiter.CountAsync(caller, s_limit, CancellationToken.None);
-                await CreateAsync(id, command);
+                await CreateAsync(slug, id, details);
                 return new IssuedPass(id, await mailer.TryQueueAsync(caller, slug, id));
             }
         );
@@ -40,18 +41,15 @@ internal sealed class PassIssueService(
             return await mailer.TryQueueAsync(caller, slug, id);
         });
 
-    private async Task CreateAsync(Guid id, SaveCertificate command)
+    private async Task CreateAsync(string slug, Guid id, TicketEdit details)
     {
-        CampaignHint.Set(id, command.Campaign);
-        var grain = grains.GetCertificateGrain(id);
-        if (await grain.GetAsync() is not { } known)
+        if (await holders.FindAsync(slug, id, CancellationToken.None) is not { } known)
         {
-            TallyProblems.ThrowIfRejected(await grain.SaveAsync(command));
+            TallyProblems.ThrowIfRejected(await tickets.IssueAsync(slug, new NewTicket(id, details)));
             return;
         }
 
-        var isSame = known.Data.SequenceEqual(command.Data) && known.Metadata.SequenceEqual(command.Metadata);
-        if (!isSame || known.Type != command.Ticket?.Type)
+        if (known.NameOrEmpty != details.Name || known.Email != details.Email || known.Type != details.Type)
         {
             throw new ProblemException(PassProblems.IdInUse);
         }

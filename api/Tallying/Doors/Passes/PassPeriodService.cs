@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Gives a ticket type's period to the certificates that were issued before the type had one.</summary>
 internal sealed class PassPeriodService(
-    IGrainFactory grains,
+    Tickets tickets,
     PassStore store,
     EntryRulesLookup rules,
     CampaignActions actions
@@ -36,9 +36,7 @@ internal sealed class PassPeriodService(
             var endless = await store.ListEndlessAsync(slug, type, BatchSize, CancellationToken.None);
             foreach (var ids in endless.Chunk(MaxConcurrency))
             {
-                var statuses = await Task.WhenAll(
-                    ids.Select(id => grains.GetCertificateGrain(id).ChangePassAsync(slug, command))
-                );
+                var statuses = await Task.WhenAll(ids.Select(id => tickets.ChangePassAsync(slug, id, command)));
                 changed += statuses.Count(status => status == PassStatus.Saved);
             }
 

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Reads, tops up and renews passes. A request for a lost certificate applies to its replacement.</summary>
 internal sealed class PassService(
-    IGrainFactory grains,
+    Tickets tickets,
     AttendanceStore attendees,
     HolderStore holders,
     EntryRulesLookup rules,
@@ -48,7 +48,7 @@ internal sealed class PassService(
         await access.RequireAsync(Needs.Editable);
         var current = await rules.GetCurrentAsync(slug);
         await access.RequireAsync(PassAccess.GetIssuingNeeds(current.FindType(pass.Type)));
-        var status = await grains.GetCertificateGrain(pass.CertificateId).ChangePassAsync(slug, createCommand(current));
+        var status = await tickets.ChangePassAsync(slug, pass.CertificateId, createCommand(current));
         if (PassProblems.FromStatus(status) is { } problem)
         {
             throw new ProblemException(problem);

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Issues certificates for the walk-ins that a reader uploads.</summary>
 internal sealed partial class WalkInService(
-    IGrainFactory grains,
+    Tickets tickets,
     CodeMailStore mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
@@ -75,11 +75,7 @@ internal sealed partial class WalkInService(
         );
         try
         {
-            CampaignHint.Set(id, reader.Campaign);
-            var status = await grains
-                .GetCertificateGrain(id)
-                .IssueWalkInAsync(command)
-                .WaitAsync(options.Value.CallTimeout, time);
+            var status = await tickets.IssueWalkInAsync(id, command).WaitAsync(options.Value.CallTimeout, time);
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
             {
                 // Repeats are only counted, so that a reader cannot flood the audit log.

@@ -2,11 +2,11 @@ namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Emails tickets to attendees, and reports on their delivery.</summary>
 internal sealed class CodeService(
-    IGrainFactory grains,
     HolderStore holders,
     CodeMailStore mails,
     CodeMailCounter counter,
-    TicketLookup tickets,
+    TicketLookup lookup,
+    Tickets tickets,
     EventSites sites,
     MailServerProvider mailServer,
     ActionLimiter actionLimiter,
@@ -155,24 +155,20 @@ internal sealed class CodeService(
             await access.RequireAsync(Needs.Editable);
             await actionLimiter.CountMailingAsync(caller, CancellationToken.None);
             var holder = await GetHolderAsync(slug, uuid, CancellationToken.None);
-            var expected = holder.Content;
 
             // The buyer's address must not become the attendee's own just because a form repeats it.
-            if (request.Email?.Trim() is { } address && address != holder.Recipient.Trim())
-            {
-                holder = holder with { Metadata = Holder.SetField(holder.Metadata, Attendee.EmailField, address) };
-            }
-
-            if (Recipients.GetKey(holder.Recipient).Length == 0)
+            var typed = request.Email?.Trim();
+            var email = typed == holder.Recipient.Trim() ? null : typed;
+            var recipient = new TicketOwner(holder.NameOrEmpty, email ?? holder.Email, holder.Booking).Recipient;
+            if (Recipients.GetKey(recipient).Length == 0)
             {
                 throw ProblemException.ForField("email", Translatable("The email address is not valid. Correct it."));
             }
 
             await EnsureSavedMessageIsValidAsync(context);
-            var saved = await grains
-                .GetCertificateGrain(uuid)
-                .SaveAsync(new(slug, holder.Data, holder.Metadata, holder.ValidityStart, holder.ValidityEnd, expected));
+            var saved = await tickets.ChangeAsync(slug, uuid, new TicketEdit(Email: email, Expected: holder.Content));
             TallyProblems.ThrowIfRejected(saved);
+            holder = holder with { Data = saved.Certificate!.Data, Metadata = saved.Certificate.Metadata };
             return MailCountResponse.From(
                 await mails.RequestAwaitedAsync(
                     slug,
@@ -248,7 +244,7 @@ internal sealed class CodeService(
         };
 
     private async Task<TicketContext> GetContextAsync(string slug) =>
-        await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        await lookup.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
 
     /// <summary>Checks the saved message, which a changed event may make invalid.</summary>
     private async Task EnsureSavedMessageIsValidAsync(TicketContext context)

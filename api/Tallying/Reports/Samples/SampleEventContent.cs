@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Creates the campaign, rules, readers and tickets of the sample event. Every step is idempotent.</summary>
 internal sealed class SampleEventContent(
-    IGrainFactory grains,
+    Tickets tickets,
     CampaignService tally,
     EntryRulesService rules,
     ReaderService readers,
@@ -10,7 +10,6 @@ internal sealed class SampleEventContent(
     TimeProvider time
 )
 {
-    private const int ConcurrentSaves = 32;
     private const string VisitorType = "visitor";
     private const string SpeakerType = "speaker";
     private const string PressType = "press";
@@ -51,12 +50,11 @@ internal sealed class SampleEventContent(
         await AddReaderAsync(sample.GetExit(), new(language.L("Main exit"), Direction: "exit"));
         await AddReaderAsync(sample.GetOwnScanner(), new(language.L("Your scanner"), Direction: "both", WalkIns: true));
 
-        await FanOut.RunAndCountAsync(
-            [.. Enumerable.Range(0, SampleEvent.TicketCount)],
-            ConcurrentSaves,
-            index => SaveTicketAsync(sample, index),
-            CancellationToken.None
-        );
+        var attendees = Enumerable.Range(0, SampleEvent.TicketCount).Select(index => CreateTicket(sample, index));
+        foreach (var outcome in await tickets.IssueAsync(sample.Slug, [.. attendees], CancellationToken.None))
+        {
+            TallyProblems.ThrowIfRejected(outcome);
+        }
 
         Task AddReaderAsync(Guid uuid, CreateReaderRequest request) =>
             readers.AddReaderAsync(caller, sample.Slug, request with { Secret = uuid.ToString() });
@@ -71,19 +69,9 @@ internal sealed class SampleEventContent(
         };
 
     /// <remarks>The attendees have no email address, so that trying the console sends no email.</remarks>
-    private async Task<bool> SaveTicketAsync(SampleEvent sample, int index)
+    private static NewTicket CreateTicket(SampleEvent sample, int index)
     {
         var name = $"{s_givenNames[index % s_givenNames.Length]} {s_surnames[index % s_surnames.Length]}";
-        var command = new SaveCertificate(
-            sample.Slug,
-            Data: [new("name", name)],
-            Metadata: [],
-            ValidityStart: null,
-            ValidityEnd: null,
-            Ticket: new TicketChange(GetTicketType(index))
-        );
-        CampaignHint.Set(sample.GetTicket(index), command.Campaign);
-        var outcome = await grains.GetCertificateGrain(sample.GetTicket(index)).SaveAsync(command);
-        return TallyProblems.FromOutcome(outcome) is { } problem ? throw new ProblemException(problem) : true;
+        return new(sample.GetTicket(index), new TicketEdit(GetTicketType(index), Name: name));
     }
 }

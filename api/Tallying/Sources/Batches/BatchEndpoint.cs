@@ -53,13 +53,12 @@ internal static class BatchEndpoint
             var mediaType = http.Request.ContentType?.Split(';')[0].Trim().ToLowerInvariant();
             var rows = mediaType switch
             {
-                "application/json" => new JsonBatchReader(slug, zone, charset).ReadArrayAsync(body, linked.Token),
+                "application/json" => new JsonBatchReader(zone, charset).ReadArrayAsync(body, linked.Token),
                 "application/x-ndjson" or "application/jsonl" or "application/json-lines" => new JsonBatchReader(
-                    slug,
                     zone,
                     charset
                 ).ReadLinesAsync(body, linked.Token),
-                "text/csv" => new CsvBatchReader(slug, zone, charset).ReadAsync(body, linked.Token),
+                "text/csv" => new CsvBatchReader(zone, charset).ReadAsync(body, linked.Token),
                 _ => throw new ProblemException(
                     Problem.UnsupportedType,
                     Translatable("The content type must be application/json, application/x-ndjson or text/csv.")

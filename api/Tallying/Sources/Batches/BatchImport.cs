@@ -9,10 +9,11 @@ namespace Actors.Api.Tallying.Sources;
 /// </summary>
 /// <param name="language">The language of the errors in the report.</param>
 internal sealed class BatchImport(
-    IGrainFactory grains,
+    Tickets tickets,
     CertificateSecrets secrets,
     CertificateLinks links,
     Caller caller,
+    string campaign,
     Language language
 )
 {
@@ -20,7 +21,7 @@ internal sealed class BatchImport(
     private const int FirstPartSize = 64;
     private const int MaxReportedRejections = 1_000;
 
-    private readonly List<(int Line, BatchedSave Save)> _pending = [];
+    private readonly List<(int Line, NewTicket Ticket)> _pending = [];
     private readonly List<SavedLine> _savedRows = [];
     private readonly List<RefusedLine> _rejectedRows = [];
     private int _rejectedCount;
@@ -40,14 +41,13 @@ internal sealed class BatchImport(
         var pendingLength = 0;
         await foreach (var row in FilterValidRowsAsync(rows, cancellationToken))
         {
-            var (campaign, body) = row.Request!;
-            var save = new BatchedSave(row.Id, await body.ToCommandAsync(campaign, secrets));
-            _pending.Add((row.Line, save));
-            pendingLength += CertificateBatchWriter.GetTextLength(save);
+            var ticket = new NewTicket(row.Id, await row.Body!.ToEditAsync(campaign, secrets));
+            _pending.Add((row.Line, ticket));
+            pendingLength += ticket.GetTextLength();
 
             // The parts double in size, because the number of rows is not known in advance.
             var partSize = Math.Clamp(_savedRows.Count, FirstPartSize, BulkWriteSize.Large);
-            if (_pending.Count >= partSize || pendingLength >= CertificateBatchWriter.MaxTextLength)
+            if (_pending.Count >= partSize || pendingLength >= Tickets.MaxTextLengthPerCall)
             {
                 await SavePendingAsync(cancellationToken);
                 pendingLength = 0;
@@ -102,17 +102,16 @@ internal sealed class BatchImport(
 
     private async Task SavePendingAsync(CancellationToken cancellationToken)
     {
-        var saves = _pending.ConvertAll(row => row.Save);
-        var results = await CertificateBatchWriter.SaveAsync(grains, saves, cancellationToken);
-        foreach (var (row, result) in _pending.Zip(results))
+        var outcomes = await tickets.IssueAsync(campaign, _pending.ConvertAll(row => row.Ticket), cancellationToken);
+        foreach (var (row, outcome) in _pending.Zip(outcomes))
         {
-            if (TallyProblems.FromOutcome(result.Outcome) is { } problem)
+            if (TallyProblems.FromOutcome(outcome) is { } problem)
             {
                 Reject(new RefusedLine(row.Line, problem.Code, language.Translate(problem.Title)), isComplete: true);
                 continue;
             }
 
-            var saved = result.Outcome.Certificate!;
+            var saved = outcome.Certificate!;
             var link = await links.CreateAsync(caller, saved.Campaign, saved.Id);
             _savedRows.Add(new SavedLine(row.Line, saved.Id, link.QrCodeUrl, saved.Barcodes?.Length));
             HasSavedGuessableBarcodes |= BarcodeHints.HasGuessable(saved);

@@ -3,13 +3,13 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>One row of a certificate batch: either a certificate to save or a validation error.</summary>
 /// <param name="Line">The one-based line number, or the one-based index in a JSON array.</param>
 /// <param name="Id">The certificate's UUID, taken from the row or generated.</param>
-/// <param name="Request">The certificate to save, or null if the row could not be parsed.</param>
+/// <param name="Body">The certificate to save, or null if the row could not be parsed.</param>
 /// <param name="Error">The error message, or null if the row is valid.</param>
 /// <param name="ErrorCode">The machine-readable error code.</param>
 internal sealed record BatchRow(
     int Line,
     Guid Id,
-    BatchRowRequest? Request,
+    CertificateBody? Body,
     LocalizableText? Error,
     string ErrorCode = "invalid"
 )
@@ -28,9 +28,9 @@ internal sealed record BatchRow(
     public bool HasRandomId { get; init; }
 
     public static BatchRow Invalid(int line, LocalizableText error, string code = "invalid") =>
-        new(line, default, Request: null, error, code);
+        new(line, default, Body: null, error, code);
 
-    public static BatchRow From(int line, BatchCertificate certificate, string campaign, TimeZoneInfo timeZone)
+    public static BatchRow From(int line, BatchCertificate certificate, TimeZoneInfo timeZone)
     {
         if (certificate.Id == Guid.Empty)
         {
@@ -39,8 +39,7 @@ internal sealed record BatchRow(
 
         try
         {
-            var request = new BatchRowRequest(campaign, certificate.ToBody(timeZone));
-            return new(line, certificate.Id ?? Guid.NewGuid(), request, Error: null)
+            return new(line, certificate.Id ?? Guid.NewGuid(), certificate.ToBody(timeZone), Error: null)
             {
                 HasRandomId = certificate.Id is null,
             };
@@ -51,6 +50,3 @@ internal sealed record BatchRow(
         }
     }
 }
-
-/// <summary>The certificate in a row of a batch.</summary>
-internal sealed record BatchRowRequest(string Campaign, CertificateBody Body);

@@ -9,7 +9,7 @@ internal static class BatchRowIds
     /// </summary>
     public static BatchRow Derive(BatchRow row, string idempotencyKey, CertificateSecret secret)
     {
-        if (row is not { HasRandomId: true, Request.Body: var body })
+        if (row is not { HasRandomId: true, Body: { } body })
         {
             return row;
         }

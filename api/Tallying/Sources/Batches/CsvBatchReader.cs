@@ -9,7 +9,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
 /// <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
-internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
+internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
 {
     private const string DataPrefix = "data.";
     private const string MetadataPrefix = "metadata.";
@@ -236,7 +236,7 @@ internal sealed class CsvBatchReader(string campaign, TimeZoneInfo zone, Charset
             Blocked = blocked,
             Barcodes = barcodes,
         };
-        return BatchRow.From(line, certificate, campaign, zone);
+        return BatchRow.From(line, certificate, zone);
 
         string? Value(string column) => given.Find(field => field.Key == column)?.Value;
 

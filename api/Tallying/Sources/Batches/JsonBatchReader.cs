@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Reads a batch of certificates, one at a time, from a JSON array or from newline-delimited JSON.</summary>
-internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charset charset)
+internal sealed class JsonBatchReader(TimeZoneInfo zone, Charset charset)
 {
     private const int MaxLineBytes = 64 << 10;
     private const int MaxReportedNameLength = 100;
@@ -133,7 +133,7 @@ internal sealed class JsonBatchReader(string campaign, TimeZoneInfo zone, Charse
                 return BatchRow.Invalid(line, error);
             }
 
-            return BatchRow.From(line, item.Deserialize<BatchCertificate>(JsonSerializerOptions.Web)!, campaign, zone);
+            return BatchRow.From(line, item.Deserialize<BatchCertificate>(JsonSerializerOptions.Web)!, zone);
         }
         catch (JsonException exception)
         {

@@ -24,8 +24,10 @@ internal sealed class BookedTicketDraft(BookedTicketView? stored)
 
     public bool NamesAnotherPerson(Booking booking) =>
         Stored is not null
-        && BookingRules.Classify(new(Stored.Name, Stored.Email, booking), new(Name.Trim(), Email.Trim(), booking))
-            >= HolderChange.LikelyTransfer;
+        && HolderChangeRules.IsAnotherPerson(
+            new(Stored.Name, Stored.Email, booking),
+            new(Name.Trim(), Email.Trim(), booking)
+        );
 
     /// <summary>
     /// Returns only what was edited, so that a colleague's change stays, and a transfer does not keep the old address.

@@ -45,13 +45,13 @@ public sealed record BookingRequest(
             );
         }
 
-        return new(
-            ticket.Id,
-            ReadText($"{path}.name", ticket.Name),
-            ReadEmail($"{path}.email", ticket.Email),
-            new TicketChange(ticket.Type, Booking: ticket.Detach ? Booking.None : null),
-            ticket.Transfer
+        var edit = new TicketEdit(
+            ticket.Type,
+            Booking: ticket.Detach ? Booking.None : null,
+            Name: ReadText($"{path}.name", ticket.Name),
+            Email: ReadEmail($"{path}.email", ticket.Email)
         );
+        return new(ticket.Id, edit, ticket.Transfer);
     }
 
     private static string? ReadText(string field, string? value)

@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>Compares a file with a campaign's attendees, and decides what to do with each row.</summary>
 internal sealed class ImportPlanner(
     IGrainFactory grains,
+    Tickets tickets,
     HolderStore holders,
     ImportBaselineStore baselineStore,
     SpareTickets spareTickets,
@@ -27,7 +28,7 @@ internal sealed class ImportPlanner(
         var resumed = await FanOut.RunAndCountAsync(
             plan.Rows.FindAll(row => row.Result.Problem == PersonRowProblems.TicketRevoked),
             MaxConcurrentTransfers,
-            row => grains.GetTicketReplacementGrain(row.CertificateId).ResumeAsync(),
+            row => tickets.FinishReplacementAsync(slug, row.CertificateId),
             cancellationToken
         );
         return resumed == 0 ? plan : await CreatePlanAsync(caller, slug, table, cancellationToken);

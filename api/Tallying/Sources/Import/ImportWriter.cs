@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>Carries out an <see cref="ImportPlan"/> in batches, and records its progress.</summary>
 internal sealed class ImportWriter(
     IGrainFactory grains,
+    Tickets tickets,
     ImportBaselineStore baselineStore,
     ImportProgressStore progressStore,
     ImportJournal journal,
@@ -81,7 +82,8 @@ internal sealed class ImportWriter(
     private async Task<List<PersonRow>> SaveAsync(string slug, PersonRow[] rows, ImportBaselines baselines)
     {
         var newBaselines = baselines.GetChanges(rows.Where(row => row.Result.Outcome is ImportOutcome.New));
-        var changed = new List<(PersonRow Row, BatchedSave Save)>();
+        var added = new List<(PersonRow Row, NewTicket Ticket)>();
+        var changed = new List<(PersonRow Row, TicketEdit Edit)>();
         foreach (var row in rows.Where(ChangesItsTicket))
         {
             var body = row.ToCertificateBody();
@@ -91,27 +93,56 @@ internal sealed class ImportWriter(
                 continue;
             }
 
-            var command = await body.ToCommandAsync(slug, secrets, row.ExistingCertificate?.Content);
-            changed.Add((row, new(row.CertificateId, command, newBaselines.GetValueOrDefault(row.CertificateId))));
+            var edit = await body.ToEditAsync(slug, secrets, row.ExistingCertificate?.Content);
+            if (row.ExistingCertificate is not null)
+            {
+                changed.Add((row, edit));
+                continue;
+            }
+
+            var ticket = new NewTicket(row.CertificateId, edit)
+            {
+                OpeningEntries = body.OpeningEntries,
+                ImportBaseline = newBaselines.GetValueOrDefault(row.CertificateId),
+            };
+            added.Add((row, ticket));
         }
 
-        var saves = changed.ConvertAll(change => change.Save);
-        var results = await CertificateBatchWriter.SaveAsync(grains, saves, CancellationToken.None);
-        var issued = new List<PersonRow>();
-        foreach (var ((row, _), result) in changed.Zip(results))
-        {
-            if (TallyProblems.FromOutcome(result.Outcome) is { } refusal)
-            {
-                var problem = PersonRowProblems.FindSaveProblem(refusal.Code) ?? new(refusal.Code, refusal.Title);
-                row.Result = row.Result.RejectIfProblem(problem);
-            }
-            else if (result.IsIssued)
-            {
-                issued.Add(row);
-            }
-        }
-
+        var issued = await IssueAsync(slug, added);
+        await FanOut.ForEachByKeyAsync(
+            changed.ToAsyncEnumerable(),
+            change => change.Row.CertificateId,
+            FanOut.DefaultLimit,
+            async change =>
+                RejectIfRefused(change.Row, await tickets.ChangeAsync(slug, change.Row.CertificateId, change.Edit)),
+            CancellationToken.None
+        );
         return issued;
+    }
+
+    private async Task<List<PersonRow>> IssueAsync(string slug, List<(PersonRow Row, NewTicket Ticket)> added)
+    {
+        var outcomes = await tickets.IssueAsync(slug, added.ConvertAll(item => item.Ticket), CancellationToken.None);
+        var withBaseline = new List<PersonRow>();
+        foreach (var ((row, _), outcome) in added.Zip(outcomes))
+        {
+            RejectIfRefused(row, outcome);
+            if (outcome.IsBaselineStored)
+            {
+                withBaseline.Add(row);
+            }
+        }
+
+        return withBaseline;
+    }
+
+    private static void RejectIfRefused(PersonRow row, SaveCertificateOutcome outcome)
+    {
+        if (TallyProblems.FromOutcome(outcome) is { } refusal)
+        {
+            var problem = PersonRowProblems.FindSaveProblem(refusal.Code) ?? new(refusal.Code, refusal.Title);
+            row.Result = row.Result.RejectIfProblem(problem);
+        }
     }
 
     private static bool ChangesItsTicket(PersonRow row) =>
@@ -132,7 +163,7 @@ internal sealed class ImportWriter(
                 slug,
                 Needs.Write | Needs.AnyState,
                 $"{row.CertificateId}",
-                _ => grains.GetCertificateGrain(row.CertificateId).RevokeAsync(slug),
+                _ => tickets.RevokeAsync(slug, row.CertificateId),
                 action: "Revoke"
             );
         }
@@ -147,18 +178,11 @@ internal sealed class ImportWriter(
             return;
         }
 
-        var newHolder = new SaveCertificate(
-            slug,
-            body.Data,
-            body.Metadata,
-            body.ValidityStart,
-            body.ValidityEnd,
-            row.ExistingCertificate!.Content,
-            new TicketChange(body.Type, Barcodes: row.ListedBarcodes, Booking: body.Booking)
-        );
+        var edit = await body.ToEditAsync(slug, secrets, row.ExistingCertificate!.Content);
+        var newHolder = edit with { Barcodes = row.ListedBarcodes };
         try
         {
-            row.CertificateId = await replacements.TransferCertificateAsync(caller, row.CertificateId, newHolder);
+            row.CertificateId = await replacements.TransferCertificateAsync(caller, slug, row.CertificateId, newHolder);
         }
         catch (ProblemException exception)
             when (PersonRowProblems.FindSaveProblem(exception.Problem.Code) is { } problem)

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Revokes or deletes many tickets. An action outlasts its request, and can be repeated.</summary>
 internal sealed class WithdrawalService(
-    IGrainFactory grains,
+    Tickets tickets,
     TicketUsageStore usages,
     TicketDeleter deleter,
     AttendeeListReader lists,
@@ -150,11 +150,7 @@ internal sealed class WithdrawalService(
 
     private async Task<HashSet<Guid>> RevokeAsync(string slug, HashSet<Guid> ids)
     {
-        await Parallel.ForEachAsync(ids, s_parallel, async (id, _) =>
-        {
-            CampaignHint.Set(id, slug);
-            await grains.GetTicketReplacementGrain(id).RevokeAsync(slug);
-        });
+        await Parallel.ForEachAsync(ids, s_parallel, async (id, _) => await tickets.RevokeAsync(slug, id));
         return ids;
     }
 

@@ -31,12 +31,12 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
     internal Booking? Booking { get; init; }
 
-    /// <summary>See <see cref="TicketChange.OpeningEntries"/>. It is not part of the JSON body.</summary>
+    /// <summary>See <see cref="NewTicket.OpeningEntries"/>. It is not part of the JSON body.</summary>
     internal int OpeningEntries { get; init; }
 
-    /// <summary>Converts a valid body to a command, which contains only the hashes of the barcodes.</summary>
+    /// <summary>Converts a valid body to an edit, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
-    public async ValueTask<SaveCertificate> ToCommandAsync(
+    public async ValueTask<TicketEdit> ToEditAsync(
         string campaign,
         CertificateSecrets secrets,
         CertificateContent? expected = null
@@ -49,16 +49,16 @@ internal sealed class CertificateBody : ValidityBody
             hashes = [.. barcodes.Select(secret.HashBarcode).Distinct()];
         }
 
-        var change = new TicketChange(
+        return new(
             Type,
             Blocked,
             Note?.Trim(),
             hashes,
-            Booking: Booking,
-            OpeningEntries: OpeningEntries
+            Booking,
+            Fields: new(Data, Metadata),
+            Validity: new(ValidityStart, ValidityEnd),
+            Expected: expected
         );
-        var ticket = change == new TicketChange() ? null : change;
-        return new(campaign, Data, Metadata, ValidityStart, ValidityEnd, expected, ticket);
     }
 
     /// <summary>Validates everything but the validity period.</summary>

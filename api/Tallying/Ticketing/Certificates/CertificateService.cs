@@ -5,7 +5,7 @@ internal sealed class CertificateService(
     IGrainFactory grains,
     CertificateSecrets secrets,
     CertificateLinks links,
-    HolderStore holders,
+    Tickets tickets,
     CampaignActions actions
 )
 {
@@ -26,9 +26,10 @@ internal sealed class CertificateService(
             ProblemException.ThrowIfInvalid(certificate);
             var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
             await access.RequireAsync(Needs.Editable);
-            var command = await certificate.ToCommandAsync(campaign, secrets, expected);
-            CampaignHint.Set(id, command.Campaign);
-            var outcome = await grains.GetCertificateGrain(id).SaveAsync(command);
+            var edit = await certificate.ToEditAsync(campaign, secrets, expected);
+            var outcome = expected is null
+                ? await tickets.IssueAsync(campaign, new NewTicket(id, edit))
+                : await tickets.ChangeAsync(campaign, id, edit);
             TallyProblems.ThrowIfRejected(outcome);
             return (outcome.Certificate!, await links.CreateAsync(caller, campaign, id));
         });
@@ -70,12 +71,20 @@ internal sealed class CertificateService(
         {
             var id = RouteValues.ParseUuid(uuid, TallyProblems.CertificateUnknown);
             await access.RequireAsync(Needs.Open);
-            var certificate = await grains.GetCertificateGrain(id).RevokeAsync(campaign)
-                ?? throw new ProblemException(TallyProblems.CertificateUnknown);
-            await holders.EnsureNotTransferredAsync(id);
+            var status = await tickets.RevokeAsync(campaign, id, RevokeUnless.Transferred);
+            if (status is RevokeStatus.Transferred)
+            {
+                throw new ProblemException(TallyProblems.CertificateTransferred);
+            }
 
-            // The caller, such as a shop that refunds the ticket, may not know that staff have replaced it.
-            await grains.GetTicketReplacementGrain(id).RevokeAsync(campaign);
+            if (
+                status is RevokeStatus.Unknown
+                || await grains.GetCertificateGrain(id).GetAsync() is not { } certificate
+            )
+            {
+                throw new ProblemException(TallyProblems.CertificateUnknown);
+            }
+
             return (certificate, (CertificateLink?)await links.CreateAsync(caller, campaign, id));
         });
 
@@ -102,7 +111,7 @@ internal sealed class CertificateService(
                     rows = rows.Select(row => BatchRowIds.Derive(row, idempotencyKey, secret));
                 }
 
-                var import = new BatchImport(grains, secrets, links, caller, language);
+                var import = new BatchImport(tickets, secrets, links, caller, slug, language);
                 var report = await RunBatchAsync(import, rows, cancellationToken);
                 var hint = import.HasSavedGuessableBarcodes ? BarcodeHints.GetHint(access.Campaign, language) : null;
                 return report with { BarcodeHint = hint };

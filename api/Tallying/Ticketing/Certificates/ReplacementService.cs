@@ -4,14 +4,14 @@ namespace Actors.Api.Tallying.Ticketing;
 /// Gives a ticket a new code, because it was lost or because another person takes it over. The old code is revoked, and
 /// used entries stay used. Both operations are idempotent: a retry returns the same UUID.
 /// </summary>
-internal sealed class ReplacementService(IGrainFactory grains, HolderStore holders, CampaignActions actions)
+internal sealed class ReplacementService(Tickets tickets, HolderStore holders, CampaignActions actions)
 {
     /// <summary>Revokes a certificate, and returns the UUID of a replacement with the same content.</summary>
     public Task<Guid> ReplaceCertificateAsync(Caller caller, string slug, string uuid) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
         {
             var id = (await GetHolderAsync(slug, uuid)).Id;
-            var replacement = await grains.GetTicketReplacementGrain(id).ReplaceAsync(slug)
+            var replacement = await tickets.ReplaceAsync(slug, id)
                 ?? throw new ProblemException(TallyProblems.CertificateErased);
 
             // Checking afterwards also covers a transfer that was still in progress.
@@ -36,21 +36,18 @@ internal sealed class ReplacementService(IGrainFactory grains, HolderStore holde
             throw ProblemException.ForField("data", Translatable("Enter the name of the new attendee."));
         }
 
-        var newHolder = new SaveCertificate(
-            slug,
+        var fields = new TicketFields(
             [.. data.UnionBy(ticket.Data, pair => pair.Key)],
-            [.. metadata.UnionBy(ticket.Metadata, pair => pair.Key)],
-            ticket.ValidityStart,
-            ticket.ValidityEnd
+            [.. metadata.UnionBy(ticket.Metadata, pair => pair.Key)]
         );
-        return await TransferCertificateAsync(caller, ticket.Id, newHolder);
+        return await TransferCertificateAsync(caller, slug, ticket.Id, new TicketEdit(Fields: fields));
     }
 
-    /// <summary>Transfers a ticket, and returns the new UUID. The command must have been validated.</summary>
-    public Task<Guid> TransferCertificateAsync(Caller caller, Guid certificate, SaveCertificate newHolder) =>
-        actions.RunAsync(caller, newHolder.Campaign, Needs.Write | Needs.Editable, $"{certificate}", async _ =>
+    /// <summary>Transfers a ticket, and returns the new UUID. The edit must have been validated.</summary>
+    public Task<Guid> TransferCertificateAsync(Caller caller, string slug, Guid certificate, TicketEdit newHolder) =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Editable, $"{certificate}", async _ =>
         {
-            var outcome = await grains.GetTicketReplacementGrain(certificate).TransferAsync(newHolder);
+            var outcome = await tickets.TransferAsync(slug, certificate, newHolder);
             TallyProblems.ThrowIfRejected(outcome);
             return outcome.Certificate!.Id;
         });

@@ -21,7 +21,7 @@ internal sealed class WalkInIssuer(
         Guid id,
         CertificateInfo? certificate,
         IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
+        Func<TicketEdit, Task<SaveCertificateOutcome>> save
     )
     {
         var walkIn = await walkIns.FindAsync(id, CancellationToken.None);
@@ -69,7 +69,7 @@ internal sealed class WalkInIssuer(
         CertificateInfo? certificate,
         WalkIn walkIn,
         IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
+        Func<TicketEdit, Task<SaveCertificateOutcome>> save
     )
     {
         if (certificate is null)
@@ -105,19 +105,10 @@ internal sealed class WalkInIssuer(
 
     private static async Task<CertificateInfo> CreateCertificateAsync(
         IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
+        Func<TicketEdit, Task<SaveCertificateOutcome>> save
     )
     {
-        var saved = await save(
-            new SaveCertificate(
-                command.Campaign,
-                [new TextPair(Attendee.NameField, command.Name)],
-                Holder.SetField([], Attendee.EmailField, command.Email ?? ""),
-                ValidityStart: null,
-                ValidityEnd: null,
-                Ticket: new TicketChange(command.Type)
-            )
-        );
+        var saved = await save(new TicketEdit(command.Type, Name: command.Name, Email: command.Email));
         if (saved.Status != SaveCertificateStatus.Saved)
         {
             throw new InvalidOperationException($"The walk-in's certificate was rejected: {saved.Status}.");

@@ -16,7 +16,7 @@ internal sealed class AttendeeDataHandler(
     SignUpDataHandler signUps,
     LostTicketStore lostTickets,
     CertificateSecrets secrets,
-    IGrainFactory grains
+    Tickets tickets
 ) : IPersonalDataHandler
 {
     private const int MaxErasuresPerCall = 100;
@@ -153,9 +153,9 @@ internal sealed class AttendeeDataHandler(
     private async Task<ImmutableArray<AttendeeTicket>> ReadChainAsync(string id, CancellationToken cancellationToken) =>
         Guid.TryParse(id, out var certificate) ? await records.ReadChainAsync(certificate, cancellationToken) : [];
 
-    private async Task EraseTicketsAsync(ImmutableArray<AttendeeTicket> tickets, CancellationToken cancellationToken)
+    private async Task EraseTicketsAsync(ImmutableArray<AttendeeTicket> chain, CancellationToken cancellationToken)
     {
-        foreach (var ticket in tickets)
+        foreach (var ticket in chain)
         {
             await eraser.EraseAsync(ticket.Campaign, ticket.Certificate, revoke: true, cancellationToken);
         }
@@ -176,7 +176,7 @@ internal sealed class AttendeeDataHandler(
         var ids = chain.Select(ticket => ticket.Certificate).ToHashSet();
         foreach (var newest in ids.Where(certificate => !ids.Contains(secret.GetReplacementId(certificate))))
         {
-            await grains.GetTicketReplacementGrain(newest).RevokeAsync(campaign);
+            await tickets.RevokeAsync(campaign, newest);
         }
     }
 }

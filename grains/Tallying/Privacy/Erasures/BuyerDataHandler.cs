@@ -14,7 +14,7 @@ internal sealed class BuyerDataHandler(
     SignUpDataHandler signUps,
     AttendanceIndex index,
     CertificateSecrets secrets,
-    IGrainFactory grains
+    Tickets tickets
 ) : IPersonalDataHandler
 {
     public const string ErasureKind = "buyer";
@@ -162,10 +162,7 @@ internal sealed class BuyerDataHandler(
             }
 
             await bookings.EraseFormerBuyerAsync(copy.Certificate, cancellationToken);
-            await grains
-                .GetCertificateGrain(copy.Certificate)
-                .EraseBuyerAsync(copy.Campaign)
-                .WaitAsync(cancellationToken);
+            await tickets.EraseBuyerAsync(copy.Campaign, copy.Certificate).WaitAsync(cancellationToken);
         }
 
         return copies.Count <= MaxErasuresPerCall;

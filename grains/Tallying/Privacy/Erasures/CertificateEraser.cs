@@ -8,6 +8,7 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 public sealed class CertificateEraser(
     IGrainFactory grains,
+    Tickets tickets,
     AttendeeRecordStore records,
     CodeMailStore mails,
     MessageQueueStore messages
@@ -23,7 +24,7 @@ public sealed class CertificateEraser(
     /// </param>
     public async Task EraseAsync(string campaign, Guid certificate, bool revoke, CancellationToken cancellationToken)
     {
-        await grains.GetCertificateGrain(certificate).EraseAsync(campaign, revoke).WaitAsync(cancellationToken);
+        await tickets.EraseAsync(campaign, certificate, revoke).WaitAsync(cancellationToken);
         await EraseCopiesAsync(campaign, certificate, cancellationToken);
     }
 

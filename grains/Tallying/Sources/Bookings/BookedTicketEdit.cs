@@ -14,10 +14,11 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
     /// <summary>A retry finds the new holder on the ticket, and so does not transfer it again.</summary>
     public bool IsTransfer => ForcesTransfer || (Wanted.IsTransfer is true && ChangesPerson);
 
-    private bool ChangesName => Wanted.Name is { Length: > 0 } name && name != Current?.NameOrEmpty;
+    private bool ChangesName => Wanted.Edit.Name is { Length: > 0 } name && name != Current?.NameOrEmpty;
 
-    private bool ChangesPerson =>
-        Current is not null && (ChangesName || (Wanted.Email ?? Current.Email) != Current.Email);
+    private bool ChangesEmail => Wanted.Edit.Email is { } email && email != Current?.Email;
+
+    private bool ChangesPerson => Current is not null && (ChangesName || ChangesEmail);
 
     /// <summary>Returns why the edit cannot be applied, or null if it can.</summary>
     public SaveBookingOutcome? Validate()
@@ -33,34 +34,24 @@ internal sealed record BookedTicketEdit(BookedTicket Wanted, Holder? Current, Bo
         }
 
         var owner = TicketOwner.From(Current) with { Booking = Booking };
-        var next = owner with { Name = ChangesName ? Wanted.Name! : owner.Name, Email = Wanted.Email ?? owner.Email };
-        return BookingRules.Classify(owner, next) >= HolderChange.LikelyTransfer
-            ? new SaveBookingOutcome.HolderUnclear(Wanted.Id)
-            : null;
+        var next = owner with
+        {
+            Name = ChangesName ? Wanted.Edit.Name! : owner.Name,
+            Email = Wanted.Edit.Email ?? owner.Email,
+        };
+        return HolderChangeRules.IsAnotherPerson(owner, next) ? new SaveBookingOutcome.HolderUnclear(Wanted.Id) : null;
     }
 
-    public SaveCertificate ToCommand(string campaign)
+    public TicketEdit ToEdit()
     {
-        var kept = IsTransfer ? Current!.WithoutPerson() : Current;
-        var data = kept?.Data ?? [];
-        var metadata = kept?.Metadata ?? [];
-        if (ChangesName || IsTransfer)
-        {
-            data = Attendee.WithName(data, Wanted.Name ?? "");
-            metadata = metadata.RemoveAll(pair => pair.Key is Attendee.GivenNameField or Attendee.SurnameField);
-        }
-
-        if (Wanted.Email is { } email && email != kept?.Email)
-        {
-            metadata = Holder.SetField(metadata, Attendee.EmailField, email);
-        }
-
-        var change = Wanted.Change ?? new TicketChange();
-
         // A transfer decides by itself whether a ticket stays in a booking that the command leaves as it is.
         var booking = IsTransfer && Booking == Current!.Booking ? null : Booking;
-        change = change with { Booking = change.Booking ?? booking };
-        var validity = Wanted.Validity ?? new(kept?.ValidityStart, kept?.ValidityEnd);
-        return new(campaign, data, metadata, validity.Start, validity.End, Current?.Content, change);
+        return Wanted.Edit with
+        {
+            Name = ChangesName || IsTransfer ? Wanted.Edit.Name : null,
+            Email = ChangesEmail || IsTransfer ? Wanted.Edit.Email : null,
+            Booking = Wanted.Edit.Booking ?? booking,
+            Expected = Current?.Content,
+        };
     }
 }

@@ -12,7 +12,7 @@ namespace Actors.Tallying.Sources;
 public sealed class BookingWriter(
     IGrainFactory grains,
     BookingStore bookings,
-    HolderStore holders,
+    Tickets tickets,
     CodeMailStore mails,
     CertificateSecrets secrets
 )
@@ -45,8 +45,9 @@ public sealed class BookingWriter(
         var edits = new List<BookedTicketEdit>();
         foreach (var wanted in command.Tickets.Take(BookingRules.MaxTickets + 1))
         {
-            var current = await FindCurrentAsync(campaign, wanted.Id, secret, cancellationToken);
-            var wasTransferred = await holders.IsTransferredAsync(wanted.Id, cancellationToken);
+            var found = await tickets.FindCurrentAsync(campaign, wanted.Id, cancellationToken);
+            var current = found?.Current;
+            var wasTransferred = found is { WasTransferred: true };
 
             // A repeated command must not bring back a ticket that its transfer took out of the booking.
             var hasLeft = wasTransferred && current?.Booking?.Id != booking.Id;
@@ -55,26 +56,31 @@ public sealed class BookingWriter(
 
         var unlisted = stored.ExceptBy(edits.ConvertAll(edit => edit.Id), ticket => ticket.Id);
         edits.AddRange(
-            unlisted.Select(ticket => new BookedTicketEdit(new(ticket.Id), ticket, booking, WasTransferred: false))
+            unlisted.Select(ticket => new BookedTicketEdit(
+                new(ticket.Id, new TicketEdit()),
+                ticket,
+                booking,
+                WasTransferred: false
+            ))
         );
         if ((Validate(edits) ?? await ApplyAsync(campaign, edits)) is { } rejection)
         {
             return rejection;
         }
 
-        var tickets = await bookings.ListTicketsAsync(campaign, booking.Id, cancellationToken);
+        var saved = await bookings.ListTicketsAsync(campaign, booking.Id, cancellationToken);
         var sent = command.Send
             ? (
                 await mails.RequestAwaitedAsync(
                     campaign,
-                    tickets,
+                    saved,
                     statesToResend: [],
                     attendeeLanguage: null,
                     cancellationToken
                 )
             ).Tickets
             : 0;
-        return new SaveBookingOutcome.Saved(booking, tickets, IsNew: stored.IsEmpty, sent);
+        return new SaveBookingOutcome.Saved(booking, saved, IsNew: stored.IsEmpty, sent);
     }
 
     /// <summary>
@@ -88,17 +94,18 @@ public sealed class BookingWriter(
         CancellationToken cancellationToken
     )
     {
-        var issued = new HashSet<Guid>();
+        var rejected = new ConcurrentDictionary<Guid, SaveCertificateStatus>();
         foreach (var batch in edits.Where(edit => edit.Current is null).Chunk(TicketsPerIssue))
         {
-            var saves = batch.Select(edit => new BatchedSave(edit.Id, edit.ToCommand(campaign)));
-            var stored = await grains.GetCertificateIssuerGrain(campaign).IssueAsync([.. saves]);
-            issued.UnionWith(stored.Select(certificate => certificate.Id));
+            var added = Array.ConvertAll(batch, edit => new NewTicket(edit.Id, edit.ToEdit()));
+            foreach (var (ticket, outcome) in added.Zip(await tickets.IssueAsync(campaign, added, cancellationToken)))
+            {
+                Record(ticket.Id, outcome);
+            }
         }
 
-        var rejected = new ConcurrentDictionary<Guid, SaveCertificateStatus>();
         await FanOut.RunAndCountAsync(
-            edits.FindAll(edit => !issued.Contains(edit.Id)),
+            edits.FindAll(edit => edit.Current is not null),
             FanOut.DefaultLimit,
             SaveOneAsync,
             cancellationToken
@@ -107,24 +114,26 @@ public sealed class BookingWriter(
 
         async Task<bool> SaveOneAsync(BookedTicketEdit edit)
         {
-            var outcome = await SaveTicketAsync(campaign, edit);
+            Record(edit.Id, await SaveTicketAsync(campaign, edit));
+            return true;
+        }
+
+        void Record(Guid id, SaveCertificateOutcome outcome)
+        {
             if (outcome.Status != SaveCertificateStatus.Saved)
             {
-                rejected[edit.Id] = outcome.Status;
+                rejected[id] = outcome.Status;
             }
-
-            return true;
         }
     }
 
-    private async Task<SaveCertificateOutcome> SaveTicketAsync(string campaign, BookedTicketEdit edit)
-    {
-        var save = edit.ToCommand(campaign);
-        CampaignHint.Set(edit.Id, campaign);
-        return edit.IsTransfer
-            ? await grains.GetTicketReplacementGrain(edit.Id).TransferAsync(save)
-            : await grains.GetCertificateGrain(edit.Id).SaveAsync(save);
-    }
+    private Task<SaveCertificateOutcome> SaveTicketAsync(string campaign, BookedTicketEdit edit) =>
+        edit switch
+        {
+            { Current: null } => tickets.IssueAsync(campaign, new NewTicket(edit.Id, edit.ToEdit())),
+            { IsTransfer: true } => tickets.TransferAsync(campaign, edit.Id, edit.ToEdit()),
+            _ => tickets.ChangeAsync(campaign, edit.Id, edit.ToEdit()),
+        };
 
     private static SaveBookingOutcome? Validate(List<BookedTicketEdit> edits)
     {
@@ -154,24 +163,5 @@ public sealed class BookingWriter(
         }
 
         return null;
-    }
-
-    /// <summary>Returns a ticket or its latest replacement, or null if it does not exist.</summary>
-    internal async Task<Holder?> FindCurrentAsync(
-        string campaign,
-        Guid id,
-        CertificateSecret secret,
-        CancellationToken cancellationToken
-    )
-    {
-        var ticket = await holders.FindAsync(campaign, id, cancellationToken);
-        if (ticket is not { Revoked: true })
-        {
-            return ticket;
-        }
-
-        // A ticket whose transfer was interrupted looks revoked until its replacement exists.
-        await grains.GetTicketReplacementGrain(id).ResumeAsync();
-        return await FindCurrentAsync(campaign, secret.GetReplacementId(id), secret, cancellationToken) ?? ticket;
     }
 }

@@ -16,29 +16,13 @@ public sealed record SaveBooking(
     bool Send = false
 );
 
-/// <summary>
-/// A ticket to create, to change, or to move into a booking. A property that is null keeps its value.
-/// </summary>
+/// <summary>A ticket to create, to change, or to move into a booking.</summary>
 /// <param name="Id">
 /// The certificate's UUID, which makes the command idempotent. A replaced one finds its replacement.
 /// </param>
-/// <param name="Name">The attendee's name. It cannot be removed, because that would hide a later transfer.</param>
-/// <param name="Email">The attendee's own address, or an empty string to remove it.</param>
-/// <param name="Change">
-/// The type, block, note or barcodes. <see cref="Booking.None"/> takes it out of the booking.
-/// </param>
+/// <param name="Edit">What to set. The name cannot be removed, because that would hide a later transfer.</param>
 /// <param name="IsTransfer">
 /// Whether a new name or address means another person, who gets a new code. If null, what looks like another person is
 /// rejected.
 /// </param>
-public sealed record BookedTicket(
-    Guid Id,
-    string? Name = null,
-    string? Email = null,
-    TicketChange? Change = null,
-    bool? IsTransfer = null
-)
-{
-    /// <summary>The new validity period, or null to keep it.</summary>
-    internal OwnValidity? Validity { get; init; }
-}
+public sealed record BookedTicket(Guid Id, TicketEdit Edit, bool? IsTransfer = null);

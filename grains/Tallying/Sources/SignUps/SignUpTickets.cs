@@ -2,7 +2,7 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Creates and cancels the tickets of sign-ups.</summary>
 internal sealed class SignUpTickets(
-    IGrainFactory grains,
+    Tickets tickets,
     BookingWriter bookings,
     HolderStore holders,
     AttendanceStore attendance,
@@ -35,8 +35,11 @@ internal sealed class SignUpTickets(
             // Staff may have changed or revoked a ticket of an interrupted attempt.
             if (await holders.FindAsync(signUp.Campaign, id, cancellationToken) is null)
             {
-                var ticket = new BookedTicket(id, Change: new TicketChange(signUp.Type));
-                missing.Add(id == ids[0] ? ticket with { Name = signUp.Name, Email = signUp.Email } : ticket);
+                var details =
+                    id == ids[0]
+                        ? new TicketEdit(signUp.Type, Name: signUp.Name, Email: signUp.Email)
+                        : new(signUp.Type);
+                missing.Add(new(id, details));
             }
         }
 
@@ -88,9 +91,6 @@ internal sealed class SignUpTickets(
         CancellationToken cancellationToken
     )
     {
-        // An interrupted replacement would otherwise bring the ticket back.
-        CampaignHint.Set(certificate, campaign);
-        await grains.GetTicketReplacementGrain(certificate).ResumeAsync();
         var ticket = await holders.FindAsync(campaign, certificate, cancellationToken);
         if (
             ticket is not { Blocked: false, Erased: false }
@@ -110,12 +110,18 @@ internal sealed class SignUpTickets(
             return CancelTicketStatus.EventOver;
         }
 
-        var isRevoked = await grains.GetCertificateGrain(certificate).RevokeUnusedAsync(campaign);
-        if (isRevoked && !ticket.Revoked)
+        // A lost or transferred ticket's link must not cancel its replacement, even one that is just being created.
+        var status = await tickets.RevokeAsync(campaign, certificate, RevokeUnless.Replaced | RevokeUnless.CheckedIn);
+        if (status is not (RevokeStatus.Revoked or RevokeStatus.AlreadyRevoked))
+        {
+            return status is RevokeStatus.CheckedIn ? CancelTicketStatus.CheckedIn : CancelTicketStatus.NotCancellable;
+        }
+
+        if (!ticket.Revoked)
         {
             await signUps.MarkSelfCancelledAsync(certificate, cancellationToken);
         }
 
-        return isRevoked ? CancelTicketStatus.Cancelled : CancelTicketStatus.CheckedIn;
+        return CancelTicketStatus.Cancelled;
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Deletes certificates, and their emails. The attendee list follows by itself.</summary>
 public sealed class TicketDeleter(
-    IGrainFactory grains,
+    Tickets tickets,
     TicketUsageStore usages,
     CodeMailStore mails,
     MessageQueueStore messages
@@ -35,8 +35,7 @@ public sealed class TicketDeleter(
         };
         await Parallel.ForEachAsync(ids, options, async (id, _) =>
         {
-            CampaignHint.Set(id, campaign);
-            if (await grains.GetCertificateGrain(id).DeleteAsync(campaign, unusedRevision))
+            if (await tickets.DeleteAsync(campaign, id, unusedRevision))
             {
                 deleted.Enqueue(id);
             }

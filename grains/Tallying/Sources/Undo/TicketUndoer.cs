@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Plans and carries out the undo of an import, one batch of tickets at a time.</summary>
 public sealed class TicketUndoer(
-    IGrainFactory grains,
+    Tickets tickets,
     ImportJournalStore journal,
     TicketUsageStore usages,
     TicketDeleter deleter,
@@ -85,7 +85,7 @@ public sealed class TicketUndoer(
 
         // An interrupted transfer would otherwise look like a revocation, and finish after the undo.
         await Parallel.ForEachAsync(withdrawn, s_parallel, async (id, _) =>
-            await grains.GetTicketReplacementGrain(id).ResumeAsync()
+            await tickets.FinishReplacementAsync(campaign, id)
         );
         var replacements = await usages.ReadAsync(
             campaign,
@@ -108,55 +108,25 @@ public sealed class TicketUndoer(
     private async Task<bool> TryRevertAsync(UndoStep step, CancellationToken cancellationToken)
     {
         var ticket = step.Ticket;
-        CampaignHint.Set(ticket.Id, ticket.Campaign);
         return step switch
         {
-            { Outcome: UndoOutcome.Restored, Before.Usage.Ticket: var former } => await grains
-                .GetCertificateGrain(ticket.Id)
-                .RestoreAsync(former) is SaveCertificateStatus.Saved,
+            { Outcome: UndoOutcome.Restored, Before.Usage.Ticket: var former } => await tickets.RestoreAsync(former)
+                is SaveCertificateStatus.Saved,
             { Outcome: UndoOutcome.Reissued, Before: { Action: ImportAction.Transfer, Usage.Ticket: var former } } =>
                 await TryReturnAsync(ticket, former, cancellationToken),
-            { Outcome: UndoOutcome.Reissued } => await grains
-                .GetTicketReplacementGrain(ticket.Id)
-                .ReplaceAsync(ticket.Campaign)
-                is not null,
+            { Outcome: UndoOutcome.Reissued } => await tickets.ReplaceAsync(ticket.Campaign, ticket.Id) is not null,
             _ => true,
         };
     }
 
-    /// <summary>Transfers a ticket back. It gets only the barcodes that never stopped working.</summary>
+    /// <summary>Transfers a ticket back, and deletes the imported holder's certificate.</summary>
     private async Task<bool> TryReturnAsync(
         CertificateInfo current,
         CertificateInfo former,
         CancellationToken cancellationToken
     )
     {
-        // The former holder may have been erased since the plan.
-        if (await grains.GetCertificateGrain(former.Id).GetAsync() is not { Erased: false })
-        {
-            return false;
-        }
-
-        BarcodeHash[] barcodes = [.. (former.Barcodes ?? []).Intersect(current.Barcodes ?? [])];
-        var command = new SaveCertificate(
-            former.Campaign,
-            former.Data,
-            former.Metadata,
-            former.ValidityStart,
-            former.ValidityEnd,
-            new CertificateContent(current.Data, current.Metadata, current.ValidityStart, current.ValidityEnd),
-            TicketChange.CopyFrom(former) with
-            {
-                Type = former.Type ?? "",
-                Barcodes = barcodes,
-                Booking = former.Booking ?? Booking.None,
-                Pass = former.Pass ?? Pass.Empty,
-            }
-        );
-        if (
-            await grains.GetTicketReplacementGrain(current.Id).TransferAsync(command)
-            is not { Certificate: { } returned }
-        )
+        if (await tickets.TransferBackAsync(current, former) is not { Certificate: { } returned })
         {
             return false;
         }

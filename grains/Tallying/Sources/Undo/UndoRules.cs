@@ -75,8 +75,7 @@ public static class UndoRules
         if (
             isImported
             && next?.Ticket.Booking == former.Booking
-            && next?.Ticket.HasContent(new(former.Data, former.Metadata, former.ValidityStart, former.ValidityEnd))
-                is true
+            && next?.Ticket.HasContent(former.GetContent()) is true
         )
         {
             return UndoOutcome.Reissued;

@@ -37,33 +37,13 @@ public static class BookingRules
         }
 
         var kept = current is null || IsOtherBooking(current, given) ? Booking.None : current;
-        var keptName = Differ(kept.BuyerEmail, given.BuyerEmail) ? "" : kept.BuyerName;
+        var keptName = HolderChangeRules.AreOtherAddresses(kept.BuyerEmail, given.BuyerEmail) ? "" : kept.BuyerName;
         return Create(
             secret,
             kept.Reference.Length > 0 ? kept.Reference : given.Reference,
             given.BuyerName.Length > 0 ? given.BuyerName : keptName,
             given.BuyerEmail.Length > 0 ? given.BuyerEmail : kept.BuyerEmail
         );
-    }
-
-    /// <summary>
-    /// Extends <see cref="HolderChangeRules"/> to bookings. A buyer who says whom a nameless ticket is for keeps that
-    /// ticket, because its code may already have been passed on. That does not apply to one addressed to another guest.
-    /// </summary>
-    public static HolderChange Classify(TicketOwner current, TicketOwner next)
-    {
-        var hasBooking = (current.Booking ?? next.Booking) is not null;
-        var isOtherBuyer = Differ(current.Booking?.BuyerEmail ?? "", next.Booking?.BuyerEmail ?? "");
-        if (current.Booking is not null && next is { Name: "", Email: "" })
-        {
-            return isOtherBuyer ? HolderChange.LikelyTransfer : HolderChange.None;
-        }
-
-        var namesTicket = current.Name.Length == 0 && (next.Name.Length > 0 || current.Email.Length == 0);
-        var leavesGuest = Differ(current.Email, current.Booking?.BuyerEmail ?? "") && Differ(current.Email, next.Email);
-        return hasBooking && namesTicket && !isOtherBuyer && !leavesGuest
-            ? HolderChange.None
-            : HolderChangeRules.Classify(current.Name, current.Recipient, next.Name, next.Recipient);
     }
 
     /// <summary>Returns the booking of a transferred ticket, or <see cref="Booking.None"/>.</summary>
@@ -96,24 +76,11 @@ public static class BookingRules
             );
     }
 
-    /// <summary>Returns whether a change leaves any doubt that the person is the same. A typo leaves none.</summary>
-    internal static bool MayBeAnotherPerson(TicketOwner current, TicketOwner next)
-    {
-        var oldName = current.ShownName;
-        var newName = next.ShownName;
-        return Differ(current.Recipient, next.Recipient)
-            || (oldName.Length == 0) != (newName.Length == 0)
-            || HolderChangeRules.Classify(oldName, current.Recipient, newName, next.Recipient) != HolderChange.None;
-    }
-
     private static bool IsOtherBooking(Booking current, Booking given) =>
         current.Reference.Length > 0
             ? given.Reference.Length > 0 && given.Id != current.Id
-            : HolderChangeRules.Classify(current.BuyerName, "", given.BuyerName, "") >= HolderChange.LikelyTransfer;
+            : HolderChangeRules.IsAnotherPerson(new(current.BuyerName), new(given.BuyerName));
 
     private static string GetReferenceKey(string reference) =>
         $"reference:{PersonKey.NormalizeNumber(reference).ToUpperInvariant()}";
-
-    private static bool Differ(string email, string other) =>
-        email.Length > 0 && other.Length > 0 && !email.Equals(other, StringComparison.OrdinalIgnoreCase);
 }

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Whom a ticket is for. The name and the address are the attendee's own, or empty strings.</summary>
-public sealed record TicketOwner(string Name, string Email, Booking? Booking)
+public sealed record TicketOwner(string Name, string Email = "", Booking? Booking = null)
 {
     /// <inheritdoc cref="Attendee.GetRecipient"/>
     public string Recipient => Attendee.GetRecipient(Email, Booking);

@@ -15,17 +15,6 @@ internal static class CertificateEdits
             _ => null,
         };
 
-    /// <summary>Returns the command that saves a certificate's content together with a change.</summary>
-    public static SaveCertificate ToCommand(CertificateInfo certificate, TicketChange change) =>
-        new(
-            certificate.Campaign,
-            certificate.Data,
-            certificate.Metadata,
-            certificate.ValidityStart,
-            certificate.ValidityEnd,
-            Ticket: change
-        );
-
     public static long GetNextVersion(CertificateInfo? current, DateTimeOffset now) =>
         Math.Max(now.ToUnixTimeSeconds(), (current?.Version ?? 0) + 1);
 

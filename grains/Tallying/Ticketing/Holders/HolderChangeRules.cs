@@ -1,17 +1,65 @@
 namespace Actors.Tallying.Ticketing;
 
-/// <summary>Tells a corrected name from a ticket that goes to another person.</summary>
+/// <summary>Decides whether a new name or address is a correction or a transfer, for every source.</summary>
 /// <remarks>
 /// Both mistakes reach the door: a missed transfer admits the former holder, and a needless one invalidates a ticket
 /// that was already sent. The result is therefore certain only if the name and the email address agree.
+/// The console, the import and bookings ask the user about a doubtful case. A shop cannot ask. A client that saves or
+/// transfers a certificate by its UUID has made the decision itself.
 /// </remarks>
 public static class HolderChangeRules
 {
     /// <summary>In shorter words, one letter makes another name, as in Ada and Ida.</summary>
     private const int MinLengthWithTypo = 4;
 
-    /// <summary>Compares the ticket's holder with the new one. A missing value is an empty string.</summary>
-    public static HolderChange Classify(string oldName, string oldEmail, string newName, string newEmail)
+    /// <summary>Returns whether the change is a transfer, unless the user says that the person is the same.</summary>
+    public static bool IsAnotherPerson(TicketOwner current, TicketOwner next) =>
+        Classify(current, next) >= HolderChange.LikelyTransfer;
+
+    /// <summary>Compares the ticket's holder with the new one.</summary>
+    /// <remarks>
+    /// A buyer who says whom a nameless ticket is for keeps that ticket, because its code may already have been passed
+    /// on. That does not apply to one addressed to another guest.
+    /// </remarks>
+    public static HolderChange Classify(TicketOwner current, TicketOwner next)
+    {
+        var hasBooking = (current.Booking ?? next.Booking) is not null;
+        var isOtherBuyer = AreOtherAddresses(current.Booking?.BuyerEmail ?? "", next.Booking?.BuyerEmail ?? "");
+        if (current.Booking is not null && next is { Name: "", Email: "" })
+        {
+            return isOtherBuyer ? HolderChange.LikelyTransfer : HolderChange.None;
+        }
+
+        var namesTicket = current.Name.Length == 0 && (next.Name.Length > 0 || current.Email.Length == 0);
+        var leavesGuest =
+            AreOtherAddresses(current.Email, current.Booking?.BuyerEmail ?? "")
+            && AreOtherAddresses(current.Email, next.Email);
+        return hasBooking && namesTicket && !isOtherBuyer && !leavesGuest
+            ? HolderChange.None
+            : ComparePeople(current.Name, current.Recipient, next.Name, next.Recipient);
+    }
+
+    /// <summary>Decides for a source that cannot ask. A new address under the same name is then a correction.</summary>
+    internal static bool IsTransferWithoutAsking(TicketOwner current, TicketOwner next)
+    {
+        var keepsName = current.ShownName.Length > 0 && NameKey.AreSame(current.ShownName, next.ShownName);
+        return !keepsName && IsAnotherPerson(current, next);
+    }
+
+    /// <summary>Returns whether a change leaves any doubt that the person is the same. A typo leaves none.</summary>
+    internal static bool MayBeAnotherPerson(TicketOwner current, TicketOwner next)
+    {
+        var oldName = current.ShownName;
+        var newName = next.ShownName;
+        return AreOtherAddresses(current.Recipient, next.Recipient)
+            || (oldName.Length == 0) != (newName.Length == 0)
+            || ComparePeople(oldName, current.Recipient, newName, next.Recipient) != HolderChange.None;
+    }
+
+    internal static bool AreOtherAddresses(string email, string other) =>
+        email.Length > 0 && other.Length > 0 && !email.Equals(other, StringComparison.OrdinalIgnoreCase);
+
+    private static HolderChange ComparePeople(string oldName, string oldEmail, string newName, string newEmail)
     {
         var hasBothEmails = oldEmail.Length > 0 && newEmail.Length > 0;
         var isSameEmail = hasBothEmails && oldEmail.Equals(newEmail, StringComparison.OrdinalIgnoreCase);

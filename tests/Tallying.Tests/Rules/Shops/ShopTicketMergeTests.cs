@@ -109,8 +109,12 @@ public sealed class ShopTicketMergeTests
     private ShopTicketMerge Apply(ShopTicketValues values, string barcode = "first")
     {
         var merge = Plan(values, barcode);
-        if (merge.Edit?.ToCommand("fair") is { Ticket: { } change } command)
+        if (merge.Edit?.ToEdit() is { } edit)
         {
+            var command = _ticket is null
+                ? TicketCommands.Issue("fair", new(_row.Certificate, edit))
+                : TicketCommands.Change(_ticket, edit);
+            var change = command.Ticket!;
             var next = CertificateEdits.SetContent(
                 _row.Certificate,
                 _ticket,

@@ -175,8 +175,8 @@ internal sealed class PersonMatcher(PersonalNumbers numbers, QuestionList questi
     private static bool IsCorrection(Match match)
     {
         var (row, ticket) = match;
-        return HolderChangeRules.Classify(ticket.NameOrEmpty, ticket.Recipient, row.Result.Name, row.Key.Email)
-            is HolderChange.None;
+        var owner = new TicketOwner(ticket.NameOrEmpty, ticket.Recipient);
+        return HolderChangeRules.Classify(owner, new(row.Result.Name, row.Key.Email)) is HolderChange.None;
     }
 
     private static bool CanBeToldApart(Match match) =>

@@ -56,7 +56,7 @@ internal sealed class Transfers(
     public void ResolveNewHolders(IEnumerable<PersonRow> rows)
     {
         var byOrigin = FindChanges(rows)
-            .Where(row => Classify(row) >= HolderChange.LikelyTransfer && !MayNameFormerHolder(row))
+            .Where(row => IsAnotherPerson(row) && !MayNameFormerHolder(row))
             .ToLookup(FindOrigin);
         Ask(
             "transfers",
@@ -88,10 +88,7 @@ internal sealed class Transfers(
         var changes = FindChanges(rows)
             .Where(row => !_decided.Contains(row))
             .ToLookup(row =>
-                (
-                    IsOtherPerson: Classify(row) >= HolderChange.LikelyTransfer,
-                    IsKept: row.KeptValues.Contains(GetDecisiveKey(row))
-                )
+                (IsOtherPerson: IsAnotherPerson(row), IsKept: row.KeptValues.Contains(GetDecisiveKey(row)))
             );
 
         // The row describes another person, whose address and barcode must not lead to the current holder's ticket.
@@ -163,10 +160,15 @@ internal sealed class Transfers(
         rows.Where(row => row is { IsValidInShop: true, ExistingCertificate: { Revoked: false, Erased: false } })
             .Where(row => !row.IsSamePerson && Classify(row) is not HolderChange.None);
 
-    private static HolderChange Classify(PersonRow row)
+    private static HolderChange Classify(PersonRow row) => HolderChangeRules.Classify(GetCurrentOwner(row), row.Owner);
+
+    private static bool IsAnotherPerson(PersonRow row) =>
+        HolderChangeRules.IsAnotherPerson(GetCurrentOwner(row), row.Owner);
+
+    private static TicketOwner GetCurrentOwner(PersonRow row)
     {
         var known = row.ExistingCertificate!;
-        return BookingRules.Classify(new(row.CurrentName, known.Email, known.Booking), row.Owner);
+        return new(row.CurrentName, known.Email, known.Booking);
     }
 
     /// <summary>Returns the key of the value that identifies the person: the name, if both sides have one.</summary>
@@ -193,8 +195,10 @@ internal sealed class Transfers(
             .Where(earlier => !earlier.Deleted)
             .Any(earlier =>
                 earlier.Erased
-                || HolderChangeRules.Classify(earlier.NameOrEmpty, earlier.Recipient, row.Result.Name, row.Key.Email)
-                    < HolderChange.LikelyTransfer
+                || !HolderChangeRules.IsAnotherPerson(
+                    new(earlier.NameOrEmpty, earlier.Recipient),
+                    new(row.Result.Name, row.Key.Email)
+                )
             );
 
     private IEnumerable<Holder> ListEarlierCertificates(PersonRow row)

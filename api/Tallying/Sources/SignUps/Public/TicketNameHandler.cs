@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Lets the holder of a nameless ticket give a name, once, for the certificate of attendance.</summary>
-internal sealed class TicketNameHandler(EventVisitLoader visits, IGrainFactory grains, TicketLookup lookup)
+internal sealed class TicketNameHandler(
+    EventVisitLoader visits,
+    IGrainFactory grains,
+    Tickets tickets,
+    TicketLookup lookup
+)
 {
     /// <summary>Asks on GET, and saves on POST.</summary>
     public async Task<IResult> HandleAsync(HttpContext http, string slug, string uuid)
@@ -67,8 +72,7 @@ internal sealed class TicketNameHandler(EventVisitLoader visits, IGrainFactory g
     /// <summary>Of two names that are sent at once, the grain saves one, because both expect no name.</summary>
     private async Task<bool> SaveAsync(Guid certificate, string name)
     {
-        var grain = grains.GetCertificateGrain(certificate);
-        if (await grain.GetAsync() is not { } saved)
+        if (await grains.GetCertificateGrain(certificate).GetAsync() is not { } saved)
         {
             return false;
         }
@@ -78,11 +82,8 @@ internal sealed class TicketNameHandler(EventVisitLoader visits, IGrainFactory g
             return existing == name;
         }
 
-        var expected = new CertificateContent(saved.Data, saved.Metadata, saved.ValidityStart, saved.ValidityEnd);
-        var data = Holder.SetField(saved.Data, Attendee.NameField, name);
-        var outcome = await grain.SaveAsync(
-            new(saved.Campaign, data, saved.Metadata, saved.ValidityStart, saved.ValidityEnd, expected)
-        );
+        var edit = new TicketEdit(Name: name, Expected: saved.GetContent());
+        var outcome = await tickets.ChangeAsync(saved.Campaign, certificate, edit);
         return outcome.Status is SaveCertificateStatus.Saved;
     }
 }

@@ -7,7 +7,7 @@ internal sealed class ShopTicketMatcher(
     ShopTicketStore store,
     TicketUsageStore usages,
     BarcodeStore barcodes,
-    BookingWriter bookings,
+    Tickets tickets,
     HolderStore holders,
     ErasureStore erasures
 )
@@ -25,13 +25,13 @@ internal sealed class ShopTicketMatcher(
     public async Task<List<ShopTicketMatch>> MatchAsync(
         ShopLink link,
         CertificateSecret secret,
-        IReadOnlyList<ShopTicket> tickets,
+        IReadOnlyList<ShopTicket> sold,
         bool addsDeleted,
         CancellationToken cancellationToken
     )
     {
         var searches = await Task.WhenAll(
-            tickets.Select(ticket => StartSearchAsync(link, secret, ticket, cancellationToken))
+            sold.Select(ticket => StartSearchAsync(link, secret, ticket, cancellationToken))
         );
         await FindByRowAsync(link, searches, addsDeleted, cancellationToken);
         await FindByDerivedIdAsync(link, Array.FindAll(searches, IsOpen), cancellationToken);
@@ -45,7 +45,7 @@ internal sealed class ShopTicketMatcher(
         var matches = new List<ShopTicketMatch>();
         foreach (var search in searches)
         {
-            var current = await FindCurrentAsync(link.Campaign, secret, search.First, cancellationToken);
+            var current = await FindCurrentAsync(link.Campaign, search.First, cancellationToken);
             var isTaken = search.Owner is not null && search.Owner != current?.Ticket.Id;
             matches.Add(
                 new(search.Ticket, search.Row, current)
@@ -174,14 +174,13 @@ internal sealed class ShopTicketMatcher(
 
     private async Task<TicketUsage?> FindCurrentAsync(
         string campaign,
-        CertificateSecret secret,
         TicketUsage? first,
         CancellationToken cancellationToken
     )
     {
         if (
             first?.Ticket is not { Revoked: true, Deleted: false } revoked
-            || await bookings.FindCurrentAsync(campaign, revoked.Id, secret, cancellationToken) is not { } holder
+            || await tickets.FindCurrentAsync(campaign, revoked.Id, cancellationToken) is not { Current: var holder }
         )
         {
             return first;

@@ -120,7 +120,7 @@ internal sealed class ShopTicketMerge
 
         // A name that the shop has removed stays on the ticket, but may no longer be its holder's.
         var name = wanted.Name ?? (_before.Has(ShopField.Name, owner.Name) ? "" : null);
-        if (BookingRules.MayBeAnotherPerson(owner, Follow(owner, wanted with { Name = name }, IsChangedInShop)))
+        if (HolderChangeRules.MayBeAnotherPerson(owner, Follow(owner, wanted with { Name = name }, IsChangedInShop)))
         {
             Remember(ShopField.Renamed);
         }
@@ -131,9 +131,8 @@ internal sealed class ShopTicketMerge
         }
 
         var next = Follow(owner, wanted, MayOverwrite);
-        var keepsName = owner.ShownName.Length > 0 && NameKey.AreSame(owner.ShownName, next.ShownName);
         return (_during.Has(ShopField.Renamed, id) && _during.Has(ShopField.Reissued, id))
-            || (!keepsName && BookingRules.Classify(owner, next) >= HolderChange.LikelyTransfer);
+            || HolderChangeRules.IsTransferWithoutAsking(owner, next);
 
         void Remember(ShopField field)
         {
@@ -161,21 +160,18 @@ internal sealed class ShopTicketMerge
 
         // A resold ticket stays in its order, whose buyer can download it from the shop anyway.
         var keptBooking = _isTransfer ? _current?.Booking : null;
-        var unchanged = new BookedTicket(_match.CertificateId, Change: new TicketChange(), IsTransfer: false);
-        var ticket = unchanged with
-        {
-            Name = MergePersonal(ShopField.Name, holder?.NameOrEmpty, wanted.Name),
-            Email = _namesFormerHolder ? null : MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
-            Validity = validity is null ? null : wanted.Validity,
-            Change = new TicketChange(
-                Type: Merge(ShopField.Type, _current?.Type, wanted.Type),
-                Note: MergePersonal(ShopField.Note, _current?.Note, wanted.Note),
-                Blocked: MergeBlock(wanted.State),
-                Barcodes: _match.Ticket.IsPartial || _namesFormerHolder ? null : MergeBarcodes(),
-                Booking: booking is null ? keptBooking : wanted.Booking
-            ),
-        };
-        return ticket == unchanged
+        var edit = new TicketEdit(
+            Name: MergePersonal(ShopField.Name, holder?.NameOrEmpty, wanted.Name),
+            Email: _namesFormerHolder ? null : MergePersonal(ShopField.Email, holder?.Email, wanted.Email),
+            Validity: validity is null ? null : wanted.Validity,
+            Type: Merge(ShopField.Type, _current?.Type, wanted.Type),
+            Note: MergePersonal(ShopField.Note, _current?.Note, wanted.Note),
+            Blocked: MergeBlock(wanted.State),
+            Barcodes: _match.Ticket.IsPartial || _namesFormerHolder ? null : MergeBarcodes(),
+            Booking: booking is null ? keptBooking : wanted.Booking
+        );
+        var ticket = new BookedTicket(_match.CertificateId, edit, IsTransfer: false);
+        return edit == new TicketEdit()
             ? null
             : new(ticket, holder, Booking: null, WasTransferred: false) { ForcesTransfer = _isTransfer };
     }
@@ -280,7 +276,7 @@ internal sealed class ShopTicketMerge
         var next = current.Where(barcode => !_before.Has(ShopField.Barcode, barcode.Value)).ToList();
         if (_isTransfer)
         {
-            var release = new BookedTicket(_match.CertificateId, Change: new(Barcodes: [.. next]));
+            var release = new BookedTicket(_match.CertificateId, new TicketEdit(Barcodes: [.. next]));
             Release = new(release, ToHolder(_current!), Booking: null, WasTransferred: false);
             next.Clear();
         }

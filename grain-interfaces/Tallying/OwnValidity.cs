@@ -1,7 +1,8 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying;
 
 /// <summary>The validity of one certificate or reader. Null means no limit.</summary>
-internal sealed record OwnValidity(DateTimeOffset? Start, DateTimeOffset? End)
+[GenerateSerializer, Immutable, Alias("actors.tallying.own-validity")]
+public sealed record OwnValidity(DateTimeOffset? Start, DateTimeOffset? End)
 {
     public static OwnValidity From(TimeWindow window) =>
         new(

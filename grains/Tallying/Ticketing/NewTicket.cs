@@ -1,0 +1,19 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>A ticket to issue.</summary>
+/// <param name="Id">The UUID of its first certificate, which makes issuing idempotent.</param>
+/// <param name="Details">What to set on a blank ticket, which has no holder and is valid at any time.</param>
+public sealed record NewTicket(Guid Id, TicketEdit Details)
+{
+    /// <summary>The entries to add to those of the ticket type, for a balance from another system.</summary>
+    public int OpeningEntries { get; init; }
+
+    /// <summary>An imported row's fingerprints. See <see cref="SaveCertificateOutcome.IsBaselineStored"/>.</summary>
+    public string? ImportBaseline { get; init; }
+
+    /// <summary>Counts the characters of the free fields, which are the only part that can be large.</summary>
+    public int GetTextLength() =>
+        Details.Fields is { } fields
+            ? fields.Data.Concat(fields.Metadata).Sum(pair => pair.Key.Length + pair.Value.Length)
+            : 0;
+}

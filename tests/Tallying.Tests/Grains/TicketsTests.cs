@@ -1,0 +1,109 @@
+namespace Actors.Tallying.Tests.Grains;
+
+public sealed class TicketsTests : IAsyncLifetime
+{
+    private const string Slug = TallyWorld.CampaignSlug;
+
+    private readonly CertificateSaveOutage _outage = new();
+    private readonly Guid _id = Guid.NewGuid();
+    private TallyWorld _world = null!;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private Tickets Tickets => _world.Cluster.Services.GetRequiredService<Tickets>();
+
+    public async ValueTask InitializeAsync()
+    {
+        _world = await TallyWorld.StartAsync(options =>
+            options.ConfigureServices = services => services.AddSingleton<IOutgoingGrainCallFilter>(_outage)
+        );
+        await Tickets.IssueAsync(Slug, new(_id, new(Type: "vip", Name: "Ada Veld", Email: "ada@example.org")));
+    }
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Fact]
+    public async Task Change_ConcurrentEditsOfDifferentProperties_KeepsThemAll()
+    {
+        var end = DateTimeOffset.UnixEpoch.AddYears(80);
+        TicketEdit[] edits =
+        [
+            new(Name: "Ada King"),
+            new(Email: "king@example.org"),
+            new(Validity: new(Start: null, end)),
+        ];
+
+        await Task.WhenAll(edits.Select(edit => Tickets.ChangeAsync(Slug, _id, edit)));
+
+        var ticket = await GetCurrentAsync(_id);
+        Assert.Equal(("Ada King", "king@example.org", "vip"), (ticket.Name, ticket.Email, ticket.Type));
+        Assert.Equal(end, ticket.ValidityEnd);
+    }
+
+    [Fact]
+    public async Task Change_WithExpectedValidity_IsRejectedOnlyAfterAnotherValidityWasSet()
+    {
+        var end = DateTimeOffset.UnixEpoch.AddYears(80);
+        var move = new TicketEdit(Validity: new(Start: null, end), ExpectedValidity: new(Start: null, End: null));
+        await Tickets.ChangeAsync(Slug, _id, new(Name: "Ada King"));
+
+        var moved = await Tickets.ChangeAsync(Slug, _id, move);
+        var retried = await Tickets.ChangeAsync(Slug, _id, move);
+        var outdated = await Tickets.ChangeAsync(Slug, _id, move with { Validity = new(Start: null, end.AddDays(1)) });
+
+        Assert.Equal(moved.Certificate!.Revision, retried.Certificate!.Revision);
+        Assert.Equal(SaveCertificateStatus.Changed, outdated.Status);
+    }
+
+    [Fact]
+    public async Task FindCurrent_AfterAReplacementAndATransfer_ReturnsTheNewHolderWithoutTheFormerAddress()
+    {
+        var replacement = await Tickets.ReplaceAsync(Slug, _id);
+        Assert.False((await Tickets.FindCurrentAsync(Slug, _id, Cancellation))!.WasTransferred);
+        await Tickets.TransferAsync(Slug, replacement!.Value, new(Name: "Bo Kern"));
+
+        var (current, wasTransferred) = (await Tickets.FindCurrentAsync(Slug, _id, Cancellation))!;
+
+        Assert.True(wasTransferred);
+        Assert.Equal(("Bo Kern", "", "vip"), (current.Name, current.Email, current.Type));
+        Assert.Null(await Tickets.FindCurrentAsync("other", _id, Cancellation));
+    }
+
+    [Theory]
+    [InlineData(RevokeUnless.None, RevokeStatus.Revoked)]
+    [InlineData(RevokeUnless.Transferred, RevokeStatus.Transferred)]
+    [InlineData(RevokeUnless.Replaced, RevokeStatus.Replaced)]
+    public async Task Revoke_DuringAnInterruptedTransfer_TreatsItAsCompleted(RevokeUnless unless, RevokeStatus expected)
+    {
+        _outage.Start(Slug, afterSaves: 1);
+        await Assert.ThrowsAsync<TimeoutException>(() => Tickets.TransferAsync(Slug, _id, new(Name: "Bo Kern")));
+        _outage.End(Slug);
+
+        Assert.Equal(expected, await Tickets.RevokeAsync(Slug, _id, unless));
+
+        var current = await GetCurrentAsync(_id);
+        Assert.Equal(("Bo Kern", expected is RevokeStatus.Revoked), (current.Name, current.Revoked));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task IssueWalkIn_CancelledAfterAReplacement_RevokesItUnlessItWasPurchased(bool isPurchased)
+    {
+        var reader = await _world.CreateReaderAsync();
+        await _world.GetReaderGrain(reader).UpdateAsync(new ReaderChange("Desk", WalkIns: true));
+        var id = Guid.NewGuid();
+        var walkIn = new IssueWalkIn(Slug, reader, "Cy Dane");
+        await Tickets.IssueWalkInAsync(id, walkIn);
+        var replacement = await Tickets.ReplaceAsync(Slug, id);
+        BarcodeHash[] barcodes = isPurchased ? [new("sold", IsGuessable: false)] : [];
+        await Tickets.ChangeAsync(Slug, replacement!.Value, new(Barcodes: barcodes));
+
+        await Tickets.IssueWalkInAsync(id, walkIn with { IsCancelled = true });
+
+        Assert.Equal(!isPurchased, (await GetCurrentAsync(id)).Revoked);
+    }
+
+    private async Task<Holder> GetCurrentAsync(Guid id) =>
+        (await Tickets.FindCurrentAsync(Slug, id, Cancellation))!.Current;
+}
