@@ -37,7 +37,7 @@ internal static class MailPreviewEndpoints
     )
     {
         var mail = layout.Apply(await RenderAsync(http, templates, source, template, language));
-        return CreateSandboxedResult(http, MailLayout.GetStandaloneHtml(mail), MediaTypeNames.Text.Html);
+        return CreateSandboxedResult(http, MailBuilder.GetStandaloneHtml(mail), MediaTypeNames.Text.Html);
     }
 
     private static async Task<ContentHttpResult> PreviewTextAsync(

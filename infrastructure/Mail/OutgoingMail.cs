@@ -18,7 +18,7 @@ public sealed record OutgoingMail(string Id, ImmutableArray<MailParty> To, strin
     /// </summary>
     public string? Mailing { get; init; }
 
-    /// <summary>The HTML alternative to the plain text, or null. See <see cref="MailLayout.Apply"/>.</summary>
+    /// <summary>HTML from <see cref="MailBuilder"/> or a template, or null to derive it from the text.</summary>
     public string? Html { get; init; }
 
     /// <summary>The code of the language in which the email is written, or null for the default language.</summary>

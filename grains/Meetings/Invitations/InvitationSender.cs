@@ -1,7 +1,11 @@
 namespace Actors.Meetings;
 
 /// <summary>Queues invitation and cancellation emails for personal links.</summary>
-internal sealed class InvitationSender(MailQueue mails, IOptions<PublicOptions> organisation)
+internal sealed class InvitationSender(
+    MailQueue mails,
+    OrganisationProvider organisations,
+    IOptions<PublicOptions> options
+)
 {
     /// <summary>Returns the start of the IDs of all emails about a meeting.</summary>
     public static string GetMailIdPrefix(Guid meeting) => $"meeting-{meeting:N}-";
@@ -16,18 +20,17 @@ internal sealed class InvitationSender(MailQueue mails, IOptions<PublicOptions> 
     /// <exception cref="ArgumentException">An email address is invalid.</exception>
     public ValueTask EnqueueAsync(Invitation invitation, CancellationToken cancellationToken)
     {
-        var texts = InvitationTexts.ForLocale(invitation.Link.Locale, organisation.Value.Zone);
+        var texts = InvitationTexts.ForLocale(invitation.Link.Locale, options.Value.Zone);
 
         // The mail queue ignores an email whose ID it already has. The ID includes the sequence number, which stays the
         // same for a retry but increases when an invitation is resent, updated or cancelled.
         var prefix = GetMailIdPrefix(invitation.Meeting, invitation.LinkNumber, invitation.LinkCreatedAt);
         var id = $"{prefix}{invitation.Sequence}";
         var recipient = MailAddresses.Parse(invitation.Link.Email!) with { Name = invitation.Link.Name };
+        var body = texts.WriteBody(invitation, organisations.Current);
         return mails.EnqueueAsync(
-            new OutgoingMail(id, [recipient], texts.GetSubject(invitation), texts.GetTextBody(invitation))
+            body.Build(id, recipient, texts.GetSubject(invitation)) with
             {
-                Html = texts.GetHtmlBody(invitation),
-                Language = texts.LanguageCode,
                 Calendar = CalendarAttachment.Create(invitation, texts),
                 Mailing = invitation.IsOneOfMany ? GetMailIdPrefix(invitation.Meeting) : null,
             },

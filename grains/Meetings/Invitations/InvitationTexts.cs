@@ -14,8 +14,6 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
 
     public TimeZoneInfo Zone => zone;
 
-    public string LanguageCode => language.Code;
-
     /// <summary>Gets the location shown in the calendar event when the meeting has no physical place.</summary>
     public string DefaultLocation => language.L("Video conference");
 
@@ -43,21 +41,16 @@ public sealed class InvitationTexts(Language language, TimeZoneInfo zone)
             _ => language.L("Meeting: {meeting}", invitation.Content.Name),
         };
 
-    internal string GetTextBody(Invitation invitation)
+    internal MailBuilder WriteBody(Invitation invitation, OrganisationProfile organisation)
     {
-        var lines = string.Concat(GetParagraphs(invitation).Select(line => line + "\n\n"));
-        return invitation.IsCancelled
-            ? lines
-            : $"{lines}{LinkLabel}\n{invitation.Url}\n\n{GetDoNotShareWarning(invitation)}\n";
-    }
+        var body = new MailBuilder(organisation, language).AddText(string.Join("\n\n", GetParagraphs(invitation)));
+        if (!invitation.IsCancelled)
+        {
+            body.AddButton(new(language.L("Join the meeting"), invitation.Url), plainLabel: LinkLabel);
+            body.AddText(GetDoNotShareWarning(invitation));
+        }
 
-    /// <summary>Returns the HTML that <see cref="MailLayout"/> frames.</summary>
-    internal string GetHtmlBody(Invitation invitation)
-    {
-        var lines = MailLayout.ConvertToHtml(string.Join("\n\n", GetParagraphs(invitation)));
-        var button = MailLayout.CreateButton(language.L("Join the meeting"), invitation.Url);
-        var notice = MailLayout.ConvertToHtml(GetDoNotShareWarning(invitation));
-        return invitation.IsCancelled ? lines : $"{lines}<p>{button}</p>{notice}";
+        return body;
     }
 
     internal string GetCalendarDescription(Invitation invitation)

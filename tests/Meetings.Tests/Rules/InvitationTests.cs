@@ -1,3 +1,5 @@
+using Actors.Organisations;
+
 namespace Actors.Meetings.Tests.Rules;
 
 /// <summary>Tests invitations with a real SMTP server and an independent iCalendar parser.</summary>
@@ -198,7 +200,8 @@ public sealed class InvitationTests : IDisposable
             JoinUrl
         );
 
-    private InvitationSender CreateInvitationSender() => new(Outbox.Queue, Options.Create(new PublicOptions()));
+    private InvitationSender CreateInvitationSender() =>
+        new(Outbox.Queue, OrganisationProvider.Fixed(new()), Options.Create(new PublicOptions()));
 
     private async Task<JsonNode> SendAsync(Invitation invitation)
     {

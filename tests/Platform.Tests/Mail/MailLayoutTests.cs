@@ -51,13 +51,6 @@ public sealed class MailLayoutTests
         Assert.Contains(image, mail.Html, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("https://example.org/a?b=1", true)]
-    [InlineData("Hello https://evil.example,", false)]
-    [InlineData("javascript:alert(1)", false)]
-    public void ConvertToHtml_Url_IsLinkedOnlyIfItIsAWebUrlAloneOnItsLine(string text, bool isLinked) =>
-        Assert.Equal(isLinked, MailLayout.ConvertToHtml(text).Contains("<a ", StringComparison.Ordinal));
-
     private static MailLayout CreateLayout(OrganisationLogo? logo = null) =>
         new(OrganisationProvider.Fixed(s_town, logo));
 }

@@ -10,12 +10,16 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
 
     /// <summary>Returns an email with only the organiser's words. No ticket is attached.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail CreateMessage(string id, CodeMailTemplate template, TicketBundle bundle) =>
-        Frame(Fill(id, template, bundle), kind: "", bundle, GetLanguage(template));
+    public OutgoingMail CreateMessage(string id, CodeMailTemplate template, TicketBundle bundle)
+    {
+        var (subject, text) = Fill(template, bundle);
+        var body = CreateBuilder(label: "", bundle, GetLanguage(template)).AddText(text);
+        return Frame(body.Build(id, bundle.Recipient, subject), bundle);
+    }
 
-    /// <summary>Returns a plain email with the template's subject and text.</summary>
+    /// <summary>Returns the template's subject and text with their placeholders filled in.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail Fill(string id, CodeMailTemplate template, TicketBundle bundle)
+    public (string Subject, string Text) Fill(CodeMailTemplate template, TicketBundle bundle)
     {
         var language = GetLanguage(template);
         var organisation = organisations.Current;
@@ -36,16 +40,20 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
             language,
             bundle.FormatLinks()
         );
-        return new OutgoingMail(id, [bundle.Recipient], subject, text) { Language = language.Code };
+        return (subject, text);
     }
 
-    /// <param name="kind">The words above the event's name, or an empty string.</param>
-    public OutgoingMail Frame(OutgoingMail mail, string kind, TicketBundle bundle, Language language)
+    /// <summary>Starts an email with the event's banner.</summary>
+    /// <param name="label">The words above the event's name, or an empty string.</param>
+    public MailBuilder CreateBuilder(string label, TicketBundle bundle, Language language)
     {
         var ticket = bundle.Summarise();
-        var banner = EventMailParts.RenderBanner(kind, ticket.EventName, ticket.FormatDates(language), ticket.Place);
-        return layout.Frame(mail, banner, GetSmallLogo(), ticket.Links.Privacy);
+        var body = new MailBuilder(organisations.Current, language);
+        return body.SetBanner(label, ticket.EventName, ticket.FormatDates(language), ticket.Place);
     }
+
+    public OutgoingMail Frame(OutgoingMail mail, TicketBundle bundle) =>
+        layout.Frame(mail with { DefaultPrivacyUrl = bundle.Tickets[0].Links.Privacy }, GetSmallLogo());
 
     /// <summary>
     /// Returns the logo at twice the size at which it is shown, because each queued ticket holds a copy. The layout

@@ -49,7 +49,7 @@ internal sealed class SampleMailService(
         var context = await GetContextAsync(slug);
         var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
         var mail = compose("preview", template, CreateSample(context, template, "camille@example.org"));
-        return new TicketMailPreview(mail.Subject, mail.Text, MailLayout.GetStandaloneHtml(mail));
+        return new TicketMailPreview(mail.Subject, mail.Text, MailBuilder.GetStandaloneHtml(mail));
     }
 
     private async Task<MailCountResponse> SendTestAsync(

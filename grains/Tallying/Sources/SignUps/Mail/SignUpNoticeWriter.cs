@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Actors.Tallying.Sources;
 
 /// <summary>Words a <see cref="SignUpNotice"/>. It is given nothing from the form but the address.</summary>
@@ -16,44 +14,33 @@ internal sealed class SignUpNoticeWriter(
         var recipient = notice.Recipient;
         var language = Languages.Choose([recipient.Language, organisation.DefaultLanguage.Code], "ticket");
         var wording = GetWording(notice, language);
-        var url = site + notice.Path;
-        var text = $"{wording.Text}\n\n{wording.Action}\n{url}\n";
-        var html =
-            MailLayout.ConvertToHtml(wording.Text)
-            + $"<p style=\"margin:20px 0\">{MailLayout.CreateButton(wording.Action, url)}</p>";
+        var dates = TicketTimes.For(rules, type: null, start: null, end: null).Describe(language);
+        var body = new MailBuilder(organisation, language);
+        body.SetBanner(wording.Title, eventName, dates, rules.Event.Place);
+        if (notice.Kind == SignUpNoticeKind.Offer && dates.Length > 0)
+        {
+            // The dates may have changed since the sign-up.
+            body.AddToPlainText(dates);
+        }
+
+        body.AddText(wording.Text).AddButton(new(wording.Action, site + notice.Path));
         if (notice.ResetKey is { } key)
         {
             var note = language.L(
                 "If you did not ask for this email, ignore it. To protect you, we send only a few of them a day."
             );
-            var label = language.L("Allow more emails today");
             var resetUrl = $"{site}/events/{recipient.Campaign}/emails?key={key:N}&language={language.Code}";
-            text += $"\n{note}\n\n{label}\n{resetUrl}\n";
-            html +=
-                $"<p style=\"font-size:13px;color:{organisation.Palette.Light.InkSoft}\">{Encode(note)} "
-                + $"<a href=\"{Encode(resetUrl)}\">{Encode(label)}</a></p>";
+            body.AddFootnote(note, new(language.L("Allow more emails today"), resetUrl));
         }
 
         // An address can include a display name, which would be a stranger's text.
         var to = new MailParty(Recipients.Parse(recipient.Address).Address);
-        var dates = TicketTimes.For(rules, type: null, start: null, end: null).Describe(language);
-        if (notice.Kind == SignUpNoticeKind.Offer && dates.Length > 0)
+        return body.Build(notice.MailId, to, $"{wording.Title} – {eventName}") with
         {
-            // The dates may have changed since the sign-up, and the plain text has no banner.
-            text = $"{dates}\n\n{text}";
-        }
-
-        return new OutgoingMail(notice.MailId, [to], $"{wording.Title} – {eventName}", text)
-        {
-            Html = html,
-            Language = language.Code,
-            Banner = EventMailParts.RenderBanner(wording.Title, eventName, dates, rules.Event.Place),
             DefaultPrivacyUrl = $"{site}/privacy",
             ExpiresAt = notice.Until,
         };
     }
-
-    private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
     private Wording GetWording(SignUpNotice notice, Language language)
     {

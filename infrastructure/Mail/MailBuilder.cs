@@ -1,0 +1,259 @@
+using System.Net;
+using Actors.Organisations;
+
+namespace Actors.Mail;
+
+/// <summary>Builds an email from blocks, each of which yields both plain text and HTML.</summary>
+/// <remarks>
+/// All markup of emails is here, and every argument is plain text. The markup has tables, inline styles and resolved
+/// colours, because many mail clients ignore style sheets.
+/// </remarks>
+public sealed class MailBuilder(OrganisationProfile organisation, Language language)
+{
+    private const string LogoId = "logo@actors";
+    private const string ButtonStart = "<a class=\"button\" ";
+    private const string FontFamily = "-apple-system,BlinkMacSystemFont,'Segoe UI',Roboto,Helvetica,Arial,sans-serif";
+
+    private readonly List<string> _paragraphs = [];
+    private readonly StringBuilder _html = new();
+    private readonly List<MailAttachment> _images = [];
+    private string? _banner;
+
+    private ColourScheme Colours => organisation.Palette.Light;
+
+    /// <summary>Returns an email's HTML with its inline images as data URLs, so that a browser can show it.</summary>
+    public static string GetStandaloneHtml(OutgoingMail mail)
+    {
+        var html = mail.Html ?? "";
+        foreach (var image in mail.Attachments.Where(attachment => attachment.ContentId is not null))
+        {
+            var url = $"data:{image.ContentType};base64,{Convert.ToBase64String(image.Content.Span)}";
+            html = html.Replace($"src=\"cid:{image.ContentId}\"", $"src=\"{url}\"", StringComparison.Ordinal);
+        }
+
+        return html;
+    }
+
+    /// <summary>Sets the heading on the organisation's colour. The plain text has none.</summary>
+    /// <param name="label">The words above the title, or an empty string.</param>
+    /// <param name="facts">The line below the title. Missing values are left out.</param>
+    public MailBuilder SetBanner(string label, string title, params string?[] facts)
+    {
+        _banner = $"""
+            <div>{Encode(label)}</div>
+            <h1 style="margin:2px 0 6px;font-size:26px;line-height:1.15;color:#ffffff">{Encode(title)}</h1>
+            <div>{Encode(string.Join(" · ", facts.Where(fact => !string.IsNullOrEmpty(fact))))}</div>
+            """;
+        return this;
+    }
+
+    /// <summary>
+    /// Adds paragraphs that are separated by blank lines. A URL becomes a link only if it is alone on its line, so that
+    /// a name or a file name inside a sentence cannot add one.
+    /// </summary>
+    public MailBuilder AddText(string text) => Add(text.TrimEnd(), RenderParagraphs(text));
+
+    /// <summary>Adds a paragraph to the plain text only, for a fact that the HTML has in its banner.</summary>
+    public MailBuilder AddToPlainText(string text) => Add(text, html: "");
+
+    /// <summary>Adds a bold paragraph.</summary>
+    public MailBuilder AddNotice(string text) => Add(text, $"<p style=\"margin:0 0 12px\"><b>{Encode(text)}</b></p>");
+
+    /// <summary>Adds a paragraph in a muted colour.</summary>
+    public MailBuilder AddRemark(string text) =>
+        Add(text, $"<p style=\"margin:16px 0 12px;color:{Colours.InkSoft}\">{Encode(text)}</p>");
+
+    /// <summary>Adds small print that ends with a link.</summary>
+    public MailBuilder AddFootnote(string text, MailLink link) =>
+        Add(
+            $"{text}\n\n{FormatLink(link)}",
+            $"<p style=\"font-size:13px;color:{Colours.InkSoft}\">{Encode(text)} {RenderLink(link)}</p>"
+        );
+
+    /// <param name="plainLabel">The label in the plain text, or null for that of the button.</param>
+    public MailBuilder AddButton(MailLink link, string? plainLabel = null) =>
+        Add(
+            FormatLink(link with { Label = plainLabel ?? link.Label }),
+            $"<p style=\"margin:20px 0\">{RenderButton(link)}</p>"
+        );
+
+    /// <summary>Adds a row of links, the first of which is a button. Without links, it adds nothing.</summary>
+    public MailBuilder AddActions(IReadOnlyList<MailLink> links)
+    {
+        if (links.Count == 0)
+        {
+            return this;
+        }
+
+        var others = string.Join(" · ", links.Skip(1).Select(RenderLink));
+        var html = $"""
+            <div><span style="display:inline-block;margin-right:16px">{RenderButton(links[0])}</span>
+            <span style="display:inline-block;padding:10px 0">{others}</span></div>
+            """;
+        return Add(string.Join("\n\n", links.Select(FormatLink)), html);
+    }
+
+    /// <summary>Adds a heading with one line for each item.</summary>
+    public MailBuilder AddList(string heading, IReadOnlyList<MailLink> items)
+    {
+        var lines = string.Join("<br>\n", items.Select(RenderLink));
+        return Add(
+            string.Join('\n', items.Select(FormatLink).Prepend(heading)),
+            $"<p style=\"line-height:1.8\"><b>{Encode(heading)}</b><br>{lines}</p>"
+        );
+    }
+
+    /// <summary>Adds a card, and attaches its image.</summary>
+    public MailBuilder AddCodeCard(MailCodeCard card)
+    {
+        var name = _images.Count == 0 ? "qr-code" : $"qr-code-{_images.Count + 1}";
+        var image = new MailAttachment($"{name}.png", "image/png", card.Png) { ContentId = $"{name}@actors" };
+        _images.Add(image);
+        var facts = card.Facts.Select(fact =>
+            $"""
+                <p style="margin:10px 12px"><span style="font-size:13px;color:{Colours.InkSoft}">
+                {Encode(fact.Label)}</span><br><b>{Encode(fact.Value)}</b></p>
+                """
+        );
+        var caption = Encode(card.Caption);
+        var note = card.Note.Length == 0 ? "" : $"<p style=\"margin:10px 12px\">{Encode(card.Note)}</p>";
+
+        // The two inline blocks stack on a phone without a media query, which some mail clients remove.
+        var html = $"""
+            <div style="margin:20px 0;padding:8px;border:1px solid {Colours.Line};border-radius:12px">
+            <div style="display:inline-block;width:244px;max-width:100%;vertical-align:middle;text-align:center">
+            <img src="cid:{image.ContentId}" alt="{Encode(card.Description)}" width="244" height="244"
+            style="display:block;max-width:100%;height:auto;background:#ffffff">
+            <div style="padding-bottom:6px;font-family:Consolas,Menlo,monospace;letter-spacing:1px">{caption}</div>
+            </div>
+            <div style="display:inline-block;width:250px;max-width:100%;vertical-align:middle">
+            {string.Concat(facts)}{note}
+            </div>
+            </div>
+            """;
+        return Add(card.Text, html);
+    }
+
+    /// <summary>Returns the email without its frame, which <see cref="MailLayout"/> adds.</summary>
+    public OutgoingMail Build(string id, MailParty to, string subject) =>
+        new(id, [to], subject, string.Join("\n\n", _paragraphs) + "\n")
+        {
+            Html = _html.ToString(),
+            Banner = _banner,
+            Language = language.Code,
+            Attachments = [.. _images],
+        };
+
+    internal static bool IsFramed(OutgoingMail mail) =>
+        mail.Html?.Contains("<html", StringComparison.OrdinalIgnoreCase) == true;
+
+    /// <summary>Returns an email as a complete document, with the organisation's header and footer.</summary>
+    internal OutgoingMail Frame(OutgoingMail mail, OrganisationLogo? logo, string imprint, MailLink[] links)
+    {
+        var attachments = logo is null
+            ? mail.Attachments
+            : mail.Attachments.Add(new MailAttachment("logo.png", "image/png", logo.Png) { ContentId = LogoId });
+        var footer = $"{Encode(imprint)}<br>{string.Join(" · ", links.Select(RenderLink))}";
+        var bannerPadding = mail.Banner is null ? "4px" : "22px 24px";
+        var html = $"""
+            <!doctype html>
+            <html lang="{language.Code}">
+            <head>
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="only light">
+            <title>{Encode(mail.Subject)}</title>
+            </head>
+            <body style="margin:0;padding:0 8px;background:{Colours.Ground}">
+            <!--[if mso]><table role="presentation" width="580" align="center"><tr><td><![endif]-->
+            <table role="presentation" width="100%" cellpadding="0" cellspacing="0"
+            style="max-width:580px;margin:0 auto;table-layout:fixed;font-family:{FontFamily};font-size:15px;
+            line-height:1.45;color:{Colours.Ink};overflow-wrap:break-word">
+            <tr><td style="padding:18px 24px 14px;font-weight:600">
+            {RenderLogo(logo)}{Encode(organisation.Name)}</td></tr>
+            <tr><td style="padding:{bannerPadding};border-radius:16px 16px 0 0;color:#ffffff;
+            background:{organisation.Palette.Deep}">{mail.Banner}</td></tr>
+            <tr><td style="padding:22px 24px 12px;border-radius:0 0 16px 16px;background:{Colours.Paper}">
+            {StyleLinks(mail.Html ?? RenderParagraphs(mail.Text))}
+            </td></tr>
+            <tr><td style="padding:16px 24px;font-size:13px;color:{Colours.InkSoft}">
+            {StyleLinks(footer)}
+            </td></tr>
+            </table>
+            <!--[if mso]></td></tr></table><![endif]-->
+            </body>
+            </html>
+            """;
+        return mail with { Text = AddSignature(mail.Text, imprint, links), Html = html, Attachments = attachments };
+    }
+
+#pragma warning disable RS0030 // Emails are also written in silos, which have no Razor.
+    private static string Encode(string text) => WebUtility.HtmlEncode(text);
+#pragma warning restore RS0030
+
+    private static string FormatLink(MailLink link) => link.Url.Length == 0 ? link.Label : $"{link.Label}\n{link.Url}";
+
+    private static string RenderLink(MailLink link) =>
+        link.Url.Length == 0 ? Encode(link.Label) : $"<a href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>";
+
+    private static string RenderButton(MailLink link) =>
+        $"{ButtonStart}href=\"{Encode(link.Url)}\">{Encode(link.Label)}</a>";
+
+    private static string RenderParagraphs(string text)
+    {
+        var paragraphs = text.ReplaceLineEndings("\n")
+            .Split("\n\n", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Select(paragraph => string.Join("<br>", paragraph.Split('\n').Select(RenderLine)));
+        return string.Concat(paragraphs.Select(html => $"<p dir=\"auto\" style=\"margin:0 0 12px\">{html}</p>\n"));
+    }
+
+    private static string RenderLine(string line)
+    {
+        var isUrl =
+            !line.Any(char.IsWhiteSpace)
+            && Uri.TryCreate(line, UriKind.Absolute, out var url)
+            && url.Scheme is "http" or "https";
+        return isUrl ? RenderLink(new(line, line)) : Encode(line);
+    }
+
+    /// <summary>Links get their style in the frame, so that those of an operator's template get it too.</summary>
+    private string StyleLinks(string html)
+    {
+        var button =
+            $"display:inline-block;padding:12px 20px;border-radius:10px;color:{Colours.OnAccent};"
+            + $"background:{Colours.Accent};font-weight:600;text-decoration:none";
+        return html.Replace("<a href=", $"<a style=\"color:{Colours.Accent}\" href=", StringComparison.Ordinal)
+            .Replace(ButtonStart, $"<a style=\"{button}\" ", StringComparison.Ordinal);
+    }
+
+    private static string RenderLogo(OrganisationLogo? logo)
+    {
+        if (logo is null)
+        {
+            return "";
+        }
+
+        // Outlook sizes an image by its attributes only.
+        var scale = Math.Min((double)MailLayout.LogoHeight / logo.Height, (double)MailLayout.MaxLogoWidth / logo.Width);
+        var size = $"width=\"{Math.Ceiling(logo.Width * scale)}\" height=\"{Math.Ceiling(logo.Height * scale)}\"";
+        return $"<img src=\"cid:{LogoId}\" alt=\"\" {size} style=\"margin-right:10px;vertical-align:middle\">";
+    }
+
+    private string AddSignature(string text, string imprint, MailLink[] links)
+    {
+        if (!organisation.IsNamed && links.Length == 0)
+        {
+            return text;
+        }
+
+        var lines = links.Select(link => $"{link.Label} <{link.Url}>\n");
+        return $"{text.TrimEnd()}\n\n-- \n{imprint}\n{string.Concat(lines)}";
+    }
+
+    private MailBuilder Add(string text, string html)
+    {
+        _paragraphs.Add(text);
+        _html.Append(html);
+        return this;
+    }
+}
