@@ -24,9 +24,9 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            """
+            $"""
             INSERT INTO mail (id, state, tries, next_attempt_at, payload, expires_at, mailing)
-            SELECT @Id, 1, 0, @dueAt, @Payload, CAST(@ExpiresAt AS bigint), @Mailing
+            SELECT @Id, {(int)MailState.Queued}, 0, @dueAt, @Payload, CAST(@ExpiresAt AS bigint), @Mailing
             WHERE NOT EXISTS (SELECT 1 FROM mail WHERE id = @tombstone)
             ON CONFLICT (id) DO NOTHING
             """,
@@ -45,7 +45,10 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <summary>Makes the emails due whose next attempt was planned while the clock was ahead.</summary>
     public async Task WakeMisdatedAsync(DateTimeOffset now, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE mail SET next_attempt_at = @now WHERE state = 1 AND next_attempt_at > @horizon",
+            $"""
+            UPDATE mail SET next_attempt_at = @now
+            WHERE state = {(int)MailState.Queued} AND next_attempt_at > @horizon
+            """,
             new { now, horizon = now + MailRetry.Horizon },
             cancellationToken
         );
@@ -64,12 +67,12 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         CancellationToken cancellationToken
     )
     {
-        const string Due = "state = 1 AND next_attempt_at <= @now";
+        var due = $"state = {(int)MailState.Queued} AND next_attempt_at <= @now";
         var ids = await tables.ListAsync<string>(
             $"""
             SELECT id FROM (
               SELECT * FROM (SELECT 0 AS lane, '' AS mailing, expires_at AS turn, id FROM mail
-                WHERE {Due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT @limit) AS expiring
+                WHERE {due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT @limit) AS expiring
               UNION ALL {SelectLane(1, "mailing = ''")}
               UNION ALL {SelectLane(2, "mailing > @lastMailing")}
               UNION ALL {SelectLane(3, "mailing > '' AND mailing <= @lastMailing")}) AS due
@@ -91,7 +94,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         var claimed = await tables.WriteAsync<QueuedMail>(
             $"""
             UPDATE mail SET tries = tries + 1, next_attempt_at = @until, is_held = FALSE
-            WHERE id IN {tables.JsonValuesSql("@ids")} AND {Due} RETURNING {Columns}
+            WHERE id IN {tables.JsonValuesSql("@ids")} AND {due} RETURNING {Columns}
             """,
             new
             {
@@ -103,17 +106,17 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         );
         return [.. claimed.OrderBy(mail => ids.IndexOf(mail.Id))];
 
-        static string SelectLane(int lane, string condition) =>
+        string SelectLane(int lane, string condition) =>
             $"""
                 SELECT * FROM (SELECT {lane} AS lane, mailing, next_attempt_at AS turn, id FROM mail
-                  WHERE {Due} AND expires_at IS NULL AND {condition}
+                  WHERE {due} AND expires_at IS NULL AND {condition}
                   ORDER BY mailing, next_attempt_at, id LIMIT @limit) AS lane{lane}
                 """;
     }
 
     public async ValueTask RenewClaimAsync(string id, DateTimeOffset until, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE mail SET next_attempt_at = @until WHERE id = @id AND state = 1",
+            $"UPDATE mail SET next_attempt_at = @until WHERE id = @id AND state = {(int)MailState.Queued}",
             new { id, until },
             cancellationToken
         );
@@ -122,7 +125,10 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     public async ValueTask ReleaseAsync(string id, DateTimeOffset now, CancellationToken cancellationToken) =>
         await tables.WriteAndSignalAsync(
             [MailQueue.SignalName],
-            "UPDATE mail SET tries = tries - 1, next_attempt_at = @now WHERE id = @id AND state = 1",
+            $"""
+            UPDATE mail SET tries = tries - 1, next_attempt_at = @now
+            WHERE id = @id AND state = {(int)MailState.Queued}
+            """,
             new { id, now },
             cancellationToken
         );
@@ -130,10 +136,10 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <summary>Stores the counts, the error and the next attempt of an email that met a fault.</summary>
     public async ValueTask HoldAsync(QueuedMail mail, DateTimeOffset now, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            """
+            $"""
             UPDATE mail SET tries = @Tries, faults = @Faults, next_attempt_at = @NextAttemptAt, last_error = @LastError,
               is_held = TRUE, held_since = coalesce(held_since, @now)
-            WHERE id = @Id AND state = 1
+            WHERE id = @Id AND state = {(int)MailState.Queued}
             """,
             new
             {
@@ -150,9 +156,9 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <summary>Makes the held emails due that have used at most <paramref name="maxTries"/> attempts.</summary>
     public async ValueTask WakeHeldAsync(DateTimeOffset now, int maxTries, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            """
+            $"""
             UPDATE mail SET next_attempt_at = @now
-            WHERE state = 1 AND next_attempt_at > @now AND is_held AND tries <= @maxTries
+            WHERE state = {(int)MailState.Queued} AND next_attempt_at > @now AND is_held AND tries <= @maxTries
             """,
             new { now, maxTries },
             cancellationToken
@@ -164,7 +170,10 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// </summary>
     public async ValueTask MarkSentAsync(string id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE mail SET state = 2, last_error = NULL, payload = @empty WHERE id = @id AND state <> 2",
+            $"""
+            UPDATE mail SET state = {(int)MailState.Sent}, last_error = NULL, payload = @empty
+            WHERE id = @id AND state <> {(int)MailState.Sent}
+            """,
             new { id, empty = Array.Empty<byte>() },
             cancellationToken
         );
@@ -178,9 +187,11 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
         CancellationToken cancellationToken
     )
     {
-        var outcome = retryAt is null ? "state = 3, payload = @empty" : "next_attempt_at = @retryAt";
+        var outcome = retryAt is null
+            ? $"state = {(int)MailState.Failed}, payload = @empty"
+            : "next_attempt_at = @retryAt";
         await tables.WriteAsync(
-            $"UPDATE mail SET last_error = @reason, {outcome} WHERE id = @id AND state = 1",
+            $"UPDATE mail SET last_error = @reason, {outcome} WHERE id = @id AND state = {(int)MailState.Queued}",
             new
             {
                 id,
@@ -196,8 +207,9 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     public async ValueTask<bool> AreLatestFailingAsync(string prefix, int limit, CancellationToken cancellationToken)
     {
         var states = await tables.ListAsync<MailKey>(
-            """
-            SELECT id, state FROM mail WHERE id >= @prefix AND id < @last AND (state = 2 OR last_error IS NOT NULL)
+            $"""
+            SELECT id, state FROM mail WHERE id >= @prefix AND id < @last
+              AND (state = {(int)MailState.Sent} OR last_error IS NOT NULL)
             ORDER BY next_attempt_at DESC LIMIT @limit
             """,
             new
@@ -217,7 +229,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <summary>Returns when the next email is due, or null if the queue is empty.</summary>
     public ValueTask<DateTimeOffset?> GetNextDueTimeAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<DateTimeOffset?>(
-            "SELECT min(next_attempt_at) FROM mail WHERE state = 1",
+            $"SELECT min(next_attempt_at) FROM mail WHERE state = {(int)MailState.Queued}",
             parameters: null,
             cancellationToken
         );
@@ -229,9 +241,9 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <returns>The number of rows deleted.</returns>
     public ValueTask<int> DeleteFinishedAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            """
+            $"""
             DELETE FROM mail WHERE id IN (
-              SELECT id FROM mail WHERE state <> 1 AND next_attempt_at < @before LIMIT @limit)
+              SELECT id FROM mail WHERE state <> {(int)MailState.Queued} AND next_attempt_at < @before LIMIT @limit)
             """,
             new { before, limit },
             cancellationToken
@@ -244,9 +256,10 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     /// <returns>The number of rows deleted.</returns>
     public ValueTask<int> DeleteUnsentAsync(DateTimeOffset before, int limit, CancellationToken cancellationToken) =>
         tables.WriteAsync(
-            """
+            $"""
             DELETE FROM mail WHERE id IN (
-              SELECT id FROM mail WHERE state = 1 AND coalesce(held_since, next_attempt_at) < @before LIMIT @limit)
+              SELECT id FROM mail WHERE state = {(int)MailState.Queued}
+                AND coalesce(held_since, next_attempt_at) < @before LIMIT @limit)
             """,
             new { before, limit },
             cancellationToken

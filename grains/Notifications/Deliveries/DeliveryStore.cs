@@ -14,10 +14,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     public const string InfoColumns =
         "notification, user_id, device, state, attempts, last_status, last_attempt, shown_at, last_reason";
 
-    private const string IsWaitingSql = "state < 2";
+    /// <summary>Pending or retrying, written as in the partial index. A table's alias can precede it.</summary>
+    internal static readonly string IsWaitingSql = $"state < {(int)DeliveryState.Sent}";
 
-    private const string InQueueWithPrioritySql =
-        "d.state < 2 AND d.origin = @origin AND d.part = @part AND d.priority = ";
+    private static readonly string s_inQueueWithPrioritySql =
+        $"d.{IsWaitingSql} AND d.origin = @origin AND d.part = @part AND d.priority = ";
 
     private const string DeleteSubscriberSql = "DELETE FROM push_subscriber WHERE user_id = @user AND device = @device";
 
@@ -40,9 +41,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
                     SELECT d.notification, d.user_id, d.device, d.kind, d.message, d.priority, d.origin, d.part,
                       d.endpoint, d.p256dh, d.auth, d.queued, d.due, m.content, d.attempts,
                       m.due AS sent_at, m.audience, m.topic_name,
-                      CASE WHEN m.stopped AND d.kind = 0 THEN d.queued ELSE d.expires END AS expires
+                      CASE WHEN m.stopped AND d.kind = {(int)DeliveryKind.Show} THEN d.queued ELSE d.expires END
+                        AS expires
                     FROM push_delivery d JOIN push_message m ON m.id = d.message
-                    WHERE {InQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
+                    WHERE {s_inQueueWithPrioritySql} @priority AND d.due <= @now ORDER BY d.due LIMIT @limit
                     """,
                     new
                     {
@@ -65,9 +67,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         tables.FindAsync<DateTimeOffset?>(
             $"""
             SELECT min(due) FROM (
-              SELECT min(d.due) AS due FROM push_delivery d WHERE {InQueueWithPrioritySql} 0
-              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 1
-              UNION ALL SELECT min(d.due) FROM push_delivery d WHERE {InQueueWithPrioritySql} 2) AS priority
+              SELECT min(d.due) AS due FROM push_delivery d
+                WHERE {s_inQueueWithPrioritySql} {(int)DeliveryPriority.Direct}
+              UNION ALL SELECT min(d.due) FROM push_delivery d
+                WHERE {s_inQueueWithPrioritySql} {(int)DeliveryPriority.Bulk}
+              UNION ALL SELECT min(d.due) FROM push_delivery d
+                WHERE {s_inQueueWithPrioritySql} {(int)DeliveryPriority.Broadcast}) AS priority
             """,
             new { origin = queue.Origin, part = queue.Part },
             cancellationToken
@@ -98,16 +103,17 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
               UNION ALL
               SELECT d.origin, d.part FROM queue JOIN push_delivery d ON d.place = (
                 SELECT n.place FROM push_delivery n
-                WHERE n.state < 2 AND (n.origin, n.part) > (queue.origin, queue.part)
+                WHERE n.{IsWaitingSql} AND (n.origin, n.part) > (queue.origin, queue.part)
                 ORDER BY n.origin, n.part LIMIT 1))
             SELECT origin, part FROM queue q
             WHERE EXISTS (
                 SELECT 1 FROM push_delivery d
-                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part AND d.priority = 0 AND d.due <= @now)
+                WHERE d.{IsWaitingSql} AND d.origin = q.origin AND d.part = q.part
+                  AND d.priority = {(int)DeliveryPriority.Direct} AND d.due <= @now)
               OR EXISTS (
                 SELECT 1 FROM push_delivery d
-                WHERE d.state < 2 AND d.origin = q.origin AND d.part = q.part
-                  AND d.priority IN (1, 2) AND d.due <= @now)
+                WHERE d.{IsWaitingSql} AND d.origin = q.origin AND d.part = q.part
+                  AND d.priority IN ({(int)DeliveryPriority.Bulk}, {(int)DeliveryPriority.Broadcast}) AND d.due <= @now)
             LIMIT @limit
             """,
             new { now, limit },
@@ -175,7 +181,7 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         tables.ListAsync(
             $"""
             SELECT {InfoColumns} FROM push_delivery
-            WHERE notification = @notification AND kind = 0 ORDER BY device LIMIT @limit
+            WHERE notification = @notification AND kind = {(int)DeliveryKind.Show} ORDER BY device LIMIT @limit
             """,
             new { notification, limit },
             (DeliveryInfoRow row) => row.ToInfo(),
@@ -191,9 +197,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<DeliveryCount>(
-            """
+            $"""
             SELECT state, count(*) AS count FROM push_delivery
-            WHERE message = @message AND kind = 0 GROUP BY state ORDER BY state
+            WHERE message = @message AND kind = {(int)DeliveryKind.Show} GROUP BY state ORDER BY state
             """,
             new { message },
             cancellationToken
@@ -204,9 +210,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<LastSuccessfulDelivery>(
-            """
+            $"""
             SELECT device, max(last_attempt) AS at FROM push_delivery
-            WHERE user_id = @user AND state = 2 GROUP BY device ORDER BY device
+            WHERE user_id = @user AND state = {(int)DeliveryState.Sent} GROUP BY device ORDER BY device
             """,
             new { user },
             cancellationToken
@@ -312,11 +318,11 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// <summary>Cancels a device's pending deliveries by marking them <see cref="DeliveryState.Gone"/>.</summary>
     internal async ValueTask CancelPendingAsync(string user, string device, CancellationToken cancellationToken)
     {
-        const string Unsent = $"user_id = @user AND device = @device AND {IsWaitingSql}";
+        var unsent = $"user_id = @user AND device = @device AND {IsWaitingSql}";
         WebhookEvent[] events =
         [
             .. await tables.ListAsync(
-                $"SELECT notification FROM push_delivery WHERE {Unsent} AND kind = 0",
+                $"SELECT notification FROM push_delivery WHERE {unsent} AND kind = {(int)DeliveryKind.Show}",
                 new { user, device },
                 (string notification) =>
                     DeliveryWebhookEvents.FromDelivery(
@@ -331,7 +337,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         ];
         await tables.WriteAndSignalAsync(
             [SignalName, WebhookOutbox.SignalName],
-            $"{WebhookOutbox.BuildInsertSql(tables, events)} UPDATE push_delivery SET state = 5 WHERE {Unsent}",
+            $"""
+            {WebhookOutbox.BuildInsertSql(tables, events)}
+            UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {unsent}
+            """,
             new
             {
                 user,
@@ -351,9 +360,9 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         await tables.WriteAsync(
-            """
+            $"""
             UPDATE push_delivery SET shown_at = coalesce(shown_at, @at)
-            WHERE notification = @notification AND device = @device AND kind = 0
+            WHERE notification = @notification AND device = @device AND kind = {(int)DeliveryKind.Show}
             """,
             new
             {
@@ -376,9 +385,10 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
         tables.ListAsync<QueueLength>(
             $"""
             SELECT origin, count(*) AS waiting,
-              min(CASE WHEN state = 0 AND due > queued THEN due ELSE queued END) AS oldest
+              min(CASE WHEN state = {(int)DeliveryState.Pending} AND due > queued THEN due ELSE queued END) AS oldest
             FROM push_delivery
-            WHERE {IsWaitingSql} AND (state = 1 OR due <= @now) GROUP BY origin ORDER BY origin LIMIT @limit
+            WHERE {IsWaitingSql} AND (state = {(int)DeliveryState.Retrying} OR due <= @now)
+            GROUP BY origin ORDER BY origin LIMIT @limit
             """,
             new { now, limit },
             cancellationToken
@@ -390,12 +400,12 @@ public sealed class DeliveryStore(Tables tables, TimeProvider time)
     /// </summary>
     public Task<QueueInfo> ReadQueueAsync(CancellationToken cancellationToken) =>
         tables.CountQueueAsync(
-            """
-            SELECT count(*) AS waiting, count(*) FILTER (WHERE state = 1) AS retrying,
+            $"""
+            SELECT count(*) AS waiting, count(*) FILTER (WHERE state = {(int)DeliveryState.Retrying}) AS retrying,
               count(*) FILTER (WHERE due < @overdue)
                 + (SELECT count(*) FROM push_message WHERE NOT done AND due < @overdue) AS overdue,
               NULL AS failed
-            FROM push_delivery WHERE state < 2
+            FROM push_delivery WHERE {IsWaitingSql}
             """,
             time.GetUtcNow(),
             cancellationToken

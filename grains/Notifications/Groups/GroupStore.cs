@@ -96,12 +96,13 @@ internal sealed class GroupStore(Tables tables)
     {
         // Search outside the write, because the search passes over the old memberships of all active users.
         var unused = await tables.ListAsync<MemberRow>(
-            """
+            $"""
             SELECT g.group_id, g.user_id FROM push_group_member g
             WHERE coalesce(confirmed, added) < @cutoff
               AND NOT EXISTS (SELECT 1 FROM push_user u WHERE u.user_id = g.user_id AND u.active_at >= @cutoff)
               AND NOT EXISTS (
-                SELECT 1 FROM push_delivery d WHERE d.user_id = g.user_id AND d.state = 2 AND d.last_attempt >= @cutoff)
+                SELECT 1 FROM push_delivery d WHERE d.user_id = g.user_id AND d.state = {(int)DeliveryState.Sent}
+                  AND d.last_attempt >= @cutoff)
             LIMIT @limit
             """,
             new { cutoff, limit },

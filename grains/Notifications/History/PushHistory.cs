@@ -55,12 +55,15 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        const string Sent = "SELECT 1 FROM push_delivery d WHERE d.notification = n.id AND d.kind = 0 AND d.state = 2";
+        var sent = $"""
+            SELECT 1 FROM push_delivery d
+            WHERE d.notification = n.id AND d.kind = {(int)DeliveryKind.Show} AND d.state = {(int)DeliveryState.Sent}
+            """;
         var list = CreateRecipientOutcomeQuery("n.user_id") with
         {
             Where =
                 "n.message = (SELECT id FROM push_message WHERE reference = @reference)"
-                + (undelivered ? $" AND n.mark = 0 AND NOT EXISTS ({Sent})" : ""),
+                + (undelivered ? $" AND n.mark = 0 AND NOT EXISTS ({sent})" : ""),
             TextSearchSql = "n.user_id",
         };
         return ListRecipientOutcomesAsync(list, query, new { reference }, cancellationToken);
@@ -187,7 +190,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var deliveries = await tables.ListAsync(
             $"""
             SELECT {DeliveryStore.InfoColumns}, due, expires FROM push_delivery
-            WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = 0
+            WHERE notification IN {tables.JsonValuesSql("@ids")} AND kind = {(int)DeliveryKind.Show}
             """,
             new { ids = ColumnTypes.ToJson(page.Items.Select(row => row.Notification)) },
             (DeliveryRow row) => new DeliveryDetails(row.ToInfo(), row.Due, row.Expires),
@@ -218,7 +221,7 @@ public sealed class PushHistory(Tables tables, TimeProvider time)
         var counts = await tables.ListAsync<StateCountRow>(
             $"""
             SELECT message, state, count(*) AS amount FROM push_delivery
-            WHERE message IN {tables.JsonValuesSql("@ids")} AND kind = 0 GROUP BY message, state
+            WHERE message IN {tables.JsonValuesSql("@ids")} AND kind = {(int)DeliveryKind.Show} GROUP BY message, state
             """,
             new { ids = ColumnTypes.ToJson(messages.Select(row => row.Id)) },
             cancellationToken

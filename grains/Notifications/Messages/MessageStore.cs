@@ -132,18 +132,19 @@ public sealed class MessageStore(Tables tables)
         CancellationToken cancellationToken
     )
     {
-        const string IsWaiting = "d.message = push_message.id AND d.kind = 0 AND d.state < 2";
+        var isWaiting =
+            $"d.message = push_message.id AND d.kind = {(int)DeliveryKind.Show} AND d.{DeliveryStore.IsWaitingSql}";
         await tables.WriteAsync(
             $"""
             UPDATE push_message SET stopped = true, done = (done OR due > @now)
-            WHERE reference = @reference AND (NOT done OR EXISTS (SELECT 1 FROM push_delivery d WHERE {IsWaiting}))
+            WHERE reference = @reference AND (NOT done OR EXISTS (SELECT 1 FROM push_delivery d WHERE {isWaiting}))
             """,
             new { reference, now },
             cancellationToken
         );
         return await tables.ListAsync<PushQueueKey>(
             $"""
-            SELECT d.origin, d.part FROM push_message JOIN push_delivery d ON {IsWaiting} WHERE reference = @reference
+            SELECT d.origin, d.part FROM push_message JOIN push_delivery d ON {isWaiting} WHERE reference = @reference
             GROUP BY d.origin, d.part ORDER BY count(*) DESC LIMIT 1000
             """,
             new { reference },

@@ -35,7 +35,8 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
         var deleted = await tables.WriteAsync(
             $"""
             DELETE FROM push_delivery WHERE place IN (
-              SELECT place FROM push_delivery WHERE message = @id AND kind = 0 LIMIT {BatchSize});
+              SELECT place FROM push_delivery WHERE message = @id AND kind = {(int)DeliveryKind.Show}
+                LIMIT {BatchSize});
             DELETE FROM notification WHERE place IN (
               SELECT place FROM notification WHERE message = @id LIMIT {BatchSize})
             """,
@@ -49,7 +50,7 @@ internal sealed class BulkMessageStore(Tables tables, MessageStore messages)
 
         // A waiting withdrawal cannot be sent without its message, and would stay in the queue.
         await tables.WriteAsync(
-            "DELETE FROM push_delivery WHERE state < 2 AND message = @id",
+            $"DELETE FROM push_delivery WHERE {DeliveryStore.IsWaitingSql} AND message = @id",
             new { id },
             cancellationToken
         );

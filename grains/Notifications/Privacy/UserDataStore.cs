@@ -145,9 +145,9 @@ public sealed class UserDataStore(Tables tables, MessageStore messages)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<UserDeliveryRow>(
-            """
+            $"""
             SELECT device, origin, queued, state, last_attempt, shown_at FROM push_delivery
-            WHERE user_id = @user AND kind = 0 ORDER BY queued DESC LIMIT @limit
+            WHERE user_id = @user AND kind = {(int)DeliveryKind.Show} ORDER BY queued DESC LIMIT @limit
             """,
             new { user, limit },
             cancellationToken
@@ -198,7 +198,10 @@ public sealed class UserDataStore(Tables tables, MessageStore messages)
     /// <summary>Cancels the user's pending deliveries, without the webhook events that would name the user.</summary>
     public async ValueTask CancelDeliveriesAsync(string user, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
-            "UPDATE push_delivery SET state = 5 WHERE user_id = @user AND state < 2",
+            $"""
+            UPDATE push_delivery SET state = {(int)DeliveryState.Gone}
+            WHERE user_id = @user AND {DeliveryStore.IsWaitingSql}
+            """,
             new { user },
             cancellationToken
         );

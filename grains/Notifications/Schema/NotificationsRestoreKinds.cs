@@ -4,7 +4,8 @@ namespace Actors.Notifications;
 internal static class NotificationsRestoreKinds
 {
     /// <summary>Marks waiting deliveries as "subscription gone". A condition on the device must follow.</summary>
-    private const string CancelDeliveriesSql = "UPDATE push_delivery SET state = 5 WHERE state < 2";
+    private static readonly string s_cancelDeliveriesSql =
+        $"UPDATE push_delivery SET state = {(int)DeliveryState.Gone} WHERE {DeliveryStore.IsWaitingSql}";
 
     private static readonly ComparedTable s_users = ComparedTable.ForState(UserState.Name);
     private static readonly ComparedTable s_publicDevices = new("push_public_device", "id");
@@ -21,7 +22,7 @@ internal static class NotificationsRestoreKinds
             Translatable("unsubscribed browsers"),
             s_publicDevices,
             $"""
-            {CancelDeliveriesSql} AND user_id = '' AND device NOT IN (SELECT id FROM push_public_device);
+            {s_cancelDeliveriesSql} AND user_id = '' AND device NOT IN (SELECT id FROM push_public_device);
             UPDATE push_delivery SET endpoint = ''
             WHERE user_id = '' AND device NOT IN (SELECT id FROM push_public_device);
             DELETE FROM push_topic_device WHERE device NOT IN (SELECT id FROM push_public_device)
@@ -105,7 +106,7 @@ internal static class NotificationsRestoreKinds
 
         await comparison.ExecuteAsync(
             $"""
-            {CancelDeliveriesSql} AND device IN (SELECT value FROM json_each(@silent));
+            {s_cancelDeliveriesSql} AND device IN (SELECT value FROM json_each(@silent));
             DELETE FROM push_subscriber WHERE device IN (SELECT value FROM json_each(@removed))
             """,
             new { silent = ColumnTypes.ToJson(removed.Concat(switchedOff)), removed = ColumnTypes.ToJson(removed) }

@@ -27,11 +27,13 @@ public sealed class BroadcastStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync(
-            """
+            $"""
             SELECT m.stopped, d.state, nullif(d.last_status, 0) AS status, d.last_reason AS reason,
               min(d.due) AS due, count(*) AS devices
             FROM push_message m JOIN push_delivery d ON d.message = m.id
-            WHERE m.reference = @reference AND d.kind = 0 AND d.state IN (1, 3, 4, 5) AND length(d.user_id) = 0
+            WHERE m.reference = @reference AND d.kind = {(int)DeliveryKind.Show}
+              AND d.state IN ({(int)DeliveryState.Retrying}, {(int)DeliveryState.Failed},
+              {(int)DeliveryState.Expired}, {(int)DeliveryState.Gone}) AND length(d.user_id) = 0
             GROUP BY m.stopped, d.state, d.last_status, d.last_reason ORDER BY count(*) DESC LIMIT 20
             """,
             new { reference },
@@ -71,7 +73,8 @@ public sealed class BroadcastStore(Tables tables)
             $"""
             INSERT INTO push_delivery (notification, device, kind, user_id, message, priority, origin, part, endpoint,
               p256dh, auth, queued, due, expires)
-            SELECT @Id, id, 0, '', @Id, 2, origin, part, endpoint, p256dh, auth, @Due, @Due, @expires
+            SELECT @Id, id, {(int)DeliveryKind.Show}, '', @Id, {(int)DeliveryPriority.Broadcast}, origin, part,
+              endpoint, p256dh, auth, @Due, @Due, @expires
             FROM push_public_device
             WHERE id IN ({next} ORDER BY 1 LIMIT @limit)
               AND EXISTS (SELECT 1 FROM push_message m WHERE m.id = @Id AND NOT m.stopped)

@@ -147,7 +147,8 @@ public sealed class PublicDeviceStore(Tables tables)
     public async Task DeleteAsync(ImmutableArray<string> ids, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            UPDATE push_delivery SET endpoint = '', state = CASE WHEN state < 2 THEN 5 ELSE state END
+            UPDATE push_delivery SET endpoint = '',
+              state = CASE WHEN {DeliveryStore.IsWaitingSql} THEN {(int)DeliveryState.Gone} ELSE state END
             WHERE user_id = '' AND device IN {tables.JsonValuesSql("@ids")};
             {BuildDeleteSql(tables.JsonValuesSql("@ids"))}
             """,
@@ -179,8 +180,8 @@ public sealed class PublicDeviceStore(Tables tables)
     internal static string BuildResultsSql(string results) =>
         $"""
             UPDATE push_public_device SET active_at = item.at FROM {results}
-            WHERE push_public_device.id = item.to_device AND item.new_state = 2;
-            {BuildDeleteSql($"(SELECT item.to_device FROM {results} WHERE item.new_state = 5)")}
+            WHERE push_public_device.id = item.to_device AND item.new_state = {(int)DeliveryState.Sent};
+            {BuildDeleteSql($"(SELECT item.to_device FROM {results} WHERE item.new_state = {(int)DeliveryState.Gone})")}
             """;
 
     private static string BuildDeleteSql(string ids) =>

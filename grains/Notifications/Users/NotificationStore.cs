@@ -13,8 +13,9 @@ internal sealed class NotificationStore : IDisposable
     private const string IsNotExpiredSql = "(valid_to IS NULL OR valid_to > @now)";
 
     /// <summary>Expires a replaced notification and its unsent deliveries. Staff still see it in the history.</summary>
-    private const string WithdrawReplacedSql = """
-        UPDATE push_delivery SET state = 4 WHERE kind = 0 AND state < 2 AND notification IN (
+    private static readonly string s_withdrawReplacedSql = $"""
+        UPDATE push_delivery SET state = {(int)DeliveryState.Expired} WHERE kind = {(int)DeliveryKind.Show}
+          AND {DeliveryStore.IsWaitingSql} AND notification IN (
           SELECT id FROM notification WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id);
         UPDATE notification SET valid_to = created, replacement_key = NULL
           WHERE user_id = @user AND replacement_key = @ReplacementKey AND id <> @id;
@@ -147,8 +148,9 @@ internal sealed class NotificationStore : IDisposable
             [DeliveryStore.SignalName],
             $"""
             {DeliveryInsertSql.BuildInsertSql(_tables, $"EXISTS ({SelectMarkSql} AND mark < @mark)")};
-            UPDATE push_delivery SET state = 4
-              WHERE notification = @id AND kind = 0 AND user_id = @user AND state < 2
+            UPDATE push_delivery SET state = {(int)DeliveryState.Expired}
+              WHERE notification = @id AND kind = {(int)DeliveryKind.Show} AND user_id = @user
+                AND {DeliveryStore.IsWaitingSql}
                 AND EXISTS ({SelectMarkSql} AND mark < @mark);
             {SelectMarkSql};
             UPDATE notification SET mark = @mark, marked_at = coalesce(marked_at, @at)
@@ -194,7 +196,7 @@ internal sealed class NotificationStore : IDisposable
             "user_id text, id text, message text, created bigint, valid_to bigint, devices text, replacement_key text";
         const string IsNew =
             "NOT EXISTS (SELECT 1 FROM notification n WHERE n.user_id = item.user_id AND n.id = item.notification)";
-        var withdrawReplaced = replacing is null ? "" : WithdrawReplacedSql;
+        var withdrawReplaced = replacing is null ? "" : s_withdrawReplacedSql;
         var distinct = batch.DistinctBy(addition => addition.Key).ToList();
         var inserted = await _tables.WriteAndSignalAsync<KeyRow>(
             [DeliveryStore.SignalName],

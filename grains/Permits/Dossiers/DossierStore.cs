@@ -170,10 +170,10 @@ public sealed class DossierStore(Tables tables)
     {
         // Write the dependent rows first, while the dossier row still exists for the version check.
         const string VersionMatches = "EXISTS (SELECT 1 FROM permit_case WHERE key = @key AND version = @version)";
-        const string AddCount = $"""
+        var addCount = $"""
             INSERT INTO permit_removed_count (month, group_id, state, is_long, nationality, group_label, amount)
               SELECT @month, group_id, state, {ReportStore.IsLongPermitSql}, coalesce(nationality, ''), group_label, 1
-              FROM permit_case WHERE key = @key AND version = @version AND state >= 3
+              FROM permit_case WHERE key = @key AND version = @version AND state >= {(int)DossierState.Closed}
               ON CONFLICT (month, group_id, state, is_long, nationality)
                 DO UPDATE SET amount = permit_removed_count.amount + 1;
             """;
@@ -184,7 +184,7 @@ public sealed class DossierStore(Tables tables)
         var isCounted = removal is { Kind: not DossierRemovalKind.Deleted, ReportMonth: not null };
         var rows = await tables.WriteAsync<int>(
             $"""
-            {(isCounted ? AddCount : "")}
+            {(isCounted ? addCount : "")}
             {(removal?.Kind is DossierRemovalKind.Expired ? AddTombstone : "")}
             DELETE FROM permit_alert WHERE key = @key AND {VersionMatches};
             DELETE FROM permit WHERE key = @key AND {VersionMatches};
@@ -222,14 +222,14 @@ public sealed class DossierStore(Tables tables)
         await foreach (var keys in ReadKeyPagesAsync(cancellationToken))
         {
             yield return await tables.ListAsync<DossierVersion>(
-                """
+                $"""
                 SELECT c.key, c.version FROM permit_case c
                 WHERE c.key >= @first AND c.key <= @last AND c.saved_at < @Saved AND CASE
-                  WHEN c.state < 3 THEN c.saved_at < @Open
+                  WHEN c.state < {(int)DossierState.Closed} THEN c.saved_at < @Open
                   WHEN c.ends IS NULL AND EXISTS (SELECT 1 FROM permit p WHERE p.key = c.key AND p.ends IS NULL)
                     THEN c.withdrawn AND c.saved_at < @Decided
                   ELSE coalesce(c.processed_at, c.saved_at) < @Decided
-                    AND (c.state <> 3 OR coalesce(c.ends, 0) < @ended) END
+                    AND (c.state <> {(int)DossierState.Closed} OR coalesce(c.ends, 0) < @ended) END
                 ORDER BY c.key
                 """,
                 new

@@ -7,7 +7,8 @@ public sealed class ReportStore(Tables tables, DossierStore dossiers)
     /// Whether a row of <c>permit_case</c> is an accepted permit of "over three months". That is 91 days or more,
     /// counting the first and last day. The value comes from work-in-france.
     /// </summary>
-    internal const string IsLongPermitSql = "coalesce(state = 3 AND ends - starts + 1 >= 91, false)";
+    internal static readonly string IsLongPermitSql =
+        $"coalesce(state = {(int)DossierState.Closed} AND ends - starts + 1 >= 91, false)";
 
     private const string Columns = "report, revision, computed_at, mailed_at";
     private const string SelectSql = $"SELECT {Columns} FROM permit_report";

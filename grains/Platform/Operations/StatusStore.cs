@@ -1,3 +1,5 @@
+using Actors.Webhooks;
+
 namespace Actors.Operations;
 
 /// <summary>
@@ -12,11 +14,12 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
 
     public Task<QueueInfo> ReadMailQueueAsync(CancellationToken cancellationToken) =>
         tables.CountQueueAsync(
-            """
+            $"""
             SELECT count(*) AS waiting, count(last_error) AS retrying,
               count(*) FILTER (WHERE next_attempt_at < @overdue) AS overdue,
-              (SELECT count(*) FROM mail WHERE state <> 1 AND next_attempt_at > @yesterday AND state = 3) AS failed
-            FROM mail WHERE state = 1
+              (SELECT count(*) FROM mail WHERE state <> {(int)MailState.Queued} AND next_attempt_at > @yesterday
+                AND state = {(int)MailState.Failed}) AS failed
+            FROM mail WHERE state = {(int)MailState.Queued}
             """,
             time.GetUtcNow(),
             cancellationToken
@@ -29,10 +32,11 @@ public sealed class StatusStore(Tables tables, SettingStore settings, TimeProvid
     /// </summary>
     public Task<QueueInfo> ReadWebhookQueueAsync(CancellationToken cancellationToken) =>
         tables.CountQueueAsync(
-            """
+            $"""
             SELECT count(*) AS waiting, (SELECT count(*) FROM webhook WHERE failures > 0) AS retrying,
               count(*) FILTER (WHERE at < @overdue) AS overdue, NULL AS failed
-            FROM webhook_delivery WHERE state = 0 AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
+            FROM webhook_delivery WHERE state = {(int)WebhookDeliveryState.Waiting}
+              AND hook IN (SELECT id FROM webhook WHERE enabled OR failures > 0)
             """,
             time.GetUtcNow(),
             cancellationToken

@@ -6,7 +6,8 @@ namespace Actors.Webhooks;
 public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
 {
     private const string Columns = "id, type, at AS time, body, state, attempts, attempted_at, answer";
-    private const string FromPendingSql = "FROM webhook_delivery WHERE hook = @hook AND state = 0";
+    private static readonly string s_fromPendingSql =
+        $"FROM webhook_delivery WHERE hook = @hook AND state = {(int)WebhookDeliveryState.Waiting}";
 
     /// <summary>Queues events for one webhook.</summary>
     public async Task AddAsync(string hook, WebhookEvent[] events, CancellationToken cancellationToken) =>
@@ -62,13 +63,13 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<WebhookDelivery>(
-            $"SELECT {Columns} {FromPendingSql} ORDER BY at, place LIMIT @limit",
+            $"SELECT {Columns} {s_fromPendingSql} ORDER BY at, place LIMIT @limit",
             new { hook, limit },
             cancellationToken
         );
 
     public ValueTask<long> CountWaitingAsync(string hook, CancellationToken cancellationToken) =>
-        tables.FindAsync<long>($"SELECT count(*) {FromPendingSql}", new { hook }, cancellationToken);
+        tables.FindAsync<long>($"SELECT count(*) {s_fromPendingSql}", new { hook }, cancellationToken);
 
     /// <summary>Returns a page of a webhook's deliveries, newest first.</summary>
     public Task<ListPage<WebhookDelivery>> ListAsync(
@@ -176,7 +177,8 @@ public sealed class WebhookQueue(Tables tables, IWebhookFeed? feed = null)
             [WebhookOutbox.SignalName],
             $"""
             UPDATE webhook SET {WebhookStore.ResetBackoffSql}
-            WHERE id IN (SELECT hook FROM webhook_delivery WHERE {selected} AND state = 0 AND attempts > 0);
+            WHERE id IN (SELECT hook FROM webhook_delivery WHERE {selected}
+              AND state = {(int)WebhookDeliveryState.Waiting} AND attempts > 0);
             DELETE FROM webhook_delivery WHERE {selected}
             """,
             new { rows = ColumnTypes.ToJson(places.Select(place => new { place })) },

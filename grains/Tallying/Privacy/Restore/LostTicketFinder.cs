@@ -6,13 +6,14 @@ internal static class LostTicketFinder
     private const string IsLostSql = "certificate NOT IN (SELECT certificate FROM main.tally_certificate)";
 
     /// <summary>An erasure or the end of a campaign may have been requested, but not yet carried out.</summary>
-    private const string DeleteErasedSql = $"""
+    private static readonly string s_deleteErasedSql = $"""
         WITH erased AS (SELECT unhex(record_id, '-') AS id FROM erasure WHERE kind = '{AttendeeErasures.Kind}')
         DELETE FROM tally_lost_ticket
         WHERE certificate IN (SELECT id FROM erased) OR (replaces IN (SELECT id FROM erased) AND NOT is_transfer)
           OR certificate IN (SELECT replacement FROM replaced.tally_replacement
             WHERE last_held IS NULL AND certificate IN (SELECT id FROM erased))
-          OR campaign IN (SELECT campaign FROM replaced.tally_campaign_lifecycle WHERE stage > 0)
+          OR campaign IN (SELECT campaign FROM replaced.tally_campaign_lifecycle
+            WHERE stage > {(int)CampaignStage.Open})
         """;
 
     /// <summary>Lists the valid tickets that only the replaced database has, and returns their number.</summary>
@@ -46,7 +47,7 @@ internal static class LostTicketFinder
             $"""
             INSERT OR IGNORE INTO tally_lost_ticket (certificate, {LostTicketStore.ValueColumns})
             SELECT certificate, {LostTicketStore.ValueColumns} FROM replaced.tally_lost_ticket WHERE {IsLostSql};
-            {DeleteErasedSql}
+            {s_deleteErasedSql}
             """
         );
         return await CountAsync(comparison, "TRUE");

@@ -10,13 +10,13 @@ public sealed class SignUpStore(Tables tables)
         """;
 
     /// <summary>The SQL condition that the event of the page <c>p</c> is neither archived nor erased.</summary>
-    internal const string IsActiveSql = """
+    internal static readonly string IsActiveSql = $"""
         NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f
-          WHERE f.campaign = p.campaign AND (f.is_archived OR f.stage > 0))
+          WHERE f.campaign = p.campaign AND (f.is_archived OR f.stage > {(int)CampaignStage.Open}))
         """;
 
     private const int MaxListedEvents = 500;
-    private const string SelectEventSql = $"""
+    private static readonly string s_selectEventSql = $"""
         SELECT l.slug, l.name, p.settings, p.site, p.event_start, {IsActiveSql} AS is_active, d.details
         FROM tally_sign_up_page p JOIN tally_campaign_list l ON l.slug = p.campaign
           LEFT JOIN tally_campaign_details d ON d.campaign = p.campaign
@@ -25,7 +25,7 @@ public sealed class SignUpStore(Tables tables)
     /// <summary>Returns an event with its settings, or null if it has none. It reads only by primary keys.</summary>
     public ValueTask<SignUpEvent?> FindEventAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync(
-            $"{SelectEventSql} WHERE p.campaign = @campaign",
+            $"{s_selectEventSql} WHERE p.campaign = @campaign",
             new { campaign },
             (EventRow row) => row.ToEvent(),
             cancellationToken
@@ -34,7 +34,10 @@ public sealed class SignUpStore(Tables tables)
     /// <summary>Returns the newest public events that chose to be listed, including past ones.</summary>
     public ValueTask<ImmutableArray<SignUpEvent>> ListListedEventsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
-            $"{SelectEventSql} WHERE p.is_listed AND {IsActiveSql} ORDER BY l.created_at DESC LIMIT {MaxListedEvents}",
+            $"""
+            {s_selectEventSql}
+            WHERE p.is_listed AND {IsActiveSql} ORDER BY l.created_at DESC LIMIT {MaxListedEvents}
+            """,
             parameters: null,
             (EventRow row) => row.ToEvent(),
             cancellationToken
@@ -44,7 +47,7 @@ public sealed class SignUpStore(Tables tables)
     public async Task<IReadOnlyList<SignUpEvent>> ListPublicAsync(CancellationToken cancellationToken)
     {
         var pages = await tables.ListAsync(
-            SelectEventSql,
+            s_selectEventSql,
             parameters: null,
             (EventRow row) => row.ToEvent(),
             cancellationToken

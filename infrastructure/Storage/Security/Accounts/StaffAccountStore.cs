@@ -1,3 +1,5 @@
+using Actors.Mail;
+
 namespace Actors.Storage;
 
 /// <summary>Stores staff accounts, their passwords and their one-time links.</summary>
@@ -409,7 +411,8 @@ public sealed class StaffAccountStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             DELETE FROM staff_link WHERE hash IN (SELECT l.hash FROM staff_link l WHERE NOT {IsValidLinkSql});
-            DELETE FROM mail WHERE id >= '{StaffLink.MailIdPrefix}' AND id < '{StaffLink.MailIdPrefix}~' AND state = 2
+            DELETE FROM mail WHERE id >= '{StaffLink.MailIdPrefix}' AND id < '{StaffLink.MailIdPrefix}~'
+              AND state = {(int)MailState.Sent}
             """,
             new { now = time.GetUtcNow() },
             cancellationToken

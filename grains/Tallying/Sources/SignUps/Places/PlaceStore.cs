@@ -10,8 +10,10 @@ internal sealed class PlaceStore(Tables tables)
     private const string AddedColumns =
         "id uuid, name text, name_key text, email text, recipient text, mailbox text, ticket_type text, "
         + "places integer, answers text, language text, booking uuid, created_at bigint";
-    private const string IsOpenSql =
-        "NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f WHERE f.campaign = @campaign AND f.stage > 0)";
+    private static readonly string s_isOpenSql = $"""
+        NOT EXISTS (SELECT 1 FROM tally_campaign_lifecycle f
+        WHERE f.campaign = @campaign AND f.stage > {(int)CampaignStage.Open})
+        """;
     private const string SelectOwnVersionSql =
         "SELECT 1 FROM tally_sign_up_page p WHERE p.campaign = @campaign AND p.version = @next";
 
@@ -90,14 +92,14 @@ internal sealed class PlaceStore(Tables tables)
         var writePage = version is null
             ? $"""
                 INSERT INTO tally_sign_up_page (campaign, version, settings, is_listed, site, event_start)
-                SELECT @campaign, @next, @settings, @isListed, @site, @eventStart WHERE {IsOpenSql}
+                SELECT @campaign, @next, @settings, @isListed, @site, @eventStart WHERE {s_isOpenSql}
                 ON CONFLICT DO NOTHING
                 """
             : $"""
                 UPDATE tally_sign_up_page
                 SET version = @next, settings = @settings, is_listed = @isListed, site = @site,
                   event_start = @eventStart
-                WHERE campaign = @campaign AND version = @version AND {IsOpenSql}
+                WHERE campaign = @campaign AND version = @version AND {s_isOpenSql}
                 """;
         var changes = ledger.Changes;
         var settings = ledger.Setup.Settings;
