@@ -21,8 +21,23 @@ public sealed record Palette(
     private const double TealHue = -160;
     private const double MagentaHue = -35;
 
+    /// <summary>Every page and email needs the palette, and an installation has one brand colour.</summary>
+    private static volatile CachedPalette? s_last;
+
     /// <summary>Derives the palette from a colour in the form <c>#rrggbb</c>.</summary>
     public static Palette FromBrand(string colour)
+    {
+        var last = s_last;
+        if (last is null || last.Colour != colour)
+        {
+            last = new(colour, Derive(colour));
+            s_last = last;
+        }
+
+        return last.Palette;
+    }
+
+    private static Palette Derive(string colour)
     {
         var brand = Oklch.FromHex(colour);
         var night = Shade(0.22, 0.055);
@@ -72,4 +87,6 @@ public sealed record Palette(
         Colours.GetContrast(background, Colours.White) >= Colours.GetContrast(background, Colours.Black)
             ? Colours.White
             : Colours.Black;
+
+    private sealed record CachedPalette(string Colour, Palette Palette);
 }
