@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Actors.Api.Meetings;
 
 /// <summary>
@@ -64,25 +62,8 @@ internal sealed class JoinPageRenderer
             StatusCodes.Status502BadGateway
         );
 
-    /// <summary>
-    /// Renders the button that joins. Email security scanners and link previews open links, but do not submit forms.
-    /// </summary>
-    /// <param name="link">The personal link, or null for a shared one.</param>
-    /// <param name="meeting">The meeting to name, or null.</param>
-    public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting)
-    {
-        var label = link is null ? _language.L("Join the meeting") : _language.L("Join as {name}", link.Name);
-        var hostWarning = _language.L("Guests can join as soon as a host is in the conference, even before the start.");
-        return CreatePage(
-            link is null ? _language.L("Your meeting") : _language.L("Your personal link"),
-            link is { IsSingle: true }
-                ? _language.L("This link works only once. Join when you are ready.")
-                : _language.L("You can join now."),
-            extraHtml: Describe(meeting)
-                + (link?.Role is MeetingRole.Agent ? $"<p>{WebUtility.HtmlEncode(hostWarning)}</p>" : "")
-                + $"<form method=\"post\"><button>{WebUtility.HtmlEncode(label)}</button></form>"
-        );
-    }
+    public IResult RenderConfirmation(LinkDefinition? link, MeetingDefinition? meeting) =>
+        JoinConfirmationPage.Create(_language, link, meeting, _http.GetTimeZone());
 
     /// <summary>
     /// Renders a page that forwards to the conference with a <c>Refresh</c> header. It is the response to the
@@ -92,12 +73,7 @@ internal sealed class JoinPageRenderer
     public IResult RenderForwarding(string url)
     {
         _http.Response.Headers["Refresh"] = "0;url=" + url;
-        var label = WebUtility.HtmlEncode(_language.L("Join the meeting"));
-        return CreatePage(
-            _language.L("One moment…"),
-            _language.L("Connecting you to the meeting."),
-            extraHtml: $"<p><a class=\"go\" href=\"{WebUtility.HtmlEncode(url)}\">{label}</a></p>"
-        );
+        return JoinForwardingPage.Create(_language, url);
     }
 
     public IResult RenderLinkUsed() =>
@@ -124,28 +100,6 @@ internal sealed class JoinPageRenderer
             StatusCodes.Status403Forbidden
         );
 
-    private string Describe(MeetingDefinition? meeting)
-    {
-        if (meeting is null)
-        {
-            return "";
-        }
-
-        var texts = new InvitationTexts(_language, _http.GetTimeZone());
-        var start = MeetingPlan.Parse(meeting.Metadata, texts.Zone).Start ?? meeting.NotBefore;
-        var time = start is { } known ? texts.FormatTime(known) : "";
-        return $"<p><strong>{WebUtility.HtmlEncode(meeting.Name)}</strong><br>{WebUtility.HtmlEncode(time)}</p>";
-    }
-
-    private IResult CreatePage(
-        string title,
-        string text,
-        int status = StatusCodes.Status200OK,
-        int? retrySeconds = null,
-        string extraHtml = ""
-    )
-    {
-        var content = $"<p>{WebUtility.HtmlEncode(text)}</p>{extraHtml}";
-        return SmallPage.Create(_http, _language, title, content, retrySeconds, status);
-    }
+    private PageResult CreatePage(string title, string advice, int status, int? retrySeconds = null) =>
+        AdvicePage.Create(_language, title, advice, status, retrySeconds);
 }

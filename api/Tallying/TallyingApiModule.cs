@@ -54,7 +54,6 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();
         services.AddSingleton<TicketMailSender>();
-        services.AddSingleton<TicketPage>();
         services.AddSingleton<TicketPdf>();
         services.AddSingleton<AttestationPdf>();
         services.AddSingleton<TicketFileLimiter>();

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { Plugin } from 'vite';
 
-/** The Lucide icons that TicketPage.cs and EventPageLayout.cs in api/Tallying use. */
+/** The Lucide icons that the ticket and event pages show with SpriteIcon.razor. */
 const names = ['calendar-days', 'calendar-plus', 'download', 'map-pin', 'ticket-x', 'wallet'];
 
 /** Emits the ticket page's icons as one small sprite, which its service worker keeps for offline use. */

@@ -44,8 +44,8 @@ internal static class SampleRoomEndpoints
         var slug = MeetingsSample.GetSlug(await store.GetAsync(http.RequestAborted));
         var room = await grains.GetSampleRoomGrain(slug).PollAsync(person);
         return room is { Self: not null }
-            ? SampleRoomPages.CreateRoom(http, room, RoomPath + person)
-            : SampleRoomPages.CreateFarewell(http, hasEnded: room is { HasEnded: true });
+            ? SampleRoomPage.Create(http.GetLanguage(InvitationTexts.LanguageArea), room, RoomPath + person)
+            : CreateFarewell(http, hasEnded: room is { HasEnded: true });
     }
 
     private static async Task<IResult> LeaveAsync(
@@ -58,7 +58,7 @@ internal static class SampleRoomEndpoints
         var slug = MeetingsSample.GetSlug(await store.GetAsync(http.RequestAborted));
         await grains.GetSampleRoomGrain(slug).LeaveAsync(person);
         await grains.GetBbbServerGrain(slug).ForcePollAsync();
-        return SampleRoomPages.CreateFarewell(http, hasEnded: false);
+        return CreateFarewell(http, hasEnded: false);
     }
 
     private static async Task<IResult> EndAsync(
@@ -76,5 +76,12 @@ internal static class SampleRoomEndpoints
         }
 
         return await ShowAsync(http, store, grains, person);
+    }
+
+    private static PageResult CreateFarewell(HttpContext http, bool hasEnded)
+    {
+        var language = http.GetLanguage(InvitationTexts.LanguageArea);
+        var title = hasEnded ? language.L("The meeting is over") : language.L("You have left the meeting");
+        return AdvicePage.Create(language, title, language.L("To rejoin, open your link again."));
     }
 }

@@ -1,5 +1,4 @@
 using Actors.Api.Samples;
-using static System.Net.WebUtility;
 
 namespace Actors.Api.Notifications;
 
@@ -38,12 +37,6 @@ internal static class SampleDeviceEndpoint
             await user.MarkShownAsync(notification.Id, device.Id);
         }
 
-        var language = http.GetLanguage("notifications");
-        var hint = HtmlEncode(language.L("This page stands in for a phone. Reload it to see new notifications."));
-        var items = string.Concat(page.Items.Select(item => Format(item.Content)));
-        return SmallPage.Create(http, language, language.L("Sample device"), $"<p>{hint}</p><ul>{items}</ul>");
+        return SampleDevicePage.Create(http.GetLanguage("notifications"), page.Items.Select(item => item.Content));
     }
-
-    private static string Format(NotificationContent content) =>
-        $"<li><strong>{HtmlEncode(content.Summary)}</strong>\n{HtmlEncode(content.Body)}</li>";
 }

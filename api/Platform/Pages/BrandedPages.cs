@@ -63,7 +63,7 @@ public sealed class BrandedPages(
             name == ServiceWorker
                 ? text.Replace(BrandVersionMarker, template.BrandVersion, StringComparison.Ordinal)
                     .Replace(HiddenPagesMarker, string.Join(' ', GetHiddenPages(profile)), StringComparison.Ordinal)
-                : template.Render(text)
+                : await template.RenderAsync(text)
         );
         file = new RenderedFile(content, CreateTag(content), profile, source.LastModified);
         _files[name] = file;

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.RegularExpressions;
 
 namespace Actors.Api.Pages;
@@ -14,9 +13,11 @@ internal sealed partial class PageTemplate
     private const int RegexTimeoutMilliseconds = 10_000;
 
     private readonly Dictionary<string, string?> _values;
+    private readonly PageContext _page;
 
     public PageTemplate(OrganisationProfile organisation, IEnumerable<ProductModule> modules)
     {
+        _page = new(organisation.DefaultLanguage, organisation);
         _values = new(StringComparer.Ordinal)
         {
             ["name"] = organisation.Name,
@@ -44,21 +45,34 @@ internal sealed partial class PageTemplate
     public string BrandVersion { get; }
 
     /// <summary>Returns the page with its placeholders filled. Placeholders inside values stay as they are.</summary>
-    public string Render(string source) => PlaceholderRegex().Replace(source, Fill);
+    public Task<string> RenderAsync(string source) => PageRenderer.RenderAsync(_page, BuiltPage.Create(Split(source)));
 
-    private string Fill(Match placeholder)
+    private List<BuiltPagePart> Split(string source)
     {
-        var key = placeholder.Groups["key"].Value;
-        var section = placeholder.Groups["section"];
-        if (!section.Success)
+        List<BuiltPagePart> parts = [];
+        var position = 0;
+        foreach (Match placeholder in PlaceholderRegex().Matches(source))
         {
-            return WebUtility.HtmlEncode(_values[key] ?? "");
+            var key = placeholder.Groups["key"].Value;
+            var section = placeholder.Groups["section"];
+            parts.Add(new(source[position..placeholder.Index], section.Success ? null : _values[key]));
+            if (section.Success && IsKept(section.Value, key))
+            {
+                parts.AddRange(Split(placeholder.Groups["content"].Value));
+            }
+
+            position = placeholder.Index + placeholder.Length;
         }
 
+        parts.Add(new(source[position..], Value: null));
+        return parts;
+    }
+
+    private bool IsKept(string section, string key)
+    {
         // A section can name a module that this process does not have.
         var value = _values.GetValueOrDefault(key);
-        var isKept = section.Value == "#" ? value is not null : value is null;
-        return isKept ? Render(placeholder.Groups["content"].Value) : "";
+        return section == "#" ? value is not null : value is null;
     }
 
     private static string? GetPhoneLink(string? phone)
@@ -80,3 +94,6 @@ internal sealed partial class PageTemplate
     )]
     private static partial Regex PlaceholderRegex();
 }
+
+/// <summary>A piece of a built page's HTML, and the plain text that follows it.</summary>
+public sealed record BuiltPagePart(string Source, string? Value);

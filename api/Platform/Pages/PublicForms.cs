@@ -19,7 +19,7 @@ public static class PublicForms
         ));
 
     internal static bool IsBrowserPost(HttpContext http, Endpoint? endpoint) =>
-        endpoint?.Metadata.GetMetadata<FormMarker>() is not null && SmallPage.AcceptsPage(http);
+        endpoint?.Metadata.GetMetadata<FormMarker>() is not null && http.AcceptsPage();
 
     /// <summary>Another site could otherwise use its visitors' addresses to evade the limits per network.</summary>
     private static async ValueTask<object?> RejectCrossSiteAsync(

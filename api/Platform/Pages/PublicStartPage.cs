@@ -31,19 +31,12 @@ internal sealed partial class PublicStartPage(
         var withCards = HideCardsAsync(Encoding.UTF8.GetString(file.Content), http.RequestAborted);
         var parts = await Task.WhenAll(enabled.Select(section => RenderAsync(section, language, http.RequestAborted)));
         var page = await withCards;
-        var html = page.Replace(SectionsMarker, string.Concat<SafeHtml>(parts), StringComparison.Ordinal);
+        var html = page.Replace(SectionsMarker, string.Concat(parts), StringComparison.Ordinal);
         var content = Encoding.UTF8.GetBytes(html);
         http.Response.Headers.CacheControl = "no-cache";
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
         return Results.Bytes(content, BrandedPages.HtmlContentType, entityTag: BrandedPages.CreateTag(content));
     }
-
-    private static SafeHtml RenderCard(StartPageLink link) =>
-        $"""
-            <li class="card service"><div class="grow">
-            <h3><a href="{link.Path}"><bdi>{link.Title}</bdi></a></h3><p>{link.Detail}</p></div>
-            <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M5 12h14m-7-7l7 7l-7 7"/></svg></li>
-            """;
 
     /// <summary>Hides the cards of services that are not set up. During an outage, the cards stay.</summary>
     private async Task<string> HideCardsAsync(string page, CancellationToken cancellationToken)
@@ -68,7 +61,7 @@ internal sealed partial class PublicStartPage(
         return page;
     }
 
-    private async Task<SafeHtml> RenderAsync(
+    private async Task<string> RenderAsync(
         IStartPageSection section,
         Language language,
         CancellationToken cancellationToken
@@ -79,22 +72,17 @@ internal sealed partial class PublicStartPage(
             var links = await section
                 .ListAsync(language, cancellationToken)
                 .WaitAsync(s_sectionTimeout, time, cancellationToken);
-            return SafeHtml.When(
-                links.Count > 0,
-                $"""
-                <section class="band stack known" lang="{language.Code}">
-                <h2>{language.Translate(section.Heading)}</h2>
-                <ul class="services">{links.Select(RenderCard)}</ul>
-                </section>
-                """
-            );
+            var page = new PageContext(language, organisation.Current);
+            return links.Count == 0
+                ? ""
+                : await PageRenderer.RenderAsync(page, StartPageLinks.Create(section.Heading, links));
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
             // Door staff open their saved scanners from this page, so it must work during an outage.
             var level = Outages.IsOutage(exception) ? LogLevel.Debug : LogLevel.Error;
             LogSectionFailed(level, exception, section.Product.Name);
-            return SafeHtml.Empty;
+            return "";
         }
     }
 

@@ -3,7 +3,7 @@ namespace Actors.Api.Privacy;
 /// <summary>Writes a person's records as a JSON or HTML file.</summary>
 internal sealed class ExportFileWriter(PublicOptions options, OrganisationProvider organisations, TimeProvider time)
 {
-    public ExportFile Write(List<ExportedRecord> exported, ExportFormat format, Language language)
+    public async Task<ExportFile> WriteAsync(List<ExportedRecord> exported, ExportFormat format, Language language)
     {
         var now = time.GetUtcNow();
         if (format is ExportFormat.Json)
@@ -11,7 +11,8 @@ internal sealed class ExportFileWriter(PublicOptions options, OrganisationProvid
             return new ExportFile("personal-data.json", "application/json", JsonExport.Write(exported, now));
         }
 
-        var document = new HtmlExport(language, options.Zone, organisations.Current).Write(exported, now);
-        return new ExportFile("personal-data.html", "text/html; charset=utf-8", document);
+        var page = new PageContext(language, organisations.Current);
+        var html = await PageRenderer.RenderAsync(page, HtmlExport.Create(exported, now, options.Zone));
+        return new ExportFile("personal-data.html", BrandedPages.HtmlContentType, Encoding.UTF8.GetBytes(html));
     }
 }

@@ -4,7 +4,7 @@ namespace Actors.Api.Privacy;
 
 /// <summary>Everything that is stored about one record.</summary>
 /// <param name="Title">What staff call a record of this kind.</param>
-internal sealed record ExportedRecord(
+public sealed record ExportedRecord(
     RecordReference Reference,
     LocalizableText Title,
     IReadOnlyList<PersonalDataSection> Sections

@@ -70,7 +70,7 @@ internal sealed partial class PrivacyService(
         {
             await limiter.CountExportAsync(caller, cancellationToken);
             var exported = await ReadRecordsAsync(Validate(records), cancellationToken);
-            return files.Write(exported, format, language);
+            return await files.WriteAsync(exported, format, language);
         });
 
     /// <summary>Requests the erasure of the records that exist, and waits a few seconds for it to complete.</summary>

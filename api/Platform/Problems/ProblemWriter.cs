@@ -33,11 +33,11 @@ internal sealed class ProblemWriter(
             return;
         }
 
-        if (SmallPage.IsBrowserNavigation(http) || PublicForms.IsBrowserPost(http, FindEndpoint(http)))
+        if (http.IsBrowserNavigation() || PublicForms.IsBrowserPost(http, FindEndpoint(http)))
         {
             // A value can come from the URL. A link must not put its author's text on a page of the organisation.
             var text = texts.Detail is { Values.Count: 0 } fixedDetail ? fixedDetail : texts.Title;
-            await SmallPage.CreateError(http, http.Response.StatusCode, text).ExecuteAsync(http);
+            await ErrorPage.Create(http.GetLanguage(area: "home"), http.Response.StatusCode, text).ExecuteAsync(http);
             return;
         }
 

@@ -163,7 +163,7 @@ public sealed class CodesConsoleTests
         var link = ((string)mail["text"]!)
             .Split('\n')
             .First(line => line.Contains("/ticket/", StringComparison.Ordinal));
-        var ticketPage = await guest.GetStringAsync(new Uri(link), Cancellation);
+        var ticketPage = WebUtility.HtmlDecode(await guest.GetStringAsync(new Uri(link), Cancellation));
         Assert.Contains((string)mail["images"]!["<qr-code@actors>"]!, ticketPage, StringComparison.Ordinal);
         await desk.Page.GotoAsync("/console/campaigns/gala/tickets");
         await Expect(desk.DetailValue("Failed")).ToHaveTextAsync("2");

@@ -16,13 +16,13 @@ public sealed class PageTemplateTests
 
     [Theory]
     [InlineData("{{name}}", "&lt;Town&gt; &quot;{{phone}}&quot;")]
-    [InlineData("{{#phone}}\n{{phoneLink}}{{/phone}}", "\ntel:+33465710100")]
+    [InlineData("{{#phone}}\n{{phoneLink}}{{/phone}}", "\ntel:&#x2B;33465710100")]
     [InlineData("{{#address}}set{{/address}}{{^address}}unset{{/address}}", "unset")]
     [InlineData("{{#printing}}print{{/printing}}{{#events}}scan{{/events}}", "scan")]
     [InlineData("{{#events}}a{{#address}}b{{/address}}c{{/events}}", "ac")]
     [InlineData("{{#permits}}on{{/permits}}{{^permits}}absent{{/permits}}", "absent")]
-    public void Render_Placeholder_IsFilledFromTheProfile(string source, string expected) =>
-        Assert.Equal(expected, new PageTemplate(s_town, s_modules).Render(source));
+    public async Task Render_Placeholder_IsFilledFromTheProfile(string source, string expected) =>
+        Assert.Equal(expected, await new PageTemplate(s_town, s_modules).RenderAsync(source));
 
     [Fact]
     public void BrandVersion_AfterAVisibleChange_Differs()

@@ -59,9 +59,9 @@ public sealed class PrivacyServiceTests(SharedApiFactory api)
 
         Assert.DoesNotContain("<script", html, StringComparison.Ordinal);
         Assert.Contains("<html lang=\"fr\">", html, StringComparison.Ordinal);
-        Assert.Contains($"<td>{WebUtility.HtmlEncode(Markup)}</td>", html, StringComparison.Ordinal);
+        Assert.Contains("<td>&lt;script&gt;é&lt;/script&gt;</td>", html, StringComparison.Ordinal);
         Assert.Equal(Markup, (string?)json["data"]!["one"]![0]![Markup]);
-        Assert.Contains($"<td>{WebUtility.HtmlEncode("Refusé")}</td>", html, StringComparison.Ordinal);
+        Assert.Contains("<td>Refusé</td>", html, StringComparison.Ordinal);
         Assert.Equal("refused", (string?)json["data"]!["coded"]![0]!["state"]);
         Assert.Equal("0001-01-01", (string?)json["data"]!["many"]![1]!["day"]);
         Assert.Equal("many", (string?)Assert.Single(json["truncated"]!.AsArray()));

@@ -1,4 +1,4 @@
-// The API renders the ticket page (api/Tallying/Attendees/Documents/TicketPage.cs). This script saves it for offline use, and
+// The API renders the ticket page (TicketPage.razor in api/Tallying). This script saves it for offline use, and
 // keeps its validity warnings up to date.
 import { getTicketCacheKey, ticketAssets, ticketCacheName } from '../shared/ticket-cache';
 import './ticket.css';

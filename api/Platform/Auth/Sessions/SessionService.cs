@@ -66,7 +66,7 @@ public sealed partial class SessionService(
 
         // Restart the idle timeout only when a page is opened. Other requests do not show that the user is present:
         // browsers load images and reconnect WebSockets automatically.
-        if (SmallPage.IsBrowserNavigation(http))
+        if (http.IsBrowserNavigation())
         {
             await RecordActivityAsync(session.Id);
         }

@@ -61,7 +61,7 @@ public sealed class TokenAuthenticationHandler(
 
     protected override async Task HandleChallengeAsync(AuthenticationProperties properties)
     {
-        if (IsConsole && SmallPage.IsBrowserNavigation(Context))
+        if (IsConsole && Context.IsBrowserNavigation())
         {
             Response.Redirect(
                 SessionService.SignInPath + QueryString.Create("next", Request.Path + Request.QueryString)

@@ -1,3 +1,5 @@
+using PdfSharp.Drawing;
+
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>The first badges of a print run, and the attendees whose badges would not be printed in full.</summary>
@@ -11,8 +13,8 @@ public sealed record BadgePreview(
     BadgeWarning Cut
 );
 
-/// <summary>A badge as SVG markup, and the name of its attendee.</summary>
-public sealed record BadgePicture(string Name, string Svg);
+/// <summary>A badge whose texts and QR code are outlines, and the name of its attendee.</summary>
+public sealed record BadgePicture(string Name, XSize Size, IReadOnlyList<BadgeShape> Shapes);
 
 /// <summary>The number of badges that have a problem, and the first few of their attendees.</summary>
 public sealed record BadgeWarning(int Count, IReadOnlyList<(Guid Id, string Name)> Examples);

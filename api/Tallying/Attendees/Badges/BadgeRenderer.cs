@@ -96,7 +96,7 @@ public sealed class BadgeRenderer(
             var drawing = BadgeLayout.Arrange(shaper, badges.Header, badges.Describe(holder), format.LabelSize);
             if (pictures.Count < PreviewPictures)
             {
-                pictures.Add(new BadgePicture(holder.Name, BadgeSvg.Write(drawing, shaper)));
+                pictures.Add(new BadgePicture(holder.Name, drawing.Size, BadgeOutlines.Trace(drawing, shaper)));
             }
 
             if (drawing.LacksFont)

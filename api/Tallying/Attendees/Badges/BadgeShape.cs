@@ -4,7 +4,7 @@ using PdfSharp.Drawing;
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>An element of a badge. Distances are in points from the badge's top left corner.</summary>
-internal abstract record BadgeShape
+public abstract record BadgeShape
 {
     public sealed record Band(XRect Bounds, string Colour) : BadgeShape;
 
@@ -17,6 +17,9 @@ internal abstract record BadgeShape
 
     /// <param name="Start">The left end of the baseline.</param>
     public sealed record Text(XPoint Start, string Content, TextStyle Style) : BadgeShape;
+
+    /// <summary>A text or QR code in the preview, as SVG path data and its transform.</summary>
+    public sealed record Outline(string Path, string Transform, string Colour) : BadgeShape;
 }
 
 /// <summary>A badge that is ready to be drawn, as a PDF or as the preview.</summary>

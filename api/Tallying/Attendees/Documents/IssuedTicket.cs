@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>What a ticket's email, page, PDF and pass show. Missing texts are empty strings.</summary>
 /// <param name="Code">The short code, formatted for printing.</param>
 /// <param name="TypeColour">The ticket type's colour in the form <c>#rrggbb</c>, or null.</param>
-internal sealed record IssuedTicket(
+public sealed record IssuedTicket(
     string EventName,
     EventDetails Event,
     PersonName Name,

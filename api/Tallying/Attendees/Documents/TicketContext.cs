@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>What all tickets of a campaign have in common. Load it once for a batch of tickets.</summary>
-internal sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, CertificateSecret Secret)
+public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, CertificateSecret Secret)
 {
     /// <summary>It is not signed, so no reader accepts it. The repeats make it as dense as a real one.</summary>
     private static readonly string s_sampleQrText = string.Concat(

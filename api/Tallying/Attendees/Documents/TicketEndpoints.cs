@@ -1,4 +1,3 @@
-using System.Net;
 using Microsoft.Net.Http.Headers;
 
 namespace Actors.Api.Tallying.Attendees;
@@ -27,7 +26,7 @@ internal static class TicketEndpoints
     {
         var http = context.HttpContext;
         var isIncomplete = CertificateSecret.IsTooShortForAccessKey(http.Request.Query["key"].ToString());
-        if (!isIncomplete || !SmallPage.IsBrowserNavigation(http))
+        if (!isIncomplete || !http.IsBrowserNavigation())
         {
             return await next(context);
         }
@@ -35,8 +34,7 @@ internal static class TicketEndpoints
         var language = http.GetLanguage(IssuedTicket.LanguageArea);
         var title = language.L("This link is incomplete");
         var advice = language.L("Your ticket is not affected. Open it from your email again, or copy the whole link.");
-        var content = $"<p>{WebUtility.HtmlEncode(advice)}</p>";
-        return SmallPage.Create(http, language, title, content, status: StatusCodes.Status404NotFound);
+        return AdvicePage.Create(language, title, advice, StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> ShowAsync(HttpContext http, OwnTicketReader own, string campaign, string uuid)
@@ -155,12 +153,13 @@ internal static class TicketEndpoints
     private static IResult RedirectToPage(IssuedTicket ticket) => Results.LocalRedirect(ticket.Links.Page);
 
     /// <summary>The status 410 makes the page's service worker remove its copy of the ticket.</summary>
-    private static IResult CreatePage(HttpContext http, IssuedTicket ticket, Language language)
+    private static PageResult CreatePage(HttpContext http, IssuedTicket ticket, Language language)
     {
         http.Response.Headers.Append(HeaderNames.Vary, RequestLanguage.VaryHeaders);
-        var html = http.RequestServices.GetRequiredService<TicketPage>().Render(ticket, language);
+        var offersWallet = http.RequestServices.GetRequiredService<WalletPass>().IsOffered;
+        var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         var status = ticket.Status is TicketStatus.Valid ? StatusCodes.Status200OK : StatusCodes.Status410Gone;
-        return Results.Content(html, "text/html; charset=utf-8", statusCode: status);
+        return TicketPage.Create(language, ticket, offersWallet, now) with { Status = status };
     }
 
     private static async Task<(IssuedTicket Ticket, Language Language)> GetTicketAsync(

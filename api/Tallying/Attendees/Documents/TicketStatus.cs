@@ -1,7 +1,7 @@
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Whether an attendee may still show a ticket and, if not, why.</summary>
-internal enum TicketStatus
+public enum TicketStatus
 {
     Valid,
     Blocked,

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The page on which the owner of a mailbox resets its quota. Opening it changes nothing.</summary>
@@ -14,16 +12,8 @@ internal static class MailboxQuotaEndpoints
         page.MapPost("emails", ResetAsync);
     }
 
-    private static IResult Show(HttpContext http)
-    {
-        var language = http.GetLanguage(IssuedTicket.LanguageArea);
-        var title = language.L("Allow more emails today");
-        var advice = language.L("If you filled in a form and got no email, allow more emails and fill it in again.");
-        var content =
-            $"<p>{WebUtility.HtmlEncode(advice)}</p>"
-            + $"<form method=\"post\"><button>{WebUtility.HtmlEncode(title)}</button></form>";
-        return SmallPage.Create(http, language, title, content);
-    }
+    private static PageResult Show(HttpContext http) =>
+        MailboxQuotaPage.Create(http.GetLanguage(IssuedTicket.LanguageArea));
 
     private static async Task<IResult> ResetAsync(HttpContext http, MailboxQuotaStore quota)
     {
@@ -34,6 +24,6 @@ internal static class MailboxQuotaEndpoints
         var title = isReset ? language.L("You can get emails again") : language.L("This link was used or has expired");
         var advice = language.L("Fill in the form again. If no email arrives, use the link in our latest email.");
         var status = isReset ? StatusCodes.Status200OK : StatusCodes.Status404NotFound;
-        return SmallPage.Create(http, language, title, $"<p>{WebUtility.HtmlEncode(advice)}</p>", status: status);
+        return AdvicePage.Create(language, title, advice, status);
     }
 }

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Ticketing;
 /// <summary>The URLs at which an attendee gets a ticket. They contain its key, so they are secret.</summary>
 /// <param name="Site">The base URL without a trailing slash, or an empty string for relative URLs.</param>
 /// <param name="Certificate">The certificate's UUID, or <see cref="Guid.Empty"/> for a sample ticket.</param>
-internal sealed record TicketLinks(string Site, string Campaign, Guid Certificate, string Key)
+public sealed record TicketLinks(string Site, string Campaign, Guid Certificate, string Key)
 {
     /// <summary>The path segment that stands for the UUID in the URLs of a sample ticket.</summary>
     public const string SampleSegment = "sample";

@@ -23,21 +23,22 @@ internal sealed class CancellationHandler(
             return ticketPage;
         }
 
-        var pages = new CancellationPages(visit, ticket.Links.Cancellation, ticket.Links.Page);
+        visit = visit with { Path = ticket.Links.Page };
         if (!await tickets.CanCancelAsync(ticket, http.RequestAborted))
         {
-            return pages.ShowResults([
-                (ticket, visit.IsOver ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable),
-            ]);
+            var obstacle = visit.IsOver ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable;
+            return CancellationResultPage.Create(visit, [(ticket, obstacle)]);
         }
 
         if (!HttpMethods.IsPost(http.Request.Method))
         {
-            return pages.Ask(ticket);
+            return CancellationPage.CreateForTicket(visit, ticket);
         }
 
         var outcome = await CancelAsync(ticket);
-        return outcome is CancelTicketStatus.Cancelled ? ticketPage : pages.ShowResults([(ticket, outcome)]);
+        return outcome is CancelTicketStatus.Cancelled
+            ? ticketPage
+            : CancellationResultPage.Create(visit, [(ticket, outcome)]);
     }
 
     /// <summary>Asks on GET, and cancels the selected tickets on POST.</summary>
@@ -50,17 +51,16 @@ internal sealed class CancellationHandler(
             return bookingPage;
         }
 
-        var pages = new CancellationPages(visit, $"{visit.Path}/cancel", visit.Path);
         if (!HttpMethods.IsPost(http.Request.Method))
         {
-            return pages.AskWhich(own);
+            return CancellationPage.CreateForBooking(visit, own, StatusCodes.Status200OK);
         }
 
         var selected = (await PublicForms.ReadAsync(http))["ticket"];
         if (selected.Count == 0)
         {
             var error = new PublicFormError(Field: null, visit.Language.L("Select at least one ticket."));
-            return pages.AskWhich(own, error) with { Status = StatusCodes.Status400BadRequest };
+            return CancellationPage.CreateForBooking(visit, own, StatusCodes.Status400BadRequest, error);
         }
 
         List<(IssuedTicket, CancelTicketStatus)> results = [];
@@ -69,7 +69,7 @@ internal sealed class CancellationHandler(
             results.Add((ticket, await CancelAsync(ticket)));
         }
 
-        return results.Count == 0 ? bookingPage : pages.ShowResults(results);
+        return results.Count == 0 ? bookingPage : CancellationResultPage.Create(visit, results);
     }
 
     private Task<CancelTicketStatus> CancelAsync(IssuedTicket ticket) =>

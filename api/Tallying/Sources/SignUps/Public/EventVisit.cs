@@ -4,10 +4,9 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>What each of an event's public pages needs to answer a request.</summary>
 /// <param name="Path">The page's own path with its key, if it has one. The language links and forms use it.</param>
-internal sealed record EventVisit(
+public sealed record EventVisit(
     SignUpEvent Event,
     TicketContext Context,
-    OrganisationProfile Organisation,
     Language Language,
     DateTimeOffset Now,
     string Path
@@ -25,6 +24,9 @@ internal sealed record EventVisit(
     public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);
 
     public string GetTypeName(string? id) => Context.Rules.FindType(id)?.Name ?? id ?? "";
+
+    public string DescribeHold(DateTimeOffset until) =>
+        Language.L("Reserved for you until {time}.", FormatTime(SignUpRules.LimitToEvent(until, Context.Rules)));
 
     public string FormatTime(DateTimeOffset time) =>
         $"{new RuleSentences(Context.Rules, Language).FormatDateTime(time)} ({Context.Rules.Event.TimeZone})";

@@ -1,12 +1,7 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Loads the event of a public request. Unknown and unpublished events fail with the same problem.</summary>
-internal sealed class EventVisitLoader(
-    SignUpStore signUps,
-    TicketLookup tickets,
-    OrganisationProvider organisation,
-    TimeProvider time
-)
+internal sealed class EventVisitLoader(SignUpStore signUps, TicketLookup tickets, TimeProvider time)
 {
     public Task<EventVisit> LoadPublishedAsync(HttpContext http, string slug) =>
         LoadAsync(http, slug, mustBePublic: true);
@@ -35,6 +30,6 @@ internal sealed class EventVisitLoader(
 
         var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(Problem.NotFound);
         var language = http.GetLanguage(EventVisit.LanguageArea);
-        return new(found, context, organisation.Current, language, time.GetUtcNow(), SignUpLinks.GetPagePath(slug));
+        return new(found, context, language, time.GetUtcNow(), SignUpLinks.GetPagePath(slug));
     }
 }

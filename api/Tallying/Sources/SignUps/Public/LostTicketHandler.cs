@@ -41,7 +41,7 @@ internal sealed class LostTicketHandler(
         var advice = language.L(
             "If this address has tickets, we will email them, unless we did so recently. Also check your spam folder."
         );
-        return EventPageLayout.ForMessage(visit, language.L("Check your email"), advice);
+        return EventAdvicePage.Create(visit, language.L("Check your email"), advice);
     }
 
     private async Task<EventVisit> LoadAsync(HttpContext http, string slug)
@@ -64,25 +64,15 @@ internal sealed class LostTicketHandler(
         return false;
     }
 
-    private EventPageLayout ShowForm(EventVisit visit, string email, int status, params PublicFormError[] errors)
+    private PageResult ShowForm(EventVisit visit, string email, int status, params PublicFormError[] errors)
     {
         var language = visit.Language;
-        var heading = language.L("Lost your ticket?");
         if (mailServer.Current.Host is null)
         {
             var advice = language.L("We cannot send emails at the moment. Come back later, or contact the organiser.");
-            return EventPageLayout.ForMessage(visit, heading, advice, status);
+            return EventAdvicePage.Create(visit, language.L("Lost your ticket?"), advice, status);
         }
 
-        var fields = new PublicFormFields(errors, language);
-        SafeHtml form = $"""
-            <p>{language.L("Enter the address with which you signed up.")}</p>
-            <form method="post" action="{visit.GetUrl(visit.Path)}">
-            {fields.RenderFormError()}
-            {fields.RenderEmail(email)}
-            <button class="button button-primary">{language.L("Email me my tickets")}</button>
-            </form>
-            """;
-        return new(visit, heading, form) { Status = status };
+        return LostTicketPage.Create(visit, email, status, errors);
     }
 }

@@ -8,8 +8,9 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
     public async Task<IResult> ShowAsync(HttpContext http, string slug)
     {
         var visit = await visits.LoadPublishedAsync(http, slug);
-        var page = await LoadPageAsync(visit);
-        return page.Show(SignUpInput.Read(FormCollection.Empty, visit.Event.Settings), StatusCodes.Status200OK);
+        var places = await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync();
+        var input = SignUpInput.Read(FormCollection.Empty, visit.Event.Settings);
+        return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status200OK);
     }
 
     public async Task<IResult> SubmitAsync(HttpContext http, string slug)
@@ -17,30 +18,27 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
         var visit = await visits.LoadPublishedAsync(http, slug);
         var language = visit.Language;
         var input = SignUpInput.Read(await PublicForms.ReadAsync(http), visit.Event.Settings);
-        var page = await LoadPageAsync(visit);
+        var places = await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync();
         if (!CanSendMail)
         {
-            return page.Show(input, StatusCodes.Status409Conflict);
+            return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status409Conflict);
         }
 
         if (input.Validate(visit.Event.Settings, visit.Context.Rules, language) is { Count: > 0 } errors)
         {
-            return page.Show(input, StatusCodes.Status400BadRequest, errors);
+            return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status400BadRequest, errors);
         }
 
         var caller = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
         var outcome = await TrySubmitAsync(visit, input, caller);
         if (outcome is SubmitSignUpStatus.Accepted)
         {
-            return page.ShowSent(input.Email);
+            return SignUpSentPage.Create(visit, input.Email);
         }
 
         var (status, text) = Explain(outcome, language);
-        return page.Show(
-            input,
-            status,
-            new PublicFormError(outcome is SubmitSignUpStatus.Full ? "places" : null, text)
-        );
+        var refusal = new PublicFormError(outcome is SubmitSignUpStatus.Full ? "places" : null, text);
+        return EventFrontPage.Create(visit, places, CanSendMail, input, status, refusal);
     }
 
     private static (int Status, string Text) Explain(SubmitSignUpStatus? outcome, Language language) =>
@@ -65,9 +63,6 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
                 language.L("The service did not respond. Send the form again in a moment.")
             ),
         };
-
-    private async Task<EventFrontPage> LoadPageAsync(EventVisit visit) =>
-        new(visit, await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync(), CanSendMail);
 
     /// <summary>Returns null in an outage, so that the visitor keeps the input.</summary>
     private async Task<SubmitSignUpStatus?> TrySubmitAsync(EventVisit visit, SignUpInput input, string caller)

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>What a visitor has entered in the sign-up form, valid or not.</summary>
 /// <param name="Nonce">A random value for each displayed form.</param>
 /// <param name="Questions">The hash of the questions that the form showed.</param>
-internal sealed record SignUpInput(
+public sealed record SignUpInput(
     string Name,
     string Email,
     string? Type,

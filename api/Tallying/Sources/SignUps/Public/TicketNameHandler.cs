@@ -25,17 +25,15 @@ internal sealed class TicketNameHandler(
         visit = visit with { Path = ticket.Links.Naming };
         if (!HttpMethods.IsPost(http.Request.Method))
         {
-            return Ask(visit, name: "");
+            return TicketNamePage.Create(visit, name: "", StatusCodes.Status200OK);
         }
 
         var name = (await PublicForms.ReadAsync(http))["name"].ToString().Trim();
         if (!SignUpRules.IsValidName(name) || !TextRules.HasVisibleCharacter(name))
         {
             var advice = language.L("Enter your name, in up to {max} characters.", SignUpLimits.MaxNameLength);
-            return Ask(visit, name, new PublicFormError("name", advice)) with
-            {
-                Status = StatusCodes.Status400BadRequest,
-            };
+            var error = new PublicFormError("name", advice);
+            return TicketNamePage.Create(visit, name, StatusCodes.Status400BadRequest, error);
         }
 
         if (await SaveAsync(ticket.Links.Certificate, name))
@@ -44,29 +42,8 @@ internal sealed class TicketNameHandler(
         }
 
         var failure = language.L("Your name was not saved. Try again, or contact the organiser.");
-        return Ask(visit, name, new PublicFormError(Field: null, failure)) with
-        {
-            Status = StatusCodes.Status409Conflict,
-        };
-    }
-
-    private static EventPageLayout Ask(EventVisit visit, string name, params PublicFormError[] errors)
-    {
-        var language = visit.Language;
-        var fields = new PublicFormFields(errors, language);
-        SafeHtml attributes = $"""autocomplete="name" maxlength="{SignUpLimits.MaxNameLength}" required""";
-        return new(
-            visit,
-            language.L("Certificate of attendance"),
-            $"""
-            <p>{language.L("Who came with this ticket? Once the name is saved, only the organiser can change it.")}</p>
-            <form method="post" action="{visit.GetUrl(visit.Path)}">
-            {fields.RenderFormError()}
-            {fields.RenderInput("name", language.L("Full name"), name, attributes)}
-            <button class="button button-primary">{language.L("Save the name")}</button>
-            </form>
-            """
-        );
+        var refusal = new PublicFormError(Field: null, failure);
+        return TicketNamePage.Create(visit, name, StatusCodes.Status409Conflict, refusal);
     }
 
     /// <summary>Of two names that are sent at once, the grain saves one, because both expect no name.</summary>
