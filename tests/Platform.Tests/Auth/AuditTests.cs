@@ -10,9 +10,13 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("/api/print/members/import", "Surname,Member number\nLee,7")]
-    [InlineData("/api/permits/import", "Last name,Valid from,Expiry date\nLee,2020-01-31,2098-01-31")]
-    public async Task ImportPreview_WhichShowsStoredPeople_IsRecorded(string path, string csv)
+    [InlineData("/api/print/members/import", "/api/print/members/…", "Surname,Member number\nLee,7")]
+    [InlineData(
+        "/api/permits/import",
+        "/api/permits/import",
+        "Last name,Valid from,Expiry date\nLee,2020-01-31,2098-01-31"
+    )]
+    public async Task ImportPreview_WhichShowsStoredPeople_IsRecorded(string path, string maskedPath, string csv)
     {
         using var admin = api.CreateClientWithToken();
         using var file = new StringContent(csv, encoding: null, "text/csv");
@@ -20,7 +24,7 @@ public sealed class AuditTests(AuditApi api) : IClassFixture<AuditApi>
         using var preview = await admin.PostAsync($"{path}?preview=true".ToUri(), file, Cancellation);
 
         Assert.Equal(HttpStatusCode.OK, preview.StatusCode);
-        Assert.Contains(await ReadWholeAuditLogAsync(admin), line => (string?)line["what"] == $"POST {path}");
+        Assert.Contains(await ReadWholeAuditLogAsync(admin), line => (string?)line["what"] == $"POST {maskedPath}");
     }
 
     [Fact]
