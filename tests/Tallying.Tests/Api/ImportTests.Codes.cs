@@ -78,8 +78,8 @@ public sealed partial class ImportTests
             )
             .ToList();
         var responses = await Task.WhenAll(
-            PostImportFileAsync(new StringContent("Name\nAda"), ""),
-            PostImportFileAsync(new StringContent("Name\nAda"), "preview=true"),
+            PostConcurrentImportAsync("Name\nAda", ""),
+            PostConcurrentImportAsync("Name\nAda", "preview=true"),
             _campaign.StaffClient.GetAsync(GetCampaignUri("codes.pdf"), Cancellation)
         );
         foreach (var lease in leases)

@@ -43,6 +43,7 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         + "12\tPlein\tzoe@example.org\t\"Müller\n\"\tLéo\t\tNon\r\n"
         + "13\tPlein\tmax@example.org\tRoy\tMax\t\tOui\r\n";
 
+    private readonly GoldenImports _imports = new(api);
     private TallyCampaign _campaign = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -168,7 +169,11 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     [Fact]
     public async Task Reimport_WithOtherColumns_UpdatesTheSameCertificateAndKeepsItsOtherFields()
     {
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => ImportAsync("Zoé Roy;12", "columns=name:1&keep=2")));
+        const string Query = "suggestions=true&columns=name:1&keep=2";
+        var responses = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => PostConcurrentImportAsync("Zoé Roy;12", Query))
+        );
+        await Task.WhenAll(responses.Select(ReadImportSummaryAsync));
         var id = Assert.Single(await ListAttendeesAsync()).Id;
 
         Assert.Equal("1 updated, line 2 found_by_name", await ImportAsync("Name;Email\nZOE ROY;ZOE@example.org"));
@@ -273,7 +278,11 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     private Uri GetCampaignUri(string path) => $"/api/campaigns/{_campaign.Slug}/{path}".ToUri();
 
     private Task<HttpResponseMessage> PostImportFileAsync(HttpContent file, string query) =>
-        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), file, Cancellation);
+        _imports.PostAsync(_campaign, file, query);
+
+    /// <summary>Skips the golden file, because the plans of concurrent imports depend on their order.</summary>
+    private Task<HttpResponseMessage> PostConcurrentImportAsync(string file, string query) =>
+        _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), new StringContent(file), Cancellation);
 
     [Fact]
     public async Task Import_RowOfAnErasedAttendee_IsRejectedUntilAddedByHand()

@@ -10,6 +10,7 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
     private const string AdaChanged = "1;Ada Veld;wrong@example.org;another-barcode-for-1;Crew;valid;Z";
     private const string BoCancelled = "2;Bo Kern;bo@example.org;barcode-of-the-second-2;Day;cancelled;B";
 
+    private readonly GoldenImports _imports = new(api);
     private TallyCampaign _campaign = null!;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -199,7 +200,10 @@ public sealed class ImportUndoTests(SharedApiFactory api) : IAsyncLifetime
     private async Task<JsonNode> ImportAsync(string[] rows, string options = "")
     {
         using var file = new StringContent(string.Join('\n', rows.Prepend(Header)), Encoding.UTF8, "text/csv");
-        return await PostAsync($"import?suggestions=true{options}", file);
+        using var response = await _imports.PostAsync(_campaign, file, $"suggestions=true{options}");
+        var body = await response.ReadJsonAsync();
+        Assert.True(response.StatusCode == HttpStatusCode.OK, body.ToJsonString());
+        return body;
     }
 
     private Task<JsonNode> UndoAsync(JsonNode import, string query = "") =>

@@ -10,6 +10,8 @@ public sealed class PassTests(SharedApiFactory api)
         isPass = true,
     };
 
+    private readonly GoldenImports _imports = new(api);
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -112,9 +114,8 @@ public sealed class PassTests(SharedApiFactory api)
     {
         using var campaign = await api.NewCampaignAsync();
         using var file = new StringContent("Name;Ticket type;Entries left\nAda Veld;5 visits;2");
-        var uri = $"/api/campaigns/{campaign.Slug}/import?suggestions=true".ToUri();
 
-        using var imported = await campaign.StaffClient.PostAsync(uri, file, Cancellation);
+        using var imported = await _imports.PostAsync(campaign, file, "suggestions=true");
 
         Assert.True((bool)Assert.Single((await campaign.GetAsync("/ticket-types"))["items"]!.AsArray())!["isPass"]!);
     }
@@ -168,8 +169,7 @@ public sealed class PassTests(SharedApiFactory api)
         async Task<string> ImportAsync(string end)
         {
             using var file = new StringContent($"Name;Email;Ticket type;Valid until\nMax Roy;m@example.org;card;{end}");
-            var uri = $"/api/campaigns/{campaign.Slug}/import?columns=validityEnd:4".ToUri();
-            using var response = await campaign.StaffClient.PostAsync(uri, file, Cancellation);
+            using var response = await _imports.PostAsync(campaign, file, "columns=validityEnd:4");
             return (await response.ReadJsonAsync())["counts"]!.ToJsonString();
         }
     }

@@ -7,6 +7,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     private const string OtherBarcode = "yyt6w9ykuea4n5zaapy648y2dcfg8weq";
     private const string Header = "Ticket number,Name,Email,Barcode";
 
+    private readonly GoldenImports _imports = new(api);
     private TallyCampaign _campaign = null!;
     private TestDoor _door = null!;
 
@@ -422,11 +423,7 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     }
 
     private Task<HttpResponseMessage> SendImportAsync(string file, string query) =>
-        _campaign.StaffClient.PostAsync(
-            GetUri($"import?{query}"),
-            TallyCampaign.CreateJsonContent(file, "text/csv"),
-            Cancellation
-        );
+        _imports.PostAsync(_campaign, TallyCampaign.CreateJsonContent(file, "text/csv"), query);
 
     private async Task<(string Reader, string WalkIn)> AdmitWalkInAsync(string? email)
     {
