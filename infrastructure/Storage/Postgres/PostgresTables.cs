@@ -52,7 +52,9 @@ internal sealed class PostgresTables : Tables, IDisposable
     public override string JsonValuesSql(string parameter) =>
         $"(SELECT value FROM jsonb_array_elements_text(CAST({parameter} AS jsonb)) AS value)";
 
-    public override string JsonRowsSql(string parameter, string columns) =>
+    public override string JsonRowsSql(string parameter, string columns) => BuildJsonRowsSql(parameter, columns);
+
+    internal static string BuildJsonRowsSql(string parameter, string columns) =>
         $"json_to_recordset(CAST({parameter} AS json)) AS item ({columns})";
 
     public override string AdvisoryLockSql(int lockId) =>

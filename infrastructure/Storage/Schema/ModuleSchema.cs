@@ -7,6 +7,9 @@ namespace Actors.Storage;
 /// <param name="Assembly">The assembly that embeds the scripts under <c>schema/tables/</c>.</param>
 public sealed record ModuleSchema(string Name, Assembly Assembly)
 {
+    /// <summary>The steps of an upgrade that are written in C#.</summary>
+    public IReadOnlyList<RowConversion> Conversions { get; init; } = [];
+
     /// <summary>Where the module keeps uploaded files. At most one module can have uploads.</summary>
     public UploadStorage? Uploads { get; init; }
 

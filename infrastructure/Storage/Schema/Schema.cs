@@ -17,7 +17,7 @@ namespace Actors.Storage;
 internal static class Schema
 {
     /// <summary>The script folder for the tables that SQLite and PostgreSQL have in common.</summary>
-    private const string TablesFolder = "tables";
+    public const string TablesFolder = "tables";
 
     private const string StateFolder = "sqlite-orleans";
 
@@ -25,7 +25,7 @@ internal static class Schema
     /// Precedes every script on PostgreSQL. The pool's settings suit short requests, but a script may read or index a
     /// whole table, and runs in a process that is still slow from starting.
     /// </summary>
-    private const string PostgresScriptSettings = """
+    public const string PostgresScriptSettings = """
         SET LOCAL statement_timeout = 0; SET LOCAL enable_seqscan = on;
         SET LOCAL idle_in_transaction_session_timeout = '30s';
         """;
@@ -42,10 +42,11 @@ internal static class Schema
 
     /// <summary>Migrates the SQLite file with the tables of the platform and the modules.</summary>
     public static void UpgradeTablesFile(string file, IReadOnlyList<ModuleSchema> modules) =>
-        UpgradeFile(file, LoadTableScripts(modules));
+        UpgradeFile(file, LoadTableScripts(modules), new ConversionScripts(modules));
 
     /// <summary>Migrates the SQLite file with grain state and reminders.</summary>
-    public static void UpgradeStateFile(string file) => UpgradeFile(file, LoadPlatformScripts(StateFolder));
+    public static void UpgradeStateFile(string file) =>
+        UpgradeFile(file, LoadPlatformScripts(StateFolder), new ConversionScripts([]));
 
     /// <summary>Migrates the cluster's PostgreSQL database. The caller must hold the migration lock.</summary>
     /// <exception cref="DependencyUnavailableException">
@@ -63,7 +64,8 @@ internal static class Schema
             "text COLLATE \"C\"",
             "uuid",
             "bytea",
-            [.. scripts]
+            [.. scripts],
+            new ConversionScripts(modules)
         );
     }
 
@@ -77,7 +79,7 @@ internal static class Schema
         var tableScripts = ReadJournal(tablesFile);
         var stateScripts = ReadJournal(stateFile);
         var applied = tableScripts.Concat(stateScripts).ToHashSet(StringComparer.Ordinal);
-        var known = LoadTableScripts(modules).Concat(LoadPlatformScripts(StateFolder)).Select(script => script.Name);
+        var known = ListTableSteps(modules).Concat(LoadPlatformScripts(StateFolder).Select(script => script.Name));
         if (!applied.IsSubsetOf(known))
         {
             throw UnsupportedVersions.CreateNewerVersionException();
@@ -94,7 +96,7 @@ internal static class Schema
         connection
             .Query<string>($"SELECT scriptname FROM schemaversions WHERE scriptname LIKE '{TablesFolder}/%'")
             .ToHashSet(StringComparer.Ordinal)
-            .SetEquals(LoadTableScripts(modules).Select(script => script.Name));
+            .SetEquals(ListTableSteps(modules));
 
     /// <summary>
     /// Waits for the lock file that lets only one process migrate at a time. A CLI command and the API process may
@@ -157,7 +159,7 @@ internal static class Schema
     /// <exception cref="InvalidDataException">
     /// The file belongs to an incompatible version or another program.
     /// </exception>
-    private static void UpgradeFile(string file, IEnumerable<SqlScript> scripts)
+    private static void UpgradeFile(string file, IEnumerable<SqlScript> scripts, ConversionScripts conversions)
     {
         using var schemaLock = LockFolder(Path.GetDirectoryName(file)!);
         // Open the file only if it is new. On POSIX systems, closing any handle to a file releases all of the process's
@@ -173,7 +175,15 @@ internal static class Schema
         {
             InitializeOrValidate(connection, file);
             var target = DeployChanges.To.SqliteDatabase(connection);
-            RunPendingScripts(target, "integer PRIMARY KEY AUTOINCREMENT", "text", "blob", "blob", [.. scripts]);
+            RunPendingScripts(
+                target,
+                "integer PRIMARY KEY AUTOINCREMENT",
+                "text",
+                "blob",
+                "blob",
+                [.. scripts],
+                conversions
+            );
         }
         catch (SqliteException exception)
         {
@@ -207,11 +217,13 @@ internal static class Schema
         string key,
         string uuid,
         string bytes,
-        SqlScript[] scripts
+        SqlScript[] scripts,
+        ConversionScripts conversions
     )
     {
         var engine = target
             .WithScripts(scripts)
+            .WithScripts(conversions)
             .WithVariable("id", id)
             .WithVariable("key", key)
             .WithVariable("uuid", uuid)
@@ -220,7 +232,8 @@ internal static class Schema
             .WithExecutionTimeout(s_scriptTimeout)
             .LogToNowhere()
             .Build();
-        if (engine.GetExecutedScripts().Except(scripts.Select(script => script.Name), StringComparer.Ordinal).Any())
+        var known = scripts.Select(script => script.Name).Concat(conversions.Names);
+        if (engine.GetExecutedScripts().Except(known, StringComparer.Ordinal).Any())
         {
             throw UnsupportedVersions.CreateNewerVersionException();
         }
@@ -243,6 +256,9 @@ internal static class Schema
             );
         }
     }
+
+    private static IEnumerable<string> ListTableSteps(IReadOnlyList<ModuleSchema> modules) =>
+        LoadTableScripts(modules).Select(script => script.Name).Concat(new ConversionScripts(modules).Names);
 
     private static IEnumerable<SqlScript> LoadTableScripts(IReadOnlyList<ModuleSchema> modules) =>
         modules

@@ -57,7 +57,9 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 
     public override string JsonValuesSql(string parameter) => $"(SELECT value FROM json_each({parameter}))";
 
-    public override string JsonRowsSql(string parameter, string columns)
+    public override string JsonRowsSql(string parameter, string columns) => BuildJsonRowsSql(parameter, columns);
+
+    internal static string BuildJsonRowsSql(string parameter, string columns)
     {
         var selected = columns
             .Split(", ")
