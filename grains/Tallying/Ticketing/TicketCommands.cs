@@ -51,15 +51,10 @@ internal static class TicketCommands
     )
     {
         var (data, metadata) = edit.Fields ?? new(content.Data, content.Metadata);
-        if (edit.Name is { } name)
+        if ((edit.Name ?? edit.Email) is not null)
         {
-            data = Attendee.WithName(data, name);
-            metadata = metadata.RemoveAll(pair => pair.Key is Attendee.GivenNameField or Attendee.SurnameField);
-        }
-
-        if (edit.Email is { } email)
-        {
-            metadata = Holder.SetField(metadata, Attendee.EmailField, email);
+            var name = edit.Name is null ? null : PersonName.FromFull(edit.Name);
+            (data, metadata) = TicketHolder.Write(data, metadata, name, edit.Email);
         }
 
         var (start, end) = edit.Validity ?? new(content.ValidityStart, content.ValidityEnd);

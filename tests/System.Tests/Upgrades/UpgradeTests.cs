@@ -77,9 +77,11 @@ public sealed class UpgradeTests : IDisposable
         var installation = new Installation(api.DataPath, database);
         using var admin = await JsonClient.CreateWithNewApiKeyAsync(api);
         var fair = new RunningEvent(admin, installation, servers.Webhooks);
+        var club = new ClientTickets(admin);
         using var errands = new OpenErrands(admin, installation, servers);
 
         await fair.BeginAsync();
+        await club.BeginAsync();
         var tooEarly = await RunAsync(
             programs: null,
             installation,
@@ -107,6 +109,7 @@ public sealed class UpgradeTests : IDisposable
         await api.RestartWithCurrentBuildAsync(Cancellation, [.. apiSettings, RemindEarly]);
 
         await fair.ContinueAsync();
+        await club.ContinueAsync();
         await errands.FinishAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)

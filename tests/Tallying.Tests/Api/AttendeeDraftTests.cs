@@ -39,7 +39,7 @@ public sealed class AttendeeDraftTests
     {
         var draft = CreateDraft(data, metadata);
 
-        draft.Fields.Single(entry => entry.Key == Attendee.CompanyField).Value = "Civic Lab ";
+        draft.Fields.Single(entry => entry.Key == HolderKeys.Company).Value = "Civic Lab ";
 
         Assert.Equal((data, $"{metadata}|company=Civic Lab"), Build(draft));
     }
@@ -65,20 +65,29 @@ public sealed class AttendeeDraftTests
         Assert.Equal(("name=Mary Ann Evans", "seat=1|given_name=Mary Ann|family_name=Evans"), Build(draft));
     }
 
-    private static AttendeeDraft CreateDraft(string data, string metadata) =>
-        new(
-            new CertificateInfo(
-                Guid.NewGuid(),
-                "expo",
-                [.. Parse(data)],
-                [.. Parse(metadata)],
-                null,
-                null,
-                1,
-                false,
-                ""
-            )
-        );
+    [Fact]
+    public void Fields_AddressUnderAnotherKey_OfferNoSecondAddress()
+    {
+        var draft = CreateDraft("name=Ada", "Courriel=ada@example.org");
+
+        Assert.Equal(["company", "reference", "latin_name", "Courriel"], draft.Fields.Select(entry => entry.Key));
+    }
+
+    [Fact]
+    public void ForTransfer_HolderUnderOtherKeys_KeepsNothingOfThem()
+    {
+        var ticket = CreateTicket("name=Ada", "Email=ada@example.org|Société=ACME|Prénom=Ada|seat=1");
+        var draft = AttendeeDraft.ForTransfer(ticket);
+
+        draft.GivenName = "Bo";
+
+        Assert.Equal(("name=Bo", "seat=1|given_name=Bo"), Build(draft));
+    }
+
+    private static AttendeeDraft CreateDraft(string data, string metadata) => new(CreateTicket(data, metadata));
+
+    private static CertificateInfo CreateTicket(string data, string metadata) =>
+        new(Guid.NewGuid(), "expo", [.. Parse(data)], [.. Parse(metadata)], null, null, 1, false, "");
 
     private static IEnumerable<TextPair> Parse(string pairs) =>
         pairs.Split('|').Select(pair => pair.Split('=')).Select(parts => new TextPair(parts[0], parts[1]));

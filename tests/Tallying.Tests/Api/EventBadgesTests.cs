@@ -94,12 +94,8 @@ public sealed class EventBadgesTests
 
     private static Holder Create(string given, string surname)
     {
-        var data = Holder.SetField([], Attendee.NameField, PersonName.Join(given, surname));
-        var metadata = Holder.SetField(
-            Holder.SetField([], Attendee.GivenNameField, given),
-            Attendee.SurnameField,
-            surname
-        );
+        var data = Holder.SetField([], HolderKeys.Name, PersonName.Join(given, surname));
+        var metadata = Holder.SetField(Holder.SetField([], HolderKeys.GivenName, given), HolderKeys.Surname, surname);
         return new Holder(Guid.NewGuid(), data, metadata, null, null, Revoked: false, "K7M2-9QXA", "QR", Change: 1);
     }
 }

@@ -344,8 +344,8 @@ public sealed partial class ImportTests
         var holder = Assert.Single(await ListAttendeesAsync());
         var command = new SaveCertificate(
             _campaign.Slug,
-            Holder.SetField(holder.Data, Attendee.NameField, name),
-            Holder.SetField(holder.Metadata, Attendee.EmailField, email),
+            Holder.SetField(holder.Data, HolderKeys.Name, name),
+            Holder.SetField(holder.Metadata, HolderKeys.Email, email),
             holder.ValidityStart,
             holder.ValidityEnd,
             Ticket: change

@@ -264,9 +264,9 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         string.Join(
             '|',
             person
-                .Data.Concat(Holder.SetField([], Attendee.EmailField, person.Email is "" ? person.Recipient : ""))
+                .Data.Concat(Holder.SetField([], HolderKeys.Email, person.Email is "" ? person.Recipient : ""))
                 .Concat(person.Metadata)
-                .Where(entry => entry.Key is not (Attendee.GivenNameField or Attendee.SurnameField))
+                .Where(entry => entry.Key is not (HolderKeys.GivenName or HolderKeys.Surname))
                 .Select(entry => entry.Value)
         );
 

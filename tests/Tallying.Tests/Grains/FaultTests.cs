@@ -184,7 +184,7 @@ public sealed class FaultTests
 
         var replacement = (await attendee.TransferAsync(newHolder)).Certificate!;
         Assert.Equal(id, replacement.Id);
-        Assert.Equal("Bo", Attendee.FindName(replacement.Data));
+        Assert.Equal("Bo", replacement.ReadHolder().Name.Full);
         Assert.Equal(barcodes, replacement.Barcodes);
         Assert.False(await world.Cluster.HasStoredStateAsync(attendee, "attendee-intent"));
     }

@@ -65,7 +65,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
         var paid = (await FindAsync(sold.Secret))!;
         Assert.Equal(
             (unpaid.Id, 2L, false, "Ada King Lovelace"),
-            (paid.Id, paid.Revision, paid.Blocked, Attendee.FindName(paid.Data))
+            (paid.Id, paid.Revision, paid.Blocked, paid.ReadHolder().Name.Full)
         );
         Assert.Null(paid.Note);
         Assert.Equal("VIP", (await RulesGrain.GetAsync()).GetCurrent().FindType(paid.Type)!.Name);
@@ -219,7 +219,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
         await Get<ShopOrderWriter>().WriteAsync(batch, Cancellation);
 
         var buyer = (await FindAsync(sold.Secret))!;
-        Assert.Equal((_secret.GetReplacementId(seller.Id), "Paul Kern"), (buyer.Id, Attendee.FindName(buyer.Data)));
+        Assert.Equal((_secret.GetReplacementId(seller.Id), "Paul Kern"), (buyer.Id, buyer.ReadHolder().Name.Full));
         var row = Assert.Single(await Get<ShopTicketStore>().ListAsync(link, [$"{sold.Id}"], Cancellation));
         Assert.Equal(buyer.Id, row.Certificate);
         Assert.False(await Get<ShopOrderWriter>().WriteAsync(batch, Cancellation));

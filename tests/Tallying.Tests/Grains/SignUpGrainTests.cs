@@ -28,9 +28,7 @@ public sealed class SignUpGrainTests : IAsyncLifetime
     {
         var id = Guid.NewGuid();
         var added = _world.GetCertificateGrain(id);
-        await added.SaveAsync(
-            new(Slug, [new("name", "Luc")], [new(Attendee.EmailField, "luc@example.org")], null, null)
-        );
+        await added.SaveAsync(new(Slug, [new("name", "Luc")], [new(HolderKeys.Email, "luc@example.org")], null, null));
         await _world.ScanAsync(await _world.CreateReaderAsync(), _world.CreateScan(id));
         var form = SignUpForms.Create(email: "Luc@example.org");
         await Grain.SubmitAsync(form);

@@ -15,11 +15,11 @@ public sealed class PersonNameTests
     [InlineData("Ana García Ruiz", "RUIZ ANAGARCIA")]
     public void SortKey_StoredParts_CountOnlyWhileTheyMakeUpTheName(string full, string expected)
     {
-        var name = PersonName.From(
+        var holder = TicketHolder.Read(
             [new TextPair("name", full)],
             [new TextPair("given_name", "Ana"), new TextPair("family_name", "García López")]
         );
 
-        Assert.Equal(expected, name.SortKey);
+        Assert.Equal(expected, holder.Name.SortKey);
     }
 }

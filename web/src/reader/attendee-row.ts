@@ -1,8 +1,8 @@
 import { L, P } from '../i18n';
 import { isRefusal } from '../shared/admission/answers';
 import type { Direction } from '../shared/database';
+import { readHolder } from '../shared/ticket-holder';
 import { button, create } from '../ui/dom';
-import { splitNameFromData } from './attendee-name';
 import type { FoundAttendee } from './attendee-search';
 import {
   explainRefusal,
@@ -26,7 +26,7 @@ export function createAttendeeRow(
 ): HTMLElement {
   const { certificate } = attendee;
   const context = { ...readerContext, ticket: certificate };
-  const fields = splitNameFromData(certificate.data).entries.filter(
+  const fields = readHolder(certificate.data).entries.filter(
     (entry) => !isReplacedByTicketType(entry, context),
   );
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...fields.map(([, value]) => value)];

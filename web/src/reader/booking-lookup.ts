@@ -5,7 +5,7 @@ import { getCertificateAt } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
 import { findCertificate } from '../shared/tally/certificates';
 import type { EntryPreview } from '../shared/tally/scans';
-import { splitNameFromData } from './attendee-name';
+import { readHolder } from '../shared/ticket-holder';
 import { sortByName, visitPages } from './ticket-listing';
 
 /** A larger booking does not arrive together. The same limit is in `BookingRules.cs`. */
@@ -35,9 +35,7 @@ export async function findUnnamedCompanions(
   );
   const others = await Promise.all([...revoked.values()].map((match) => findOthers(db, reader, match)));
   const listed = new Set(matches.map(({ certificate }) => certificate));
-  return others
-    .flat()
-    .filter(({ certificate, data }) => !listed.has(certificate) && !splitNameFromData(data).name);
+  return others.flat().filter(({ certificate, data }) => !listed.has(certificate) && !readHolder(data).name);
 }
 
 async function findOthers(
@@ -71,7 +69,7 @@ async function findOthers(
 export const nameOthers = (others: readonly StoredCertificate[]): string[] =>
   others.map(
     ({ data }, index) =>
-      splitNameFromData(data).name ||
+      readHolder(data).name ||
       L('Ticket {number} of {total}', { number: index + 2, total: others.length + 1 }),
   );
 

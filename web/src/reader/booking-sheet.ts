@@ -1,8 +1,8 @@
 import { L } from '../i18n';
 import { openDatabase, type StoredCertificate } from '../shared/database';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
+import { readHolder } from '../shared/ticket-holder';
 import { byId, setText } from '../ui/dom';
-import { splitNameFromData } from './attendee-name';
 import { createAttendeeRow } from './attendee-row';
 import { findOthersInBooking, isAwaited, nameOthers } from './booking-lookup';
 import type { ReaderSession } from './reader-session';
@@ -14,7 +14,7 @@ import { updateRows } from './ticket-rows';
 /** The sheet opens under the finger, so the second half of a double tap must not check an attendee in. */
 const doubleTapMs = 500;
 
-const hasName = ({ data }: StoredCertificate): boolean => splitNameFromData(data).name !== '';
+const hasName = ({ data }: StoredCertificate): boolean => readHolder(data).name !== '';
 
 /**
  * Offers to check in the other tickets of a scanned ticket's booking. Each is an ordinary scan with its own answer.

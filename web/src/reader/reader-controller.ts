@@ -1,6 +1,7 @@
 import { L } from '../i18n';
 import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
+import { writeHolder } from '../shared/ticket-holder';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
 import { BookingSheet } from './booking-sheet';
@@ -333,7 +334,7 @@ export class ReaderController {
   private async offerToCancelWalkIn(event: string): Promise<void> {
     const walkIn = await this.session.findWalkIn(event);
     if (!walkIn) return;
-    const name = `${walkIn.firstName} ${walkIn.surname}`.trim();
+    const { name } = writeHolder(walkIn);
     const close = () => notices.hide('walk-in');
     const cancel = () => void this.session.cancelWalkIn(walkIn).then(close, showDatabaseErrorNotice);
     notices.show('walk-in', {

@@ -1,7 +1,7 @@
 import { L, P } from '../i18n';
 import type { RecentScan } from '../shared/tally/recent-scans';
+import { readHolder } from '../shared/ticket-holder';
 import { button, byId, create } from '../ui/dom';
-import { splitNameFromData } from './attendee-name';
 import { BadgeReprinter, canReprintBadge } from './badge-reprinter';
 import type { ReaderSession } from './reader-session';
 import { explainDuplicate, explainRefusal, formatShortTime, type RefusalContext } from './refusal-texts';
@@ -123,7 +123,7 @@ export class RecentScansView {
 
 function getName({ certificate, record }: RecentScan): string {
   if (!record.certificate_uuid) return L('Unknown code');
-  return splitNameFromData(certificate?.data).name || L('Ticket');
+  return readHolder(certificate?.data).name || L('Ticket');
 }
 
 /** @param context Its time is that of the scan, so that a refusal is explained as it was then. */

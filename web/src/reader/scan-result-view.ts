@@ -1,8 +1,8 @@
 import { L, N, P } from '../i18n';
 import { getZoneFor } from '../shared/admission/rules';
 import type { StoredCertificate, StoredReader } from '../shared/database';
+import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
-import { splitNameFromData } from './attendee-name';
 import {
   describeUsage,
   explainDuplicate,
@@ -132,7 +132,7 @@ export class ScanResultView {
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
     setText(byId('answer-ticket-note'), showsNote ? (certificate?.note ?? '') : '');
-    const { name, entries } = splitNameFromData(certificate?.data);
+    const { name, entries } = readHolder(certificate?.data);
     setText(byId('answer-name'), name);
     const fields = entries.filter((entry) => !isReplacedByTicketType(entry, context));
     byId('answer-data').replaceChildren(...createDefinitionRows(fields));
@@ -169,7 +169,7 @@ export class ScanResultView {
   /** Adds a name that arrived after the result, if that ticket is still on the screen. */
   showName({ certificate, data }: StoredCertificate): void {
     if (this.result?.certificate?.certificate !== certificate) return;
-    setText(byId('answer-name'), splitNameFromData(data).name);
+    setText(byId('answer-name'), readHolder(data).name);
   }
 
   /** Adds the button for the rest of the booking, if the result is still on the screen. */

@@ -2,7 +2,7 @@ import type { SnapshotPage, StoredCertificate } from '../shared/database';
 import { splitNameIntoWords } from '../shared/names';
 import { yieldThread, yieldToScans } from '../shared/scan-priority';
 import type { Snapshot } from '../shared/snapshot/snapshot';
-import { splitNameFromData } from './attendee-name';
+import { readHolder } from '../shared/ticket-holder';
 
 /** A search gives the thread back after this long, so that a scan or the next key does not wait for it. */
 const timeSliceMs = 12;
@@ -26,7 +26,7 @@ export async function visitPages(
 
 export function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
   const getSortKey = ({ data, certificate }: StoredCertificate) =>
-    `${splitNameIntoWords(splitNameFromData(data).name).join(' ')}\t${certificate}`;
+    `${splitNameIntoWords(readHolder(data).name).join(' ')}\t${certificate}`;
   return certificates
     .map((certificate) => ({ certificate, key: getSortKey(certificate) }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))

@@ -1,7 +1,7 @@
 import { L } from '../i18n';
 import type { StoredCertificate } from '../shared/database';
+import { readHolder } from '../shared/ticket-holder';
 import { create, setIcon } from '../ui/dom';
-import { formatShortId, splitNameFromData } from './attendee-name';
 
 const svgNamespace = 'http://www.w3.org/2000/svg';
 
@@ -14,7 +14,11 @@ export interface RowStatus {
 
 /** Returns the attendee's name, or the start of the ticket's ID if it has none. */
 export const getDisplayName = (certificate: Pick<StoredCertificate, 'certificate' | 'data'>): string =>
-  splitNameFromData(certificate.data).name || L('Ticket {id}', { id: formatShortId(certificate) });
+  readHolder(certificate.data).name || L('Ticket {id}', { id: formatShortId(certificate) });
+
+/** Returns the start of a UUID, such as "3f2a9c1e…". The full UUID is a credential, so it is not shown. */
+const formatShortId = ({ certificate }: { readonly certificate: string }): string =>
+  `${certificate.slice(0, 8)}…`;
 
 export function createIcon(name: string | null): SVGElement[] {
   if (name === null) return [];

@@ -20,12 +20,7 @@ internal sealed class AttendanceFile(
 {
     private const int MaxFields = 256;
 
-    private static readonly string[] s_nameKeys =
-    [
-        Attendee.GivenNameField,
-        Attendee.SurnameField,
-        Attendee.LatinNameField,
-    ];
+    private static readonly string[] s_nameKeys = [HolderKeys.GivenName, HolderKeys.Surname, HolderKeys.LatinName];
 
     private readonly TimeZoneInfo _timeZone = TimeZones.Find(rules.Event.TimeZone);
 
@@ -58,7 +53,7 @@ internal sealed class AttendanceFile(
 
     private string[] CommonHeader =>
         [
-            AttendanceLabels.GetFieldLabel(Attendee.NameField, language),
+            AttendanceLabels.GetFieldLabel(HolderKeys.Name, language),
             language.L("First entry ({timeZone})", _timeZone.Id),
             language.P("export column", "Gate"),
             language.Translate(AttendanceLabels.StatusHeader),
@@ -195,7 +190,7 @@ internal sealed class AttendanceFile(
             .SelectMany(person =>
                 person.Data.Select(pair => (true, pair.Key)).Concat(person.Metadata.Select(pair => (false, pair.Key)))
             )
-            .Where(column => column is not (true, Attendee.NameField))
+            .Where(column => column is not (true, HolderKeys.Name))
             .Distinct()
             .Take(MaxFields)
             .ToList();
@@ -210,7 +205,7 @@ internal sealed class AttendanceFile(
 
     /// <summary>A question shares the column of the event's own field of that name, whose value comes first.</summary>
     private static bool IsColumnFor(string question, (bool IsData, string Key) column) =>
-        column is (false, not (Attendee.EmailField or Attendee.ReferenceField))
+        column is (false, not (HolderKeys.Email or Holder.ReferenceField))
         && question.Equals(column.Key, StringComparison.OrdinalIgnoreCase)
         && !s_nameKeys.Contains(column.Key);
 
@@ -252,7 +247,7 @@ internal sealed class AttendanceFile(
 
     /// <summary>Any other field has its key as its header, which programs that read the export rely on.</summary>
     private string GetFieldHeader(string key) =>
-        key is Attendee.NameField or Attendee.EmailField or Attendee.ReferenceField
+        key is HolderKeys.Name or HolderKeys.Email or Holder.ReferenceField
             ? AttendanceLabels.GetFieldLabel(key, language)
             : key;
 

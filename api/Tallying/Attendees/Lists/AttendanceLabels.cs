@@ -10,13 +10,13 @@ internal static class AttendanceLabels
     public static string GetFieldLabel(string key, Language language) =>
         key switch
         {
-            Attendee.NameField => language.Translate(NameHeader),
-            Attendee.EmailField => language.L("Email"),
-            Attendee.ReferenceField => language.L("Ticket number"),
-            Attendee.GivenNameField => language.P("attendee field", "Given name"),
-            Attendee.SurnameField => language.P("attendee field", "Surname"),
-            Attendee.LatinNameField => language.L("Name in Latin letters"),
-            Attendee.CompanyField => language.L("Company"),
+            HolderKeys.Name => language.Translate(NameHeader),
+            HolderKeys.Email => language.L("Email"),
+            Holder.ReferenceField => language.L("Ticket number"),
+            HolderKeys.GivenName => language.P("attendee field", "Given name"),
+            HolderKeys.Surname => language.P("attendee field", "Surname"),
+            HolderKeys.LatinName => language.L("Name in Latin letters"),
+            HolderKeys.Company => language.L("Company"),
             Holder.CategoryField => language.P("attendee field", "Category"),
             _ => key,
         };

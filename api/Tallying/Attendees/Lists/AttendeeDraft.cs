@@ -6,25 +6,10 @@ namespace Actors.Api.Tallying.Attendees;
 /// </summary>
 public sealed class AttendeeDraft
 {
-    private static readonly string[] s_usualKeys =
-    [
-        Attendee.CompanyField,
-        Attendee.EmailField,
-        Attendee.ReferenceField,
-    ];
-
-    private static readonly string[] s_personalKeys =
-    [
-        Attendee.CompanyField,
-        Attendee.EmailField,
-        Attendee.GivenNameField,
-        Attendee.LatinNameField,
-        Attendee.SurnameField,
-    ];
-
     private readonly ImmutableArray<TextPair> _data;
     private readonly ImmutableArray<TextPair> _metadata;
     private readonly PersonName _storedName;
+    private readonly string _storedEmail;
     private readonly Booking? _booking;
 
     /// <param name="stored">The ticket to edit, or null for a new attendee.</param>
@@ -34,28 +19,27 @@ public sealed class AttendeeDraft
         _data = stored?.Data ?? [];
         _metadata = stored?.Metadata ?? [];
         _booking = stored?.Booking;
-        _storedName = PersonName.From(_data, _metadata);
+        var holder = TicketHolder.Read(_data, _metadata);
+        _storedName = holder.Name;
+        _storedEmail = holder.Email;
         FullName = _storedName.Full;
         GivenName = _storedName.Given;
         Surname = _storedName.Surname;
 
-        var nameValue = _data.FirstOrDefault(pair => pair.Key == Attendee.NameField)?.Value ?? "";
+        var nameValue = _data.FirstOrDefault(pair => pair.Key == HolderKeys.Name)?.Value ?? "";
         HasNameFields = FullName == nameValue.Trim();
         IsNameSplit = FullName.Length == 0 || GivenName.Length > 0 || Surname.Length > 0;
         NeedsName = stored is null || (stored.Barcodes is not { Length: > 0 } && FullName.Length > 0);
 
-        string[] nameParts = HasNameFields ? [Attendee.GivenNameField, Attendee.SurnameField] : [];
+        string[] nameParts = HasNameFields ? [HolderKeys.GivenName, HolderKeys.Surname] : [];
         var otherKeys = _metadata.Select(pair => pair.Key).Except(nameParts);
-        var ownKeys = s_usualKeys.Append(Attendee.LatinNameField).Union(otherKeys).ToList();
+        var ownKeys = ListUsualKeys(holder).Union(otherKeys).ToList();
         var missingKeys = (eventKeys ?? [])
-            .Except(
-                [.. ownKeys, .. s_personalKeys, Attendee.NameField, .. _data.Select(pair => pair.Key)],
-                StringComparer.OrdinalIgnoreCase
-            )
-            .Where(key => key.Length <= CertificateLimits.MaxKeyLength);
+            .Except([.. ownKeys, .. _data.Select(pair => pair.Key)], StringComparer.OrdinalIgnoreCase)
+            .Where(key => key.Length <= CertificateLimits.MaxKeyLength && !HolderKeys.IsOwn(key.ToLowerInvariant()));
         var metadataKeys = ownKeys.Concat(missingKeys);
         var dataFields = _data
-            .Where(pair => !HasNameFields || pair.Key != Attendee.NameField)
+            .Where(pair => !HasNameFields || !TicketHolder.IsName(pair))
             .Select(pair => new DraftField(IsData: true, pair.Key, pair.Value));
         var metadataFields = metadataKeys.Select(key => new DraftField(
             IsData: false,
@@ -95,9 +79,9 @@ public sealed class AttendeeDraft
         get
         {
             var (data, metadata) = ApplyEdits();
-            var name = Attendee.FindName(data) ?? "";
-            var current = new TicketOwner(_storedName.Full, GetEmail(_metadata), _booking);
-            return HolderChangeRules.IsAnotherPerson(current, new(name, GetEmail(metadata), _booking));
+            var next = TicketHolder.Read(data, metadata);
+            var current = new TicketOwner(_storedName.Full, _storedEmail, _booking);
+            return HolderChangeRules.IsAnotherPerson(current, new(next.Name.Full, next.Email, _booking));
         }
     }
 
@@ -110,7 +94,7 @@ public sealed class AttendeeDraft
             ticket with
             {
                 Data = ticket.Data.RemoveAll(pair => pair.Key != Holder.CategoryField),
-                Metadata = ticket.Metadata.RemoveAll(pair => s_personalKeys.Contains(pair.Key)),
+                Metadata = TicketHolder.RemoveFrom(ticket.Metadata),
             }
         );
 
@@ -129,9 +113,7 @@ public sealed class AttendeeDraft
     public (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) Build()
     {
         var (data, metadata) = ApplyEdits();
-        var hasName = HasNameFields
-            ? data.Any(pair => pair.Key == Attendee.NameField)
-            : Attendee.FindName(data) is not null;
+        var hasName = HasNameFields ? data.Any(TicketHolder.IsName) : TicketHolder.Read(data, metadata).HasName;
         if (NeedsName && !hasName)
         {
             throw new ProblemException(Problem.Invalid, Translatable("Enter a name."));
@@ -140,8 +122,20 @@ public sealed class AttendeeDraft
         return (data, metadata);
     }
 
-    private static string GetEmail(ImmutableArray<TextPair> metadata) =>
-        metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value ?? "";
+    /// <summary>Returns the keys that every form offers, except for a value that is stored under another key.</summary>
+    private IEnumerable<string> ListUsualKeys(TicketHolder holder)
+    {
+        (string Key, string Value)[] usual =
+        [
+            (HolderKeys.Company, holder.Company),
+            (HolderKeys.Email, holder.Email),
+            (Holder.ReferenceField, ""),
+            (HolderKeys.LatinName, holder.LatinName),
+        ];
+        return usual
+            .Where(entry => entry.Value.Length == 0 || _metadata.Any(pair => pair.Key == entry.Key))
+            .Select(entry => entry.Key);
+    }
 
     private (ImmutableArray<TextPair> Data, ImmutableArray<TextPair> Metadata) ApplyEdits()
     {
@@ -150,13 +144,11 @@ public sealed class AttendeeDraft
         var arePartsChanged = GivenName != _storedName.Given || Surname != _storedName.Surname;
         if (HasNameFields && IsNameSplit && arePartsChanged)
         {
-            data = Holder.SetField(data, Attendee.NameField, JoinName());
-            metadata = Holder.SetField(metadata, Attendee.GivenNameField, GivenName.Trim());
-            metadata = Holder.SetField(metadata, Attendee.SurnameField, Surname.Trim());
+            (data, metadata) = TicketHolder.Write(data, metadata, new(GivenName.Trim(), Surname.Trim(), JoinName()));
         }
         else if (HasNameFields && FullName != _storedName.Full)
         {
-            data = Holder.SetField(data, Attendee.NameField, FullName.Trim());
+            (data, metadata) = TicketHolder.Write(data, metadata, PersonName.FromFull(FullName.Trim()));
         }
 
         foreach (var changed in Fields.Where(candidate => candidate.Value != candidate.Stored))

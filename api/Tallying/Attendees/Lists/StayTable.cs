@@ -40,7 +40,7 @@ internal sealed class StayTable(AttendanceStore store, EntryRules rules, Languag
 
     private object?[] CreateRow(Attendee attendee, AttendeeStay stay) =>
         [
-            Attendee.FindName(attendee.Certificate.Data),
+            attendee.Certificate.ReadHolder() is { HasName: true } holder ? holder.Name.Full : null,
             attendee.Email,
             attendee.Reference,
             attendee.Certificate.Type is { } type ? AdmissionTexts.GetTypeName(rules, type) : null,

@@ -65,7 +65,7 @@ internal sealed record WalkInItem(
     {
         var firstName = ReadLine(item, "firstName", MaxNamePartLength);
         var surname = ReadLine(item, "surname", MaxNamePartLength);
-        var name = $"{firstName} {surname}".Trim();
+        var name = TicketHolder.JoinParts(firstName, surname);
         return firstName is null || surname is null || !TextRules.HasVisibleCharacter(name) ? null : name;
     }
 

@@ -19,7 +19,7 @@ internal sealed record ImportedValue(string Key, LocalizableText Label, string I
     /// <summary>Whether the value belongs to the attendee, and so is not passed on by a transfer.</summary>
     public bool DescribesPerson =>
         Key == NameKey
-        || (Key.StartsWith(MetadataPrefix, StringComparison.Ordinal) && Key != GetMetadataKey(Attendee.ReferenceField));
+        || (Key.StartsWith(MetadataPrefix, StringComparison.Ordinal) && Key != GetMetadataKey(Holder.ReferenceField));
 
     public static string GetMetadataKey(string field) => $"{MetadataPrefix}{field}";
 

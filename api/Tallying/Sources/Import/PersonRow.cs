@@ -59,10 +59,10 @@ internal sealed partial class PersonRow
         var company = ReadText(row, AttendeeFields.Company);
         TextPair[] standardFields =
         [
-            new(Attendee.EmailField, _ownEmail),
-            new(Attendee.ReferenceField, reference),
-            new(Attendee.CompanyField, company),
-            new(Attendee.LatinNameField, ReadText(row, AttendeeFields.LatinName)),
+            new(HolderKeys.Email, _ownEmail),
+            new(Holder.ReferenceField, reference),
+            new(HolderKeys.Company, company),
+            new(HolderKeys.LatinName, ReadText(row, AttendeeFields.LatinName)),
         ];
         var extraFields = table.MetadataColumns.IsEmpty
             ? []
@@ -242,7 +242,8 @@ internal sealed partial class PersonRow
     public Guid CertificateId { get; set; }
 
     /// <summary>The name on the existing certificate, or an empty string.</summary>
-    public string CurrentName => Attendee.FindName(WithoutBarcodes(ExistingCertificate?.Data ?? [])) ?? "";
+    public string CurrentName =>
+        ExistingCertificate is { } known ? TicketHolder.Read(WithoutBarcodes(known.Data), metadata: []).Name.Full : "";
 
     /// <summary>For a pass, an empty end stands for the period of its type, and not for "no end".</summary>
     private bool KeepsPeriod =>
@@ -328,10 +329,18 @@ internal sealed partial class PersonRow
         }
 
         var metadata = WithoutBarcodes(known?.Metadata ?? []);
+        var holder = known is null ? TicketHolder.None : TicketHolder.Read(data, metadata);
         foreach (var entry in ListMetadata())
         {
             var key = ImportedValue.GetMetadataKey(entry.Key);
-            yield return new(key, GetLabel(entry.Key), entry.Value, GetField(metadata, entry.Key));
+            var stored = entry.Key switch
+            {
+                HolderKeys.Email => holder.Email,
+                HolderKeys.Company => holder.Company,
+                HolderKeys.LatinName => holder.LatinName,
+                _ => GetField(metadata, entry.Key),
+            };
+            yield return new(key, GetLabel(entry.Key), entry.Value, stored);
         }
 
         foreach (var value in ListBookingValues().Where(value => value.InFile.Length > 0))
@@ -378,29 +387,30 @@ internal sealed partial class PersonRow
         }
 
         var data = WithoutBarcodes(known?.Data ?? []);
-        var keepsName = known is not null && (!TakesName || known.NameOrEmpty == _name.Full);
-        if (!keepsName)
+        var metadata = WithoutBarcodes(known?.Metadata ?? []);
+        var taken = ListMetadata().Where(entry => !KeptValues.Contains(ImportedValue.GetMetadataKey(entry.Key)));
+        foreach (var (key, value) in taken)
         {
-            data = Holder.SetField(data, Attendee.NameField, _name.Full);
+            (data, metadata) = key switch
+            {
+                HolderKeys.Email => TicketHolder.Write(data, metadata, email: value),
+                HolderKeys.Company => TicketHolder.Write(data, metadata, company: value),
+                HolderKeys.LatinName => TicketHolder.Write(data, metadata, latinName: value),
+                _ => (data, Holder.SetField(metadata, key, value)),
+            };
+        }
+
+        // The parts follow the name. While the name stays the same, staff may have divided it differently.
+        var keepsName = known is not null && (!TakesName || known.NameOrEmpty == _name.Full);
+        var hasParts = TakesName && _name.Surname.Length > 0;
+        if (!keepsName || (hasParts && TicketHolder.Read(data, metadata).Name.Surname.Length == 0))
+        {
+            (data, metadata) = TicketHolder.Write(data, metadata, _name);
         }
 
         if (WritesCategory(keepsName) && !KeptValues.Contains(ImportedValue.CategoryKey))
         {
             data = Holder.SetField(data, Holder.CategoryField, _category);
-        }
-
-        var metadata = ListMetadata()
-            .Where(entry => !KeptValues.Contains(ImportedValue.GetMetadataKey(entry.Key)))
-            .Aggregate(WithoutBarcodes(known?.Metadata ?? []), (all, entry) =>
-                Holder.SetField(all, entry.Key, entry.Value)
-            );
-
-        // The parts follow the name. While the name stays the same, staff may have divided it differently.
-        var hasParts = TakesName && _name.Surname.Length > 0;
-        if (!keepsName || (hasParts && PersonName.From(data, metadata).Surname.Length == 0))
-        {
-            metadata = Holder.SetField(metadata, Attendee.GivenNameField, _name.Given);
-            metadata = Holder.SetField(metadata, Attendee.SurnameField, _name.Surname);
         }
 
         return new()
@@ -427,10 +437,10 @@ internal sealed partial class PersonRow
     private static LocalizableText GetLabel(string metadataKey) =>
         metadataKey switch
         {
-            Attendee.EmailField => AttendeeFields.Email.Label,
-            Attendee.ReferenceField => AttendeeFields.TicketNumber.Label,
-            Attendee.CompanyField => AttendeeFields.Company.Label,
-            Attendee.LatinNameField => AttendeeFields.LatinName.Label,
+            HolderKeys.Email => AttendeeFields.Email.Label,
+            Holder.ReferenceField => AttendeeFields.TicketNumber.Label,
+            HolderKeys.Company => AttendeeFields.Company.Label,
+            HolderKeys.LatinName => AttendeeFields.LatinName.Label,
             _ => Verbatim(metadataKey),
         };
 
@@ -443,7 +453,7 @@ internal sealed partial class PersonRow
             && ExistingCertificate is { Email: not "" } known
             && known.Email == (known.Booking?.BuyerEmail ?? known.Email);
         return followsBuyer && Booking is { BuyerEmail: not "" } booking
-            ? [new(Attendee.EmailField, booking.BuyerEmail), .. _metadata]
+            ? [new(HolderKeys.Email, booking.BuyerEmail), .. _metadata]
             : _metadata;
     }
 

@@ -31,7 +31,7 @@ internal sealed class ReplacementService(Tickets tickets, HolderStore holders, C
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
         var ticket = (await GetHolderAsync(slug, uuid)).WithoutPerson();
         new CertificateBody { Data = data, Metadata = metadata }.EnsureFieldsAreValid();
-        if (Attendee.FindName(data) is null)
+        if (!TicketHolder.Read(data, metadata).HasName)
         {
             throw ProblemException.ForField("data", Translatable("Enter the name of the new attendee."));
         }

@@ -54,7 +54,7 @@ public sealed class AttestationReader(
             return (null, entries.Count == 0 ? AttestationObstacle.NotCheckedIn : AttestationObstacle.DayNotOver);
         }
 
-        if (Attendee.FindName(latest.ToCertificate().Data) is not { } name)
+        if (latest.ToCertificate().ReadHolder().Name.Full is not { Length: > 0 } name)
         {
             // A transferred ticket can no longer be changed.
             return (null, latest.Revoked ? null : AttestationObstacle.Nameless);

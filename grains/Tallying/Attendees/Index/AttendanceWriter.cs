@@ -201,16 +201,16 @@ internal sealed class AttendanceWriter(Tables tables)
     {
         var attendee = change.Attendee;
         var certificate = attendee.Certificate;
-        var name = PersonName.From(certificate.Data, certificate.Metadata);
+        var texts = AttendeeTexts.From(attendee);
         return new
         {
             Certificate = certificate.Id,
-            Name = ColumnText.Truncate(attendee.Name),
-            Email = attendee.Email is { } email ? ColumnText.Truncate(email) : null,
+            texts.Name,
+            texts.Email,
             Reference = attendee.Reference is { } reference ? ColumnText.Truncate(reference) : null,
-            NameKey = ColumnText.Truncate(NameKey.From(attendee.Name)),
-            SurnameKey = ColumnText.Truncate(name.Full.Length > 0 ? name.SortKey : NameKey.From(attendee.Name)),
-            attendee.SearchKey,
+            texts.NameKey,
+            texts.SurnameKey,
+            texts.SearchKey,
             InsideUntil = GetLatestInsideUntil(change),
             TicketType = certificate.Type,
             ValidFrom = GetValidFrom(certificate),

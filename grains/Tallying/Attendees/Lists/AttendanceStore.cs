@@ -220,7 +220,7 @@ public sealed class AttendanceStore(Tables tables)
             detailsByCertificate.TryGetValue(line.Id, out var found)
                 ? new AttendeeListItem(
                     line,
-                    FindCompany(found.Metadata),
+                    FindCompany(found),
                     found.IsEmailUndelivered,
                     found.Booking,
                     found.ValidityEnd,
@@ -385,8 +385,11 @@ public sealed class AttendanceStore(Tables tables)
     private static object ToIdsParameter(IEnumerable<Guid> ids) =>
         new { ids = ColumnTypes.ToJson(ids.Select(wanted => new { wanted })) };
 
-    private static string? FindCompany(string metadata) =>
-        ColumnTypes.FromJson<List<TextPair>>(metadata).Find(pair => pair.Key == Attendee.CompanyField)?.Value;
+    private static string? FindCompany(DetailsRow row)
+    {
+        var holder = TicketHolder.Read(TextPairColumn.Parse(row.Data), TextPairColumn.Parse(row.Metadata));
+        return holder.Company.Length > 0 ? holder.Company : null;
+    }
 
     private ValueTask<ImmutableArray<DetailsRow>> ReadDetailsAsync(
         IEnumerable<Guid> certificates,
@@ -395,7 +398,7 @@ public sealed class AttendanceStore(Tables tables)
         tables.ListAsync<DetailsRow>(
             $"""
             SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
-            c.validity_end, EXISTS (
+            c.data, c.validity_end, EXISTS (
               SELECT 1 FROM tally_code_mail m
               WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
                 AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered,
@@ -408,6 +411,7 @@ public sealed class AttendanceStore(Tables tables)
 
     private sealed record DetailsRow(
         Guid Certificate,
+        string Data,
         string Metadata,
         string? Booking,
         DateTimeOffset? ValidityEnd,

@@ -54,7 +54,7 @@ public sealed class AttendeeSnapshot : IDisposable
             var answers = ColumnTypes.FromJson<ImmutableArray<TextPair>>(json.AsSpan(^location.AnswersLength));
             yield return new ExportedAttendee(
                 line.Certificate,
-                ColumnText.Truncate(Attendee.FindName(data) ?? ""),
+                ColumnText.Truncate(TicketHolder.Read(data, metadata).Name.Full),
                 line.Status,
                 line.FirstEntry,
                 line.Gate,

@@ -197,11 +197,9 @@ public sealed class CampaignOverviewStore(Tables tables)
             var name =
                 Data is null || Answer == ScanAnswer.Forged
                     ? null
-                    : Attendee.GetDisplayName(
-                        Certificate,
-                        ColumnTypes.FromJson<ImmutableArray<TextPair>>(Data),
-                        BuyerName
-                    );
+                    : TicketHolder
+                        .Read(TextPairColumn.Parse(Data), metadata: [])
+                        .GetDisplayName(Certificate, BuyerName);
             return new LatestScan(EventId, Certificate, name, Erased, Answer, ReaderName, Time, IsUndone);
         }
     }

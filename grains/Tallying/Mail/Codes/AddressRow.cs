@@ -14,8 +14,8 @@ internal record AddressRow
     public string GetAddress() => GetAddress(Metadata, BuyerEmail);
 
     public static string GetAddress(string metadata, string? buyerEmail) =>
-        Attendee.GetRecipient(
-            TextPairColumn.Parse(metadata).FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value,
+        TicketHolder.GetRecipient(
+            TextPairColumn.Parse(metadata).FirstOrDefault(pair => pair.Key == HolderKeys.Email)?.Value,
             Booking.None with
             {
                 BuyerEmail = buyerEmail ?? "",

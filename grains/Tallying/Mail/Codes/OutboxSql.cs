@@ -23,10 +23,10 @@ internal static class OutboxSql
         $"(replace(c.metadata, '{EntryStart}', '') <> c.metadata "
         + $"AND replace(c.metadata, '{EntryStart}\"', '') = c.metadata)";
 
-    private const string EntryStart = "{\"key\":\"" + Attendee.EmailField + "\",\"value\":\"";
+    private const string EntryStart = "{\"key\":\"" + HolderKeys.Email + "\",\"value\":\"";
 
     /// <summary>Returns the column <c>entry</c>: the address as it is written in a certificate's metadata.</summary>
-    public static string ToEntry(string address) => ColumnTypes.ToJson(new TextPair(Attendee.EmailField, address));
+    public static string ToEntry(string address) => ColumnTypes.ToJson(new TextPair(HolderKeys.Email, address));
 
     /// <summary>
     /// Returns a query for how many more rows of one mailing may enter the queue. Each mailing has its own share of

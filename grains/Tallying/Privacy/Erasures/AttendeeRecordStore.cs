@@ -28,7 +28,7 @@ public sealed class AttendeeRecordStore(Tables tables)
                 SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
                   (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate
                     AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))
-                    AND (c.booking IS NULL OR {OutboxSql.HasOwnAddress})) AS address
+                    AND (c.booking IS NULL OR c.holder_email IS NOT NULL)) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
                 ORDER BY c.campaign, c.change LIMIT {RowsPerRead}
                 """,
@@ -111,7 +111,7 @@ public sealed class AttendeeRecordStore(Tables tables)
     /// <summary>Removes the personal fields from the attendee list.</summary>
     public async Task EraseFromListsAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
-        var name = Attendee.GetDisplayName(certificate, data: []);
+        var name = TicketHolder.None.GetDisplayName(certificate, buyerName: null);
         await tables.WriteAsync(
             $"""
             {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}

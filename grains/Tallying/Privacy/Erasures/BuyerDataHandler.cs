@@ -88,11 +88,8 @@ internal sealed class BuyerDataHandler(
     /// <returns>False if it must be called again.</returns>
     public async Task<bool> EraseIfAttendeeAsync(CertificateInfo ticket, CancellationToken cancellationToken)
     {
-        var owner = new TicketOwner(
-            Attendee.FindName(ticket.Data) ?? "",
-            new Attendee(ticket, []).Email ?? "",
-            ticket.Booking
-        );
+        var holder = ticket.ReadHolder();
+        var owner = new TicketOwner(holder.Name.Full, holder.Email, ticket.Booking);
         if (!owner.IsBuyer || await secrets.FindAsync(ticket.Campaign) is not { } secret)
         {
             return true;

@@ -92,7 +92,7 @@ internal sealed class SignUpDataHandler(
         id.Split(':') is [var campaign, var uuid] && Guid.TryParse(uuid, out var signUp) ? (campaign, signUp) : null;
 
     private static bool IsAuthor(ImmutableArray<AttendeeTicket> chain, SignUp signUp) =>
-        chain.Any(ticket => NameKey.AreSame(Attendee.FindName(ticket.ToCertificate().Data) ?? "", signUp.Name));
+        chain.Any(ticket => NameKey.AreSame(ticket.ToCertificate().ReadHolder().Name.Full, signUp.Name));
 
     private async Task<SignUp?> ReadAsync(string id, CancellationToken cancellationToken) =>
         Parse(id) is { } key ? await signUps.FindAsync(key.Campaign, key.SignUp, cancellationToken) : null;

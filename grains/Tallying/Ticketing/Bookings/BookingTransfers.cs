@@ -13,11 +13,8 @@ internal sealed class BookingTransfers(HolderStore holders, SignUpStore signUps)
     {
         var replaced = await holders.ListReplacedAsync(replacement, cancellationToken);
         TicketOwner[] former = [.. replaced.OrderBy(holder => holder.Id == current.Id).Select(TicketOwner.From)];
-        var next = new TicketOwner(
-            Attendee.FindName(newHolder.Data) ?? "",
-            newHolder.Metadata.FirstOrDefault(pair => pair.Key == Attendee.EmailField)?.Value ?? "",
-            newHolder.Ticket?.Booking
-        );
+        var person = TicketHolder.Read(newHolder.Data, newHolder.Metadata);
+        var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Ticket?.Booking);
         var isSignUp =
             (next.Booking ?? current.Booking) is { } booking
             && await signUps.FindByBookingAsync(current.Campaign, booking.Id, cancellationToken) is not null;

@@ -3,8 +3,8 @@ namespace Actors.Tallying.Ticketing;
 /// <summary>Whom a ticket is for. The name and the address are the attendee's own, or empty strings.</summary>
 public sealed record TicketOwner(string Name, string Email = "", Booking? Booking = null)
 {
-    /// <inheritdoc cref="Attendee.GetRecipient"/>
-    public string Recipient => Attendee.GetRecipient(Email, Booking);
+    /// <inheritdoc cref="TicketHolder.GetRecipient"/>
+    public string Recipient => TicketHolder.GetRecipient(Email, Booking);
 
     /// <summary>The attendee's name, or else the buyer's.</summary>
     internal string ShownName => Name.Length > 0 ? Name : Booking?.BuyerName ?? "";

@@ -18,17 +18,20 @@ public record CertificateRow : ReaderCertificateRow
         c.booking, c.booking_reference, c.buyer_name, c.buyer_email
         """;
 
+    /// <summary>The SQL form of <see cref="Holder.Recipient"/> for the alias <c>c</c>, but NULL if empty.</summary>
+    public const string RecipientSql = "coalesce(c.holder_email, c.buyer_email)";
+
     /// <summary>The columns that every save replaces.</summary>
     public const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
         + "pass text, extra_entries integer, "
-        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, "
+        + "booking uuid, booking_reference text, buyer_name text, buyer_email text, holder_email text, "
         + "blocked boolean, note text, past_terms text, erased boolean, deleted boolean";
 
     /// <summary>The SQL equivalent of <see cref="CertificateInfo.WithoutPersonalData"/>.</summary>
     public const string ErasePersonalDataSql =
-        "data = '[]', metadata = '[]', qr_text = '', note = NULL, before_import = NULL, "
+        "data = '[]', metadata = '[]', qr_text = '', note = NULL, before_import = NULL, holder_email = NULL, "
         + "booking = NULL, booking_reference = NULL, buyer_name = NULL, buyer_email = NULL";
 
     public required string Campaign { get; init; }
@@ -93,6 +96,7 @@ public record CertificateRow : ReaderCertificateRow
             NullIfEmpty(certificate.Booking?.Reference),
             NullIfEmpty(certificate.Booking?.BuyerName),
             NullIfEmpty(certificate.Booking?.BuyerEmail),
+            NullIfEmpty(certificate.ReadHolder().Email),
             certificate.Blocked,
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),

@@ -32,6 +32,7 @@ public sealed record Holder(
 )
 {
     public const string CategoryField = "category";
+    public const string ReferenceField = "reference";
 
     /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
     public bool Deleted { get; init; }
@@ -41,26 +42,26 @@ public sealed record Holder(
     /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>
     public bool CanBeIssued => !Revoked && !Blocked && !Erased;
 
-    /// <inheritdoc cref="Attendee.GetDisplayName"/>
-    public string Name => Attendee.GetDisplayName(Id, Data, Booking?.BuyerName);
+    /// <inheritdoc cref="TicketHolder.GetDisplayName"/>
+    public string Name => ReadHolder().GetDisplayName(Id, Booking?.BuyerName);
 
-    public string NameOrEmpty => Attendee.FindName(Data) ?? "";
+    public string NameOrEmpty => PersonName.Full;
 
-    public PersonName PersonName => PersonName.From(Data, Metadata);
+    public PersonName PersonName => ReadHolder().Name;
 
-    public string Company => GetField(Metadata, Attendee.CompanyField);
+    public string Company => ReadHolder().Company;
 
     /// <summary>The spelling in Latin letters that the attendee gave for a name in another script.</summary>
-    public string LatinName => GetField(Metadata, Attendee.LatinNameField);
+    public string LatinName => ReadHolder().LatinName;
 
     public string Category => GetField(Data, CategoryField);
 
-    public string Email => GetField(Metadata, Attendee.EmailField);
+    public string Email => ReadHolder().Email;
 
-    /// <inheritdoc cref="Attendee.GetRecipient"/>
-    public string Recipient => Attendee.GetRecipient(Email, Booking);
+    /// <inheritdoc cref="TicketHolder.GetRecipient"/>
+    public string Recipient => TicketHolder.GetRecipient(Email, Booking);
 
-    public string Reference => GetField(Metadata, Attendee.ReferenceField);
+    public string Reference => GetField(Metadata, ReferenceField);
 
     /// <summary>
     /// Returns the ticket as a transfer passes it on. Only the category and the ticket number remain of its fields,
@@ -70,7 +71,7 @@ public sealed record Holder(
         this with
         {
             Data = SetField([], CategoryField, Category),
-            Metadata = SetField([], Attendee.ReferenceField, Reference),
+            Metadata = SetField([], ReferenceField, Reference),
         };
 
     /// <summary>
@@ -87,6 +88,8 @@ public sealed record Holder(
         var updated = new TextPair(key, value);
         return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
     }
+
+    private TicketHolder ReadHolder() => TicketHolder.Read(Data, Metadata);
 
     private static string GetField(ImmutableArray<TextPair> entries, string key) =>
         entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";

@@ -81,8 +81,7 @@ public sealed class HolderStore(Tables tables)
               WHERE a.campaign = @campaign AND replace(a.search_key, @searchKey, '') <> a.search_key
               UNION ALL SELECT n.certificate FROM tally_certificate n WHERE n.campaign = @campaign
                 AND n.change > coalesce((SELECT k.change FROM tally_attendee_cursor k WHERE k.campaign = @campaign), 0))
-            AND {CanBeIssuedSql} AND (replace(lower(c.metadata), lower(@entry), '') <> lower(c.metadata)
-              OR (lower(c.buyer_email) = @typed AND NOT {OutboxSql.HasOwnAddress}))
+            AND {CanBeIssuedSql} AND lower({CertificateRow.RecipientSql}) = @typed
             LIMIT {Recipients.MaxTicketsPerEmail}
             """,
             new
@@ -90,7 +89,6 @@ public sealed class HolderStore(Tables tables)
                 campaign,
                 typed,
                 searchKey = NameKey.From(typed),
-                entry = OutboxSql.ToEntry(typed),
             },
             (HolderRow row) => row.ToHolder(),
             cancellationToken

@@ -6,26 +6,6 @@ namespace Actors.Tallying.Ticketing;
 /// <param name="Full">The name as it is displayed, or an empty string if the ticket has none.</param>
 public sealed record PersonName(string Given, string Surname, string Full)
 {
-    // The keys under which API clients store the parts of a name. The import's own keys come first.
-    private static readonly string[] s_givenKeys =
-    [
-        Attendee.GivenNameField,
-        "first_name",
-        "firstname",
-        "given name",
-        "prénom",
-        "prenom",
-    ];
-    private static readonly string[] s_surnameKeys =
-    [
-        Attendee.SurnameField,
-        "last_name",
-        "lastname",
-        "surname",
-        "nom",
-        Attendee.NameField,
-    ];
-
     /// <summary>
     /// A key that sorts by surname and then by given name, in ordinal order. If the surname is not known, the last word
     /// is taken for it, except in scripts that write the surname first.
@@ -48,28 +28,8 @@ public sealed record PersonName(string Given, string Surname, string Full)
         }
     }
 
-    /// <summary>
-    /// Reads the name of a certificate. The parts are used only while they make up the full name, because a client can
-    /// correct the full name without knowing about them.
-    /// </summary>
-    public static PersonName From(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata)
-    {
-        var full = Attendee.FindName(data) ?? "";
-        foreach (var fields in new[] { metadata, data })
-        {
-            var given = Find(fields, s_givenKeys);
-            var surname = Find(fields, s_surnameKeys);
-
-            // The key "name" or "nom" on its own holds the full name.
-            var hasParts = given.Length > 0 || Find(fields, [Attendee.SurnameField]).Length > 0;
-            if (hasParts && MakeUp(full, given, surname))
-            {
-                return new(given, surname, full);
-            }
-        }
-
-        return new("", "", full);
-    }
+    /// <summary>Returns a name whose parts are not known.</summary>
+    public static PersonName FromFull(string full) => new("", "", full);
 
     /// <summary>
     /// Builds a full name. Chinese, Japanese and Korean names begin with the surname, and have no space after a surname
@@ -90,9 +50,29 @@ public sealed record PersonName(string Given, string Surname, string Full)
     /// <summary>Returns whether a full name consists of exactly these parts, in either order.</summary>
     public static bool MakeUp(string full, string given, string surname)
     {
+        // Most names take this path, which does not allocate.
+        if (
+            given.Length > 0
+            && full.StartsWith(given, StringComparison.Ordinal)
+            && full.AsSpan(given.Length).TrimStart().SequenceEqual(surname)
+        )
+        {
+            return true;
+        }
+
         var letters = Compact(full);
         return letters.Length > 0 && (letters == Compact(given + surname) || letters == Compact(surname + given));
     }
+
+    /// <summary>Returns whether a full name consists of a part and something more.</summary>
+    /// <remarks>Names in scripts without spaces have no word boundaries to look for.</remarks>
+    public static bool HasPart(string full, string part) =>
+        part.Length == 0
+        || (full.Length > part.Length && full[0] >= '\u3040' && full.Contains(part, StringComparison.Ordinal))
+        || (
+            full.Length > part.Length
+            && $" {full.Replace(',', ' ')} ".Contains($" {part} ", StringComparison.OrdinalIgnoreCase)
+        );
 
     private static string Compact(string text) => string.Concat(text.Replace(',', ' ').Split());
 
@@ -100,23 +80,4 @@ public sealed record PersonName(string Given, string Surname, string Full)
     /// <remarks>Katakana is left out, because it spells foreign names, which keep their own order.</remarks>
     private static bool IsSurnameFirst(string text) =>
         text is [(>= '\u3041' and <= '\u309F') or (>= '\u3400' and <= '\u9FFF') or (>= '\uAC00' and <= '\uD7A3'), ..];
-
-    private static string Find(ImmutableArray<TextPair> fields, ReadOnlySpan<string> keys)
-    {
-        foreach (var key in keys)
-        {
-            foreach (var pair in fields)
-            {
-                if (
-                    key.Equals(pair.Key.Trim(), StringComparison.OrdinalIgnoreCase)
-                    && !string.IsNullOrWhiteSpace(pair.Value)
-                )
-                {
-                    return pair.Value.Trim();
-                }
-            }
-        }
-
-        return "";
-    }
 }

@@ -64,7 +64,7 @@ public sealed class ShopTicketMergeTests
 
         Assert.Null(Apply(s_paid with { Type = "vip" }).Problem);
         Assert.Equal(ShopProblemKind.EditKept, Apply(s_paid with { Type = "vip", Name = "Alan" }).Problem);
-        Assert.Equal(("Grace", "vip"), (Attendee.FindName(Ticket.Data), Ticket.Type));
+        Assert.Equal(("Grace", "vip"), (Ticket.ReadHolder().Name.Full, Ticket.Type));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class ShopTicketMergeTests
         var latest = changesBack ? s_paid : changed;
         Assert.Null(Apply(latest, "third").Problem);
 
-        Assert.Equal((latest.Name, !changesBack), (Attendee.FindName(Ticket.Data), Ticket.Blocked));
+        Assert.Equal((latest.Name, !changesBack), (Ticket.ReadHolder().Name.Full, Ticket.Blocked));
         Assert.Equal(s_secret.HashBarcode("third"), Assert.Single(Ticket.Barcodes!));
     }
 

@@ -182,7 +182,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
     private async Task<Guid> SaveTicketAsync(Booking? booking = null, bool isRevoked = false, string name = "")
     {
-        var data = Holder.SetField([], Attendee.NameField, name);
+        var data = Holder.SetField([], HolderKeys.Name, name);
         var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, data, [], null, null, 1, isRevoked, "AC1:");
         await Storage.GetService<CertificateStore>().SaveAsync(ticket with { Booking = booking }, "ABCD1234");
         return ticket.Id;

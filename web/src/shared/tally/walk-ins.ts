@@ -5,6 +5,7 @@
  */
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
 import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
+import { writeHolder } from '../ticket-holder';
 import { durable } from './scans';
 
 export type WalkInDetails = Omit<PendingWalkIn, 'reader'>;
@@ -25,7 +26,7 @@ export async function recordWalkIn(
     validityStart: null,
     validityEnd: null,
     version: 0,
-    data: { name: `${details.firstName} ${details.surname}`.trim() },
+    data: writeHolder(details),
     dataVersion: 0,
     isAwaitingIssue: true,
   };

@@ -16,7 +16,7 @@ internal static class BookingColumns
         var email = readCell(AttendeeFields.BuyerEmail);
         var given = readCell(AttendeeFields.BuyerGivenName);
         var name = readCell(AttendeeFields.BuyerName);
-        if (given.Length > 0 && !NameColumns.HasPart(name, given))
+        if (given.Length > 0 && !PersonName.HasPart(name, given))
         {
             name = PersonName.Join(given, name);
         }

@@ -32,7 +32,9 @@ internal sealed class NameColumns
             .Where(row => row.Name.Length > 0 && row.Given.Length + row.Surname.Length > 0)
             .Take(SampleRows)
             .ToList();
-        var fullCount = sample.Count(row => HasPart(row.Name, row.Given) && HasPart(row.Name, row.Surname));
+        var fullCount = sample.Count(row =>
+            PersonName.HasPart(row.Name, row.Given) && PersonName.HasPart(row.Name, row.Surname)
+        );
         _hasFullNames = sample.Count == 0 || fullCount * 2 > sample.Count;
         if (_hasFullNames)
         {
@@ -92,15 +94,6 @@ internal sealed class NameColumns
         var hasParticle = surname.StartsWith($"{particle} ", StringComparison.OrdinalIgnoreCase);
         return $"{(hasParticle ? "" : particle)} {surname} {readCell(_secondSurnameColumn)}".Trim();
     }
-
-    /// <remarks>Names in scripts without spaces have no word boundaries to look for.</remarks>
-    public static bool HasPart(string full, string part) =>
-        part.Length == 0
-        || (full.Length > part.Length && full[0] >= '\u3040' && full.Contains(part, StringComparison.Ordinal))
-        || (
-            full.Length > part.Length
-            && $" {full.Replace(',', ' ')} ".Contains($" {part} ", StringComparison.OrdinalIgnoreCase)
-        );
 
     private static string RemovePart(string full, string part)
     {

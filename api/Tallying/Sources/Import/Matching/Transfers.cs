@@ -179,7 +179,7 @@ internal sealed class Transfers(
             return ImportedValue.NameKey;
         }
 
-        var emailKey = ImportedValue.GetMetadataKey(Attendee.EmailField);
+        var emailKey = ImportedValue.GetMetadataKey(HolderKeys.Email);
         return row.ListValues().Any(value => value.Key == emailKey) ? emailKey : ImportedValue.BuyerEmailKey;
     }
 

@@ -54,7 +54,7 @@ internal sealed class TicketNameHandler(
             return false;
         }
 
-        if (Attendee.FindName(saved.Data) is { } existing)
+        if (saved.ReadHolder().Name.Full is { Length: > 0 } existing)
         {
             return existing == name;
         }

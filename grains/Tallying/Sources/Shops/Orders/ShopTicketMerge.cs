@@ -27,7 +27,7 @@ internal sealed class ShopTicketMerge
         var isPassedOn =
             match.WasTransferred
             && !isSuccessor
-            && !NameKey.AreSame(Attendee.FindName(_current?.Data ?? []) ?? "", wanted.Name ?? "");
+            && !NameKey.AreSame(_current?.ReadHolder().Name.Full ?? "", wanted.Name ?? "");
         var mayTransfer = !isPassedOn || (wanted.Name is { } name && IsNews(ShopField.Name, name));
         _isTransfer =
             _current is not null && !match.Ticket.IsPartial && mayTransfer && DetectTransfer(_current, wanted);

@@ -166,11 +166,11 @@ internal sealed class PlaceStore(Tables tables)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT change, metadata, buyer_email FROM tally_certificate
+            SELECT change, {CertificateRow.RecipientSql} AS address FROM tally_certificate c
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT {AddressesPerRead}
             """,
             new { campaign, after },
-            (AddressRow row) => (row.Change, Address: row.GetAddress()),
+            (AddressRow row) => (row.Change, Address: row.Address ?? ""),
             cancellationToken
         );
 
@@ -254,14 +254,7 @@ internal sealed class PlaceStore(Tables tables)
             claim.IsMailDue,
         };
 
-    private sealed record AddressRow(long Change, string Metadata, string? BuyerEmail)
-    {
-        public string GetAddress()
-        {
-            var own = ColumnTypes.FromJson<List<TextPair>>(Metadata).Find(pair => pair.Key == Attendee.EmailField);
-            return own is { Value.Length: > 0 } ? own.Value : BuyerEmail ?? "";
-        }
-    }
+    private sealed record AddressRow(long Change, string? Address);
 
     private sealed record CountRow(string? TicketType, int Count);
 
