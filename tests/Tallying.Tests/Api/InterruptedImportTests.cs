@@ -52,6 +52,15 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
         var current = (await tickets.FindCurrentAsync(campaign.Slug, lost, Cancellation))!.Current;
         Assert.NotEqual(lost, current.Id);
         Assert.True(current.Revoked);
+
+        // An undo must not pass over the ticket in silence.
+        var found = await api
+            .Services.GetRequiredService<TicketUsageStore>()
+            .ReadAsync(campaign.Slug, [lost, current.Id], Cancellation);
+        Assert.Equal(
+            UndoOutcome.Edited,
+            UndoRules.DecideChanged(found[lost], found[current.Id], secondReplacement: null)
+        );
     }
 
     [Fact]

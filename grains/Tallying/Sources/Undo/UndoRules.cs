@@ -34,6 +34,11 @@ public static class UndoRules
         {
             ImportAction.Update or ImportAction.Block => DecideUpdate(now, before),
             ImportAction.Revoke when now.Ticket.Revoked && replacement is null => UndoOutcome.Reissued,
+
+            // The import or staff may have revoked the replacement, so staff must decide whether it comes back.
+            ImportAction.Revoke
+                when replacement?.Ticket is { Revoked: true, Erased: false } && secondReplacement is null =>
+                UndoOutcome.Edited,
             ImportAction.Transfer when replacement is not null => DecideTransfer(
                 before,
                 replacement,
