@@ -84,7 +84,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendeeSearchService>();
         services.AddSingleton<AttendeeListReader>();
         services.AddSingleton<AttendeeCodeLookup>();
-        services.AddSingleton<AttendeeBatch>();
+        services.AddSingleton<BulkActionClient>();
         services.AddSingleton<AttendeeBulkService>();
         services.AddSingleton<ReaderService>();
         services.TryAddSingleton<IReaderBadgePrinting, NoBadgePrinting>();
@@ -102,7 +102,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<IReadinessSource, SignUpReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();
         services.AddSingleton<IReadinessSource, MailReadiness>();
-        services.AddSingleton<BulkValidityService>();
+        services.AddSingleton<BulkResultService>();
         services.AddSingleton<StaffZones>();
         services.AddSingleton<TicketService>();
         services.AddSingleton<ReplacementService>();

@@ -54,6 +54,9 @@ public static class TallyingGrainKeys
     public static IBulkScanGrain GetCheckOutGrain(this IGrainFactory grains, string slug, string? zone) =>
         grains.GetGrain<IBulkScanGrain>(GrainId.Create("bulkscan", $"check-out:{slug}:{zone}"));
 
+    public static IBulkActionGrain GetBulkActionGrain(this IGrainFactory grains, string slug, Guid id) =>
+        grains.GetGrain<IBulkActionGrain>(GrainId.Create("bulkaction", $"bulk:{slug}:{id:N}"));
+
     public static IReaderGrain GetReaderGrain(this IGrainFactory grains, Guid id) =>
         grains.GetGrainCached<IReaderGrain>($"reader:{id:N}");
 }

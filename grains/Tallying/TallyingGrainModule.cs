@@ -64,6 +64,11 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<SignUpRetention>();
+        services.AddSingleton<BulkActionRetention>();
+        services.AddSingleton<BulkStepLimiter>();
+        services.AddSingleton<ChangeOperation>();
+        services.AddSingleton<WithdrawalOperation>();
+        services.AddSingleton<UndoOperation>();
         services.AddSingleton<CounterCache>();
         services.AddSingleton<ShopTicketMatcher>();
         services.AddSingleton<ShopOrderPlanner>();
@@ -129,6 +134,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<TicketUsageStore>()
             .AddSingleton<TicketDeleter>()
             .AddSingleton<TicketUndoer>()
+            .AddSingleton<BulkActionStore>()
             .AddSingleton(new SecretGrainState(ShopState.Name, typeof(ShopState)))
             .AddSingleton<ShopTicketStore>()
             .AddSingleton<ShopOverviewStore>()

@@ -117,6 +117,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Changed the type of tickets"), "ChangeTicketTypes"),
         new(Translatable("Previewed the undo of an import"), "PreviewUndo"),
         new(Translatable("Undid an import"), "UndoImport", "POST /api/campaigns/*/imports/*/undo"),
+        new(Translatable("Changed the validity of tickets"), "ChangeTicketValidities"),
         new(Translatable("Revoked tickets"), "RevokeTickets", "POST /api/campaigns/*/certificates/revoke"),
         new(Translatable("Deleted attendees"), "DeleteTickets", "POST /api/campaigns/*/certificates/delete"),
         new(Translatable("Blocked tickets"), "BlockTickets"),

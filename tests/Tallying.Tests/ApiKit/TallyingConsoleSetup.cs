@@ -6,6 +6,7 @@ internal sealed class TallyingConsoleSetup : ConsoleSetup
     public override Task StartAsync(ApiFactory api)
     {
         api.ConfigureServices += CertificateSaveOutage.AddTo;
+        api.ConfigureServices += new BrokenTickets().AddTo;
         return Task.CompletedTask;
     }
 

@@ -1,20 +1,12 @@
-using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
-
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>
-/// Applies a staff action to many attendees. Each change goes through the service for a single attendee, so the same
-/// rules apply and the audit log names each ticket.
-/// </summary>
-/// <remarks>
-/// An attendee who is already in the requested state is skipped, so an action can be repeated after a failure. An
-/// action continues if the caller disconnects.
-/// </remarks>
+/// <summary>Applies a staff action to the attendees who are selected in the console.</summary>
+/// <remarks>An attendee who is already in the requested state is skipped, so an action can be repeated.</remarks>
 internal sealed class AttendeeBulkService(
     AttendeeSearchService attendance,
-    AttendeeBatch batch,
-    TicketService tickets,
+    AttendanceStore attendees,
+    BulkActionClient client,
+    BulkResultService results,
     CodeService codes,
     StaffZones zones,
     EntryRulesLookup rules,
@@ -51,107 +43,72 @@ internal sealed class AttendeeBulkService(
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         EnsureWithinLimit(uuids.Count);
-        return await batch.ListPrintableAsync(slug, uuids, cancellationToken);
+        var found = await FindAsync(slug, uuids, cancellationToken);
+        var printable = found.Values.Where(attendee =>
+            BulkRules.HasValidTicket(attendee) && !attendee.Certificate.Blocked
+        );
+        return [.. printable.Select(attendee => attendee.Certificate.Id).Intersect(uuids)];
     }
 
-    /// <summary>Checks attendees in to a zone, if its rules allow it. Refusals are never overridden.</summary>
-    public Task<BulkActionResult> CheckInAttendeesAsync(
+    /// <summary>Checks attendees in or out, or edits their tickets. A zone's refusals are never overridden.</summary>
+    public async Task<BulkActionResult> ChangeAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
-        string zone
-    ) => RunAsync(caller, slug, uuids, async () =>
-        {
-            await zones.EnsureExistsAsync(slug, zone);
-            return await batch.ApplyToValidTicketsAsync(slug, uuids, async attendee =>
-            {
-                if (IsInside(attendee, zone))
-                {
-                    return BulkOutcome.Unchanged;
-                }
+        BulkCommand command,
+        IProgress<WorkProgress>? progress
+    )
+    {
+        var (access, action) = await StartAuditedAsync(caller, slug, uuids, command);
+        await client.WaitAsync(access, action, progress);
+        var result = await results.GetResultAsync(caller, action, CancellationToken.None);
+        await results.DismissAsync(caller, action);
+        return result;
+    }
 
-                return ToOutcome(await tickets.CheckInAsync(caller, slug, GetUuid(attendee), new(zone)));
-            });
-        });
-
-    public Task<BulkActionResult> CheckOutAttendeesAsync(
+    /// <summary>Changes the validity of tickets. Their QR codes stay valid.</summary>
+    /// <param name="first">The first valid day, or null for no limit.</param>
+    /// <param name="last">The last valid day, or null for no limit.</param>
+    public async Task<BulkActionResult> ChangeValidityAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
-        string zone
-    ) => RunAsync(caller, slug, uuids, async () =>
+        DateOnly? first,
+        DateOnly? last,
+        IProgress<WorkProgress>? progress
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Editable);
+        if (last < first)
         {
-            await zones.EnsureExistsAsync(slug, zone);
-            return await batch.ApplyAsync(slug, uuids, async attendee =>
-            {
-                if (!IsInside(attendee, zone))
-                {
-                    return BulkOutcome.Unchanged;
-                }
+            throw new ProblemException(Problem.Invalid, Translatable("The last day must not be before the first day."));
+        }
 
-                return ToOutcome(await tickets.CheckOutAsync(caller, slug, GetUuid(attendee), new(zone)));
-            });
-        });
+        var current = await rules.GetCurrentAsync(slug);
+        var validity = new OwnValidity(GetPeriod(first)?.From, GetPeriod(last)?.Until);
+        return await ChangeAsync(caller, slug, uuids, new(BulkActionKind.ChangeValidity, Validity: validity), progress);
 
-    /// <param name="type">The ID of one of the campaign's ticket types, or an empty string to remove the type.</param>
-    public Task<BulkActionResult> ChangeTicketTypesAsync(
-        Caller caller,
-        string slug,
-        IReadOnlyCollection<Guid> uuids,
-        string type
-    ) => RunAsync(caller, slug, uuids, async () =>
-        {
-            if (type.Length > 0 && (await rules.GetCurrentAsync(slug)).FindType(type) is null)
-            {
-                throw new ProblemException(
-                    Problem.Invalid,
-                    Translatable("This ticket type no longer exists. Choose another one.")
-                );
-            }
-
-            var change = new ChangeTicketRequest(Type: type);
-            return await ChangeAsync(caller, slug, uuids, change, ticket => (ticket.Type ?? "") == type);
-        });
-
-    public Task<BulkActionResult> BlockTicketsAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        RunAsync(caller, slug, uuids, () =>
-            ChangeAsync(caller, slug, uuids, new(Blocked: true), ticket => ticket.Blocked)
-        );
-
-    public Task<BulkActionResult> UnblockTicketsAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        RunAsync(caller, slug, uuids, () =>
-            ChangeAsync(caller, slug, uuids, new(Blocked: false), ticket => !ticket.Blocked)
-        );
+        TimeWindow? GetPeriod(DateOnly? day) =>
+            day is { } date ? ZoneDays.GetPeriod(current, current.Zones[0], date) : null;
+    }
 
     /// <summary>Queues ticket emails. An attendee whose email is still in the queue counts as unchanged.</summary>
+    /// <remarks>This needs no grain, because the outbox is durable and shows its own progress.</remarks>
     public Task<BulkActionResult> ResendTicketsAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
-        RunAsync(caller, slug, uuids, async () =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
         {
-            var recipients = new ConcurrentQueue<Guid>();
-            var result = await batch.ApplyToValidTicketsAsync(slug, uuids, attendee =>
-            {
-                if (attendee.Certificate.Blocked)
-                {
-                    return Task.FromResult(BulkOutcome.Refuse(TallyProblems.CertificateBlocked.Title));
-                }
-
-                if (Recipients.GetKey(attendee.Recipient).Length == 0)
-                {
-                    return Task.FromResult(
-                        BulkOutcome.Refuse(Translatable("The email address is missing or not valid."))
-                    );
-                }
-
-                recipients.Enqueue(attendee.Certificate.Id);
-                return Task.FromResult(BulkOutcome.Done);
-            });
-            if (recipients.IsEmpty)
-            {
-                return result;
-            }
-
-            var queued = await codes.ResendCodesAsync(caller, slug, recipients.Distinct().ToList());
-            return result with { Done = queued.Count, Unchanged = result.Done - queued.Count };
+            EnsureWithinLimit(uuids.Count);
+            await access.RequireAsync(Needs.Exists | Needs.Open);
+            var found = await FindAsync(slug, uuids, CancellationToken.None);
+            var obstacles = uuids
+                .Distinct()
+                .ToDictionary(id => id, id => FindMailObstacle(found.GetValueOrDefault(id)));
+            var recipients = obstacles.Keys.Where(id => obstacles[id] is null).ToList();
+            var refused = obstacles.Keys.Except(recipients).ToList();
+            var names = await client.ReadNamesAsync(slug, refused, CancellationToken.None);
+            var refusals = refused.ConvertAll(id => BulkRefusal.Create(id, names, obstacles[id]!));
+            var queued = recipients.Count == 0 ? 0 : (await codes.ResendCodesAsync(caller, slug, recipients)).Count;
+            return new BulkActionResult(queued, recipients.Count - queued, refusals.Count, refusals);
         });
 
     /// <exception cref="ProblemException">The count exceeds <see cref="MaxAttendees"/>.</exception>
@@ -169,54 +126,92 @@ internal sealed class AttendeeBulkService(
         }
     }
 
-    private static string GetUuid(Attendee attendee) => attendee.Certificate.Id.ToString();
-
-    private static BulkOutcome ToOutcome(StaffScanResult result) =>
-        (WireNames.ParseAnswer(result.Answer) ?? ScanAnswer.Unconfirmed) switch
+    private static LocalizableText? FindMailObstacle(Attendee? attendee) =>
+        attendee switch
         {
-            ScanAnswer.Admitted or ScanAnswer.Left => BulkOutcome.Done,
-            ScanAnswer.Absent => BulkOutcome.Unchanged,
-            var refusal => BulkOutcome.Refuse(ScanAnswerTexts.Describe(refusal)),
+            null or { Certificate: { Revoked: true } or { Erased: true } } => ScanAnswerTexts.Describe(
+                ScanAnswer.Revoked
+            ),
+            { Certificate.Blocked: true } => TallyProblems.CertificateBlocked.Title,
+            _ when Recipients.GetKey(attendee.Recipient).Length == 0 => Translatable(
+                "The email address is missing or not valid."
+            ),
+            _ => null,
         };
 
-    private bool IsInside(Attendee attendee, string zone) => attendee.State.GetVisit(zone).IsInsideAt(time.GetUtcNow());
+    /// <summary>Each ticket is audited like the same change to a single attendee.</summary>
+    private static (string Selection, string Ticket, string Detail) GetAuditNames(BulkActionKind kind) =>
+        kind switch
+        {
+            BulkActionKind.CheckIn => ("CheckInAttendees", "CheckIn", ""),
+            BulkActionKind.CheckOut => ("CheckOutAttendees", "CheckOut", ""),
+            BulkActionKind.ChangeType => ("ChangeTicketTypes", "ChangeTicket", " type"),
+            BulkActionKind.ChangeValidity => ("ChangeTicketValidities", "SaveCertificate", ""),
+            BulkActionKind.Block => ("BlockTickets", "ChangeTicket", " block"),
+            BulkActionKind.Unblock => ("UnblockTickets", "ChangeTicket", " unblock"),
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
 
-    /// <summary>Checks what applies to the whole selection, and audits it under the calling method's name.</summary>
-    private Task<BulkActionResult> RunAsync(
+    private Task<(CampaignAccess Access, BulkAction Action)> StartAuditedAsync(
         Caller caller,
         string slug,
         IReadOnlyCollection<Guid> uuids,
-        Func<Task<BulkActionResult>> operation,
-        [CallerMemberName] string action = ""
+        BulkCommand command
     ) =>
         actions.RunAsync(
             caller,
             slug,
             Needs.Write | Needs.LateCheck,
-            async access =>
-            {
-                EnsureWithinLimit(uuids.Count);
-                await access.RequireAsync(Needs.Exists | Needs.Open);
-                return await operation();
-            },
-            describe: null,
-            action
+            async access => (access, await StartAsync(access, uuids, command)),
+            action: GetAuditNames(command.Kind).Selection
         );
 
-    private Task<BulkActionResult> ChangeAsync(
-        Caller caller,
-        string slug,
+    private async Task<BulkAction> StartAsync(
+        CampaignAccess access,
         IReadOnlyCollection<Guid> uuids,
-        ChangeTicketRequest change,
-        Func<CertificateInfo, bool> isUnchanged
-    ) => batch.ApplyToValidTicketsAsync(slug, uuids, async attendee =>
+        BulkCommand command
+    )
+    {
+        var slug = access.Slug;
+        EnsureWithinLimit(uuids.Count);
+        await access.RequireAsync(Needs.Exists | Needs.Open);
+        await zones.EnsureExistsAsync(slug, command.Zone);
+        if (command.Type is { Length: > 0 } type && (await rules.GetCurrentAsync(slug)).FindType(type) is null)
         {
-            if (isUnchanged(attendee.Certificate))
-            {
-                return BulkOutcome.Unchanged;
-            }
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable("This ticket type no longer exists. Choose another one.")
+            );
+        }
 
-            await tickets.ChangeTicketAsync(caller, slug, GetUuid(attendee), change);
-            return BulkOutcome.Done;
-        });
+        // A ticket that needs no change now is never changed, so the audit log names every ticket that may be.
+        var found = await FindAsync(slug, uuids, CancellationToken.None);
+        var now = time.GetUtcNow();
+        var items = uuids
+            .Distinct()
+            .Select(id => BulkRules.DecideChange(command, id, found.GetValueOrDefault(id), now))
+            .ToList();
+        var pending = items.FindAll(item => !item.IsSettled());
+        var names = GetAuditNames(command.Kind);
+        return await client.StartAsync(slug, command, items, () =>
+            FanOut.RunAndCountAsync(pending, FanOut.DefaultLimit, AuditAsync, CancellationToken.None)
+        );
+
+        Task<bool> AuditAsync(BulkItem item) =>
+            actions.RunAsync(
+                access.Caller,
+                slug,
+                Needs.Write | Needs.AnyState,
+                $"{item.Certificate}{names.Detail}",
+                _ => Task.FromResult(true),
+                action: names.Ticket
+            );
+    }
+
+    /// <summary>Returns attendees by their current certificate, so a replaced one is not found.</summary>
+    private async Task<Dictionary<Guid, Attendee>> FindAsync(
+        string slug,
+        IEnumerable<Guid> uuids,
+        CancellationToken cancellationToken
+    ) => (await attendees.FindAsync(slug, uuids, cancellationToken)).ToDictionary(attendee => attendee.Certificate.Id);
 }

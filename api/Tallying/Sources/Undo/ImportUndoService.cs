@@ -5,7 +5,7 @@ internal sealed class ImportUndoService(
     IGrainFactory grains,
     ImportJournalStore journal,
     TicketUndoer undoer,
-    TicketUsageStore usages,
+    BulkActionClient client,
     GuessableBarcodeService guessable,
     ImportMemory memory,
     BulkLimiter limiter,
@@ -47,68 +47,95 @@ internal sealed class ImportUndoService(
         var import = await GetUndoableAsync(access, id, cancellationToken);
         using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
         await access.RecordReadAsync();
-        var totals = new UndoTotals(caller.HasScope(TallyScopes.Read, slug));
-        await foreach (var steps in undoer.PlanAsync(slug, id, cancellationToken))
+        var items = new List<BulkItem>();
+        var leaving = new Dictionary<string, int>(StringComparer.Ordinal);
+        await foreach (var step in undoer.PlanAllAsync(slug, id, cancellationToken))
         {
-            Array.ForEach(steps, totals.Add);
+            items.Add(step.ToItem());
+            if (step.FindLostType() is { } type)
+            {
+                leaving[type] = leaving.GetValueOrDefault(type) + 1;
+            }
         }
 
-        var unusedTypes = await ListUnusedTypesAsync(slug, import, totals.CountLeaving, cancellationToken);
-        return await CreateReportAsync(caller, slug, import, totals, unusedTypes);
+        var unusedTypes = await undoer.ListUnusedTypesAsync(
+            slug,
+            import,
+            type => leaving.GetValueOrDefault(type),
+            cancellationToken
+        );
+        return await CreateReportAsync(access, await DescribeAsync(access, import), items, type =>
+            unusedTypes.Contains(type)
+        );
     }
 
-    /// <summary>Undoes the import. It continues if the caller disconnects, and can be repeated.</summary>
-    /// <param name="progress">Receives the number of tickets processed so far.</param>
-    public Task<UndoReport> UndoImportAsync(Caller caller, string slug, Guid id, IProgress<int>? progress) =>
-        actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{id}", async access =>
-        {
-            using var lease = await limiter.AcquireAsync(caller, rows: 0, CancellationToken.None);
-            try
-            {
-                return await UndoAsync(access, id, progress);
-            }
-            catch (Exception exception) when (Outages.IsOutage(exception))
-            {
-                throw new ProblemException(
-                    Problem.Unavailable,
-                    Translatable("An outage interrupted the undo. Repeat it to continue.")
-                )
-                {
-                    Cause = exception,
-                };
-            }
-        });
-
-    private async Task<UndoReport> UndoAsync(CampaignAccess access, Guid id, IProgress<int>? progress)
+    /// <summary>Undoes the import and waits for the result. The undo finishes even after a crash.</summary>
+    public async Task<UndoReport> UndoImportAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        IProgress<WorkProgress>? progress
+    )
     {
-        var caller = access.Caller;
+        var (access, action) = await actions.RunAsync(
+            caller,
+            slug,
+            Needs.Write | Needs.LateCheck,
+            $"{id}",
+            async granted => (granted, await StartAsync(granted, id))
+        );
+        return await WaitAsync(access, action, progress);
+    }
+
+    /// <summary>Returns the report of a finished undo that another request has started.</summary>
+    public async Task<UndoReport> GetReportAsync(Caller caller, BulkAction action) =>
+        await WaitAsync(await actions.AuthorizeAsync(caller, action.Campaign, Needs.Write), action, progress: null);
+
+    private async Task<BulkAction> StartAsync(CampaignAccess access, Guid id)
+    {
         var slug = access.Slug;
-        var import = await GetUndoableAsync(access, id, CancellationToken.None);
+        using var lease = await limiter.AcquireAsync(access.Caller, rows: 0, CancellationToken.None);
+        var import = await DescribeAsync(access, await GetUndoableAsync(access, id, CancellationToken.None));
+
+        // The new state stops an import that is still running, so it is stored before the tickets are listed.
         await journal.SetStateAsync(id, ImportState.Undoing, CancellationToken.None);
-        var totals = new UndoTotals(caller.HasScope(TallyScopes.Read, slug));
-        await foreach (var steps in undoer.PlanAsync(slug, id, CancellationToken.None))
-        {
-            // A later import relies on the tickets that it has found.
-            await GetUndoableAsync(access, id, CancellationToken.None);
-            Array.ForEach(await undoer.ApplyAsync(slug, id, steps, CancellationToken.None), totals.Add);
-            progress?.Report(totals.Processed);
-        }
-
-        var unusedTypes = await ListUnusedTypesAsync(slug, import, countLeaving: _ => 0, CancellationToken.None);
-        var report = await CreateReportAsync(caller, slug, import, totals, unusedTypes);
-        if (unusedTypes.Length > 0)
-        {
-            await grains.GetEntryRulesGrain(slug).ChangeAsync(new EntryRulesChange(TypesToRemove: unusedTypes));
-        }
-
-        if (report.RestoresBarcodeSetting is true)
-        {
-            await guessable.SetCheckedOfflineAsync(caller, slug, import.Settings.WasCheckedOffline is true);
-        }
-
         await memory.ForgetAsync(slug, id);
-        await journal.SetStateAsync(id, ImportState.Undone, CancellationToken.None);
-        return report;
+        var items = await undoer.ListTicketsAsync(id, CancellationToken.None);
+        var command = new BulkCommand(BulkActionKind.UndoImport, Import: import);
+        return await client.StartAsync(
+            slug,
+            command,
+            items,
+            import.RestoresBarcodeSetting is true ? AuditSettingAsync : null
+        );
+
+        Task AuditSettingAsync() =>
+            actions.RunAsync(
+                access.Caller,
+                slug,
+                Needs.Admin | Needs.AnyState,
+                _ => Task.FromResult(true),
+                action: nameof(CampaignService.SaveCampaignAsync)
+            );
+    }
+
+    private async Task<UndoReport> WaitAsync(
+        CampaignAccess access,
+        BulkAction action,
+        IProgress<WorkProgress>? progress
+    )
+    {
+        var import = action.Command.Import!;
+        var items = await client.WaitAsync(access, action, progress);
+        if (items.Exists(item => item.Outcome is BulkOutcome.Pending))
+        {
+            // The undo has stopped early. This throws the reason.
+            await GetUndoableAsync(access, import.Id, CancellationToken.None);
+        }
+
+        await client.DismissOrThrowAsync(action, items);
+        var rules = await GetRulesAsync(access.Slug);
+        return await CreateReportAsync(access, import, items, type => rules.FindType(type) is null);
     }
 
     private async Task<RecordedImport> GetUndoableAsync(
@@ -122,43 +149,45 @@ internal sealed class ImportUndoService(
         return latest?.Id == id ? latest : throw new ProblemException(NotUndoable);
     }
 
-    private async Task<string[]> ListUnusedTypesAsync(
-        string slug,
-        RecordedImport import,
-        Func<string, int> countLeaving,
-        CancellationToken cancellationToken
-    )
+    private async Task<ImportToUndo> DescribeAsync(CampaignAccess access, RecordedImport import)
     {
-        var rules = await GetRulesAsync(slug);
-        var counts = await usages.CountByTypeAsync(slug, cancellationToken);
-        var untouched = import
-            .Settings.AddedTypes.Where(type => UndoRules.IsUntouched(type, rules))
-            .Select(type => type.Id);
-        return [.. untouched.Where(type => counts.GetValueOrDefault(type) <= countLeaving(type))];
+        var addedTypes = (await GetRulesAsync(access.Slug))
+            .Types.IntersectBy(import.Settings.AddedTypes.Select(type => type.Id), type => type.Id)
+            .Select(type => new TextPair(type.Id, type.Name ?? type.Id));
+        var isSettingChanged =
+            import is { State: not ImportState.Undone, Settings.WasCheckedOffline: { } wasOffline }
+            && wasOffline != await guessable.IsCheckedOfflineAsync(access.Slug);
+        return new(
+            import.Id,
+            [.. addedTypes],
+            isSettingChanged ? access.Caller.HasScope(TallyScopes.Admin, access.Slug) : null
+        );
     }
 
     private async Task<UndoReport> CreateReportAsync(
-        Caller caller,
-        string slug,
-        RecordedImport import,
-        UndoTotals totals,
-        string[] unusedTypes
+        CampaignAccess access,
+        ImportToUndo import,
+        List<BulkItem> items,
+        Func<string, bool> isTypeRemoved
     )
     {
-        var namesByRemoval = (await GetRulesAsync(slug))
-            .Types.IntersectBy(import.Settings.AddedTypes.Select(type => type.Id), type => type.Id)
-            .ToLookup(type => unusedTypes.Contains(type.Id), type => type.Name ?? type.Id);
-        var isSettingChanged =
-            import is { State: not ImportState.Undone, Settings.WasCheckedOffline: { } wasOffline }
-            && wasOffline != await guessable.IsCheckedOfflineAsync(slug);
+        var kept = items.FindAll(item => item.Outcome is BulkOutcome.Refused);
+        var names = access.Caller.HasScope(TallyScopes.Read, access.Slug)
+            ? await client.ReadNamesAsync(
+                access.Slug,
+                kept.Select(item => item.Replacement ?? item.Certificate),
+                CancellationToken.None
+            )
+            : [];
+        var typesByRemoval = import.AddedTypes.ToLookup(type => isTypeRemoved(type.Key), type => type.Value);
         return new(
-            totals.Count(UndoOutcome.Removed),
-            totals.Count(UndoOutcome.Restored),
-            totals.Count(UndoOutcome.Reissued),
-            new(totals.Kept, totals.Kept.Count),
-            [.. namesByRemoval[true]],
-            [.. namesByRemoval[false]],
-            isSettingChanged ? caller.HasScope(TallyScopes.Admin, slug) : null
+            items.Count(item => item.Undo is UndoOutcome.Removed),
+            items.Count(item => item.Undo is UndoOutcome.Restored),
+            items.Count(item => item.Undo is UndoOutcome.Reissued),
+            new(kept.ConvertAll(item => KeptTicket.From(item, names)), kept.Count),
+            [.. typesByRemoval[true]],
+            [.. typesByRemoval[false]],
+            import.RestoresBarcodeSetting
         );
     }
 

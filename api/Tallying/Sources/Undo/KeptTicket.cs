@@ -6,5 +6,18 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Added">Whether the import added the ticket. It is false for an erased one.</param>
 public sealed record KeptTicket(Guid CertificateId, string Name, string Reason, bool Added)
 {
-    internal static string GetReason(UndoOutcome outcome) => outcome.ToString().ToLowerInvariant();
+    internal static KeptTicket From(BulkItem item, Dictionary<Guid, string?> names)
+    {
+        var id = item.Replacement ?? item.Certificate;
+        return new(id, names.GetValueOrDefault(id) ?? "", $"{item.Undo}".ToLowerInvariant(), item.WasAdded is true);
+    }
+
+    internal static LocalizableText Describe(UndoOutcome reason) =>
+        reason switch
+        {
+            UndoOutcome.Scanned => Translatable("Scanned since the import"),
+            UndoOutcome.Mailed => Translatable("Emailed since the import"),
+            UndoOutcome.Erased => Translatable("Erased since the import"),
+            _ => Translatable("Edited since the import"),
+        };
 }

@@ -6,7 +6,7 @@ internal static class UndoEndpoints
     private const int MaxListedTickets = 1_000;
     private const string Example = """{"filter":{"type":"vip"}}""";
     private const string Description =
-        "With `preview=true`, nothing is changed. After an interruption, repeat the request.";
+        "With `preview=true`, nothing is changed. Started work finishes by itself, and repeating the request is safe.";
 
     public static void MapUndo(this IEndpointRouteBuilder app)
     {
@@ -106,11 +106,8 @@ internal static class UndoEndpoints
                 Translatable("Give either 'certificateIds' or a 'filter' that is not empty.")
             ),
         };
-        return action switch
-        {
-            _ when preview => await service.PreviewAsync(caller, slug, action, ids, cancellationToken),
-            Withdrawal.Delete => await service.DeleteTicketsAsync(caller, slug, ids, progress: null),
-            _ => await service.RevokeTicketsAsync(caller, slug, ids, progress: null),
-        };
+        return preview
+            ? await service.PreviewAsync(caller, slug, action, ids, cancellationToken)
+            : await service.WithdrawAsync(caller, slug, action, ids, progress: null);
     }
 }

@@ -1,10 +1,9 @@
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>Revokes or deletes many tickets. An action outlasts its request, and can be repeated.</summary>
+/// <summary>Revokes or deletes many tickets. An action finishes even after a crash, and can be repeated.</summary>
 internal sealed class WithdrawalService(
-    Tickets tickets,
     TicketUsageStore usages,
-    TicketDeleter deleter,
+    BulkActionClient client,
     AttendeeListReader lists,
     AttendeeSearchService attendees,
     BulkLimiter limiter,
@@ -12,10 +11,6 @@ internal sealed class WithdrawalService(
 )
 {
     private const int MaxTickets = 200_000;
-
-    private const int BatchSize = 200;
-
-    private static readonly ParallelOptions s_parallel = new() { MaxDegreeOfParallelism = FanOut.DefaultLimit };
 
     public static Needs GetNeeds(Withdrawal action) => action is Withdrawal.Delete ? Needs.Admin : Needs.Write;
 
@@ -54,73 +49,48 @@ internal sealed class WithdrawalService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, GetNeeds(action) | Needs.Exists | Needs.Open);
-        return await RunAsync(caller, slug, action, ids, Task.FromResult, cancellationToken);
-    }
-
-    public Task<WithdrawalReport> RevokeTicketsAsync(
-        Caller caller,
-        string slug,
-        IReadOnlyCollection<Guid> ids,
-        IProgress<int>? progress
-    ) =>
-        actions.RunAsync(
-            caller,
-            slug,
-            GetNeeds(Withdrawal.Revoke) | Needs.Exists | Needs.Open,
-            $"{ids.Count} tickets",
-            _ => WithdrawAsync(caller, slug, Withdrawal.Revoke, ids, progress)
-        );
-
-    public Task<WithdrawalReport> DeleteTicketsAsync(
-        Caller caller,
-        string slug,
-        IReadOnlyCollection<Guid> ids,
-        IProgress<int>? progress
-    ) =>
-        actions.RunAsync(
-            caller,
-            slug,
-            GetNeeds(Withdrawal.Delete) | Needs.Exists | Needs.Open,
-            $"{ids.Count} tickets",
-            _ => WithdrawAsync(caller, slug, Withdrawal.Delete, ids, progress)
-        );
-
-    private static bool Applies(Withdrawal action, TicketUsage usage) =>
-        usage is { IsReplaced: false, Ticket: var ticket }
-        && (!ticket.Revoked || (action is Withdrawal.Delete && !ticket.Erased));
-
-    /// <param name="progress">Receives the number of tickets that are withdrawn so far.</param>
-    private Task<WithdrawalReport> WithdrawAsync(
-        Caller caller,
-        string slug,
-        Withdrawal action,
-        IReadOnlyCollection<Guid> ids,
-        IProgress<int>? progress
-    )
-    {
-        var count = 0;
-        return RunAsync(caller, slug, action, ids, ApplyAsync, CancellationToken.None);
-
-        async Task<HashSet<Guid>> ApplyAsync(HashSet<Guid> batch)
+        EnsureWithinLimit(ids.Count);
+        using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
+        var items = new List<BulkItem>();
+        foreach (var batch in ids.Distinct().Chunk(BulkActionStore.BatchSize))
         {
-            var done = action is Withdrawal.Delete ? await DeleteAsync(slug, batch) : await RevokeAsync(slug, batch);
-            count += done.Count;
-            progress?.Report(count);
-            return done;
+            var found = await usages.ReadAsync(slug, batch, cancellationToken);
+            items.AddRange(
+                batch.Select(id => BulkRules.DecideWithdrawal(GetKind(action), id, found.GetValueOrDefault(id)))
+            );
         }
+
+        return CreateReport(items);
     }
 
-    /// <param name="apply">Withdraws a batch, and returns the tickets for which that succeeded.</param>
-    private async Task<WithdrawalReport> RunAsync(
+    public async Task<WithdrawalReport> WithdrawAsync(
         Caller caller,
         string slug,
         Withdrawal action,
         IReadOnlyCollection<Guid> ids,
-        Func<HashSet<Guid>, Task<HashSet<Guid>>> apply,
-        CancellationToken cancellationToken
+        IProgress<WorkProgress>? progress
     )
     {
-        if (ids.Count > MaxTickets)
+        var (access, started) = await StartAsync(caller, slug, action, ids);
+        var items = await client.WaitAsync(access, started, progress);
+        await client.DismissOrThrowAsync(started, items);
+        return CreateReport(items);
+    }
+
+    private static BulkActionKind GetKind(Withdrawal action) =>
+        action is Withdrawal.Delete ? BulkActionKind.Delete : BulkActionKind.Revoke;
+
+    private static WithdrawalReport CreateReport(List<BulkItem> items) =>
+        new(
+            items.Count(item => item.Outcome is BulkOutcome.Done),
+            items.Count(item => item.WasScanned is true),
+            items.Count(item => item.WasMailed is true),
+            items.Count(item => item.Outcome is not BulkOutcome.Done)
+        );
+
+    private static void EnsureWithinLimit(int count)
+    {
+        if (count > MaxTickets)
         {
             throw ProblemException.ForField(
                 "$",
@@ -130,35 +100,26 @@ internal sealed class WithdrawalService(
                 )
             );
         }
-
-        using var lease = await limiter.AcquireAsync(caller, rows: 0, cancellationToken);
-        var report = new WithdrawalReport(Count: 0, Scanned: 0, Mailed: 0, Skipped: 0);
-        foreach (var batch in ids.Distinct().Chunk(BatchSize))
-        {
-            var found = await usages.ReadAsync(slug, batch, cancellationToken);
-            var done = await apply([.. found.Keys.Where(id => Applies(action, found[id]))]);
-            report = new(
-                report.Count + done.Count,
-                report.Scanned + done.Count(id => found[id].Passages > 0),
-                report.Mailed + done.Count(id => found[id].WasSent),
-                report.Skipped + batch.Length - done.Count
-            );
-        }
-
-        return report;
     }
 
-    private async Task<HashSet<Guid>> RevokeAsync(string slug, HashSet<Guid> ids)
-    {
-        await Parallel.ForEachAsync(ids, s_parallel, async (id, _) => await tickets.RevokeAsync(slug, id));
-        return ids;
-    }
-
-    private async Task<HashSet<Guid>> DeleteAsync(string slug, HashSet<Guid> ids)
-    {
-        // Earlier codes go first. After an interruption, only the current ones can be selected again.
-        var replaced = await usages.ListReplacedAsync(ids, CancellationToken.None);
-        await deleter.DeleteAsync(slug, replaced, unusedRevision: null, CancellationToken.None);
-        return await deleter.DeleteAsync(slug, ids, unusedRevision: null, CancellationToken.None);
-    }
+    private Task<(CampaignAccess Access, BulkAction Action)> StartAsync(
+        Caller caller,
+        string slug,
+        Withdrawal action,
+        IReadOnlyCollection<Guid> ids
+    ) =>
+        actions.RunAsync(
+            caller,
+            slug,
+            GetNeeds(action) | Needs.Exists | Needs.Open,
+            $"{ids.Count} tickets",
+            async access =>
+            {
+                EnsureWithinLimit(ids.Count);
+                using var lease = await limiter.AcquireAsync(caller, rows: 0, CancellationToken.None);
+                var selection = ids.Distinct().Select(id => new BulkItem(id));
+                return (access, await client.StartAsync(slug, new(GetKind(action)), selection));
+            },
+            action: action is Withdrawal.Delete ? "DeleteTickets" : "RevokeTickets"
+        );
 }

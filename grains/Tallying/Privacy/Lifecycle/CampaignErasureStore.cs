@@ -30,6 +30,8 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_mailbox_quota", "reset_key", IsKeyUnique: true),
         new("tally_import_journal", "campaign"),
         new("tally_import_batch", "number", IsKeyUnique: true),
+        new("tally_bulk_action", "id", IsKeyUnique: true),
+        new("tally_bulk_batch", "number", IsKeyUnique: true),
         new("tally_speed_warning", "reader_id"),
     ];
 

@@ -13,6 +13,7 @@ internal sealed partial class LogRetention(
     LostTicketStore lostTickets,
     ErasureRepeater erasureRepeater,
     ImportJournalStore importJournal,
+    BulkActionRetention bulkActions,
     ShopScanStore shopScans,
     RetentionPeriods periods,
     JobScheduler scheduler,
@@ -28,6 +29,7 @@ internal sealed partial class LogRetention(
                 () => signUps.ApplyAsync(cancellationToken),
                 () => DeleteLostTicketsAsync(cancellationToken),
                 () => importJournal.DeleteObsoleteAsync(cancellationToken),
+                () => bulkActions.ApplyAsync(cancellationToken),
                 () => DeleteScansAsync(cancellationToken),
             ],
             cancellationToken

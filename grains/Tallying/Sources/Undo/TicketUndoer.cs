@@ -4,6 +4,7 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Plans and carries out the undo of an import, one batch of tickets at a time.</summary>
 public sealed class TicketUndoer(
+    IGrainFactory grains,
     Tickets tickets,
     ImportJournalStore journal,
     TicketUsageStore usages,
@@ -11,36 +12,84 @@ public sealed class TicketUndoer(
     CertificateSecrets secrets
 )
 {
-    private const int BatchSize = 200;
-
     private static readonly ParallelOptions s_parallel = new() { MaxDegreeOfParallelism = FanOut.DefaultLimit };
 
-    /// <summary>Plans each batch when it is asked for. Added tickets come first, which frees their barcodes.</summary>
-    public async IAsyncEnumerable<UndoStep[]> PlanAsync(
+    /// <summary>Returns the import's tickets. Added ones come first, because undoing them frees barcodes.</summary>
+    public async Task<List<BulkItem>> ListTicketsAsync(Guid import, CancellationToken cancellationToken)
+    {
+        var added = await journal.ListAddedAsync(import, cancellationToken);
+        var changed = await journal.ListChangedAsync(import, cancellationToken);
+        return
+        [
+            .. added.Select(id => new BulkItem(id) { WasAdded = true }),
+            .. changed.Except(added).Select(id => new BulkItem(id) { WasAdded = false }),
+        ];
+    }
+
+    /// <summary>Plans the whole undo for a preview, with one batch in memory at a time.</summary>
+    public async IAsyncEnumerable<UndoStep> PlanAllAsync(
         string campaign,
         Guid import,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var added = await journal.ListAddedAsync(import, cancellationToken);
-        foreach (var batch in added.Chunk(BatchSize))
+        var items = await ListTicketsAsync(import, cancellationToken);
+        foreach (var group in items.GroupBy(item => item.WasAdded is true, item => item.Certificate))
         {
-            var found = await usages.ReadAsync(campaign, batch, cancellationToken);
-            yield return
-            [
-                .. found.Values.Select(now => new UndoStep(UndoRules.DecideAdded(now), now.Ticket, Before: null)),
-            ];
-        }
-
-        var changed = await journal.ListChangedAsync(import, cancellationToken);
-        foreach (var batch in changed.Except(added).Chunk(BatchSize))
-        {
-            yield return await PlanChangedAsync(campaign, batch, cancellationToken);
+            foreach (var batch in group.Chunk(BulkActionStore.BatchSize))
+            {
+                foreach (var step in await PlanAsync(campaign, batch, group.Key, cancellationToken))
+                {
+                    yield return step;
+                }
+            }
         }
     }
 
+    /// <summary>Returns the IDs of the import's ticket types that were not edited and keep no valid ticket.</summary>
+    /// <param name="countLeaving">Returns how many valid tickets are about to lose a type.</param>
+    public async Task<string[]> ListUnusedTypesAsync(
+        string campaign,
+        RecordedImport import,
+        Func<string, int> countLeaving,
+        CancellationToken cancellationToken
+    )
+    {
+        var rules = (await grains.GetEntryRulesGrain(campaign).GetAsync()).GetCurrent();
+        var counts = await usages.CountByTypeAsync(campaign, cancellationToken);
+        var untouched = import
+            .Settings.AddedTypes.Where(type => UndoRules.IsUntouched(type, rules))
+            .Select(type => type.Id);
+        return [.. untouched.Where(type => counts.GetValueOrDefault(type) <= countLeaving(type))];
+    }
+
+    /// <summary>Plans a batch. A ticket that an interrupted import never saved gets no step.</summary>
+    internal async Task<UndoStep[]> PlanAsync(
+        string campaign,
+        Guid[] ids,
+        bool wereAdded,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!wereAdded)
+        {
+            return await PlanChangedAsync(campaign, ids, cancellationToken);
+        }
+
+        var found = await usages.ReadAsync(campaign, ids, cancellationToken);
+        return
+        [
+            .. found.Values.Select(now => new UndoStep(
+                now.Ticket.Id,
+                UndoRules.DecideAdded(now),
+                now.Ticket,
+                Before: null
+            )),
+        ];
+    }
+
     /// <summary>Returns the steps as they turned out. A ticket that has changed since the plan is kept.</summary>
-    public async Task<UndoStep[]> ApplyAsync(
+    internal async Task<UndoStep[]> ApplyAsync(
         string campaign,
         Guid import,
         UndoStep[] steps,
@@ -98,7 +147,7 @@ public sealed class TicketUndoer(
         {
             var replacement = FindReplacement(now);
             var outcome = UndoRules.DecideChanged(now, replacement, FindReplacement(replacement));
-            return new(outcome, (replacement ?? now).Ticket, now.BeforeImport);
+            return new(now.Ticket.Id, outcome, (replacement ?? now).Ticket, now.BeforeImport);
         }
 
         TicketUsage? FindReplacement(TicketUsage? usage) =>

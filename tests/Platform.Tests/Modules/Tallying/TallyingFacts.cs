@@ -269,6 +269,8 @@ internal sealed class TallyingFacts : ModuleFacts
     public override (string Name, Type Type, Type Writer)[] JsonColumns =>
         [
             ("admission-state", typeof(AdmissionState), typeof(ColumnTypes)),
+            ("bulk-command", typeof(BulkCommand), typeof(ColumnTypes)),
+            ("bulk-item", typeof(BulkItem), typeof(ColumnTypes)),
             ("entry-terms", typeof(EntryTerms), typeof(ColumnTypes)),
             ("counts", typeof(CountChange), typeof(ColumnTypes)),
             ("conflicts", typeof(ConflictChange), typeof(ColumnTypes)),
@@ -279,6 +281,7 @@ internal sealed class TallyingFacts : ModuleFacts
 
     public override string StorageWithoutWithdrawals =>
         """
+            state:bulk-action-intent tally_bulk_action tally_bulk_batch
             state:attendee-intent state:bulk-scan-intent state:campaign-copy-intent state:campaign-zone-counts
             state:entry-rules state:event-move-intent tally_attendee tally_attendee_cursor tally_barcode
             tally_campaign_details tally_campaign_list tally_code_mail tally_contact tally_data_generation tally_entry

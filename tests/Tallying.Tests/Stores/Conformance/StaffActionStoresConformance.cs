@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Stores;
 
-/// <summary>Tests <see cref="BulkScanStore"/>, <see cref="SpeedWarningStore"/> and <see cref="ImportProgressStore"/>.</summary>
+/// <summary>Tests the stores of bulk scans, bulk actions, speed warnings and the progress of imports.</summary>
 public abstract class StaffActionStoresConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
@@ -10,6 +10,37 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
     private int _sequenceNumber;
 
     private ITallyLog Log => Storage.GetService<ITallyLog>();
+
+    [Fact]
+    public async Task BulkAction_FromItsFirstBatchToItsDeletion_KeepsItsResultsAndCounts()
+    {
+        const int Total = BulkActionStore.BatchSize + 1;
+        var clock = new TestClock();
+        var store = new BulkActionStore(Storage.GetService<Tables>(), clock);
+        var items = Enumerable.Range(0, Total).Select(_ => new BulkItem(Guid.NewGuid())).ToList();
+        var action = await store.AddAsync(Campaign, new(BulkActionKind.CheckIn, "hall"), items, Cancellation);
+        Assert.Equal(action, await store.FindAsync(action.Id, Cancellation));
+
+        var first = (await store.FindPendingBatchAsync(action.Id, after: 0, Cancellation))!;
+        var results = Array.ConvertAll(first.Items, item => BulkItem.Refuse(item.Certificate, ScanAnswer.Full));
+        await store.SaveBatchAsync(action.Id, first with { Items = results }, Cancellation);
+        Assert.Equal((Total, 1L), await store.CountAsync(action.Id, Cancellation));
+        Assert.Equal(
+            items[^1],
+            Assert.Single((await store.FindPendingBatchAsync(action.Id, after: 0, Cancellation))!.Items)
+        );
+        Assert.Equal(results.Append(items[^1]), await store.ListItemsAsync(action.Id, Cancellation));
+
+        await store.FinishAsync(action.Id, Cancellation);
+        clock.Advance(TimeSpan.FromDays(1));
+        Assert.True(Assert.Single(await store.ListAsync(Campaign, Cancellation)).IsFinished);
+        Assert.Empty(await store.ListOldAsync(Cancellation));
+
+        await store.DismissAsync(action.Id, Cancellation);
+        Assert.Empty(await store.ListAsync(Campaign, Cancellation));
+        await store.DeleteAsync(Assert.Single(await store.ListOldAsync(Cancellation)).Id, Cancellation);
+        Assert.Equal((0L, 0L), await store.CountAsync(action.Id, Cancellation));
+    }
 
     [Fact]
     public async Task ReadPage_ForAVoid_ReturnsTheReadersLivePassagesSinceTheTime()

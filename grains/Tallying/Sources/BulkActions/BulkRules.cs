@@ -1,0 +1,39 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Decides which of the selected tickets a bulk action changes. All methods are pure functions.</summary>
+public static class BulkRules
+{
+    /// <summary>Returns a pending item if a check-in, check-out or edit is needed, or else the result.</summary>
+    /// <param name="attendee">Null if the selected certificate is unknown or has been replaced.</param>
+    public static BulkItem DecideChange(BulkCommand command, Guid id, Attendee? attendee, DateTimeOffset now)
+    {
+        // The holder of a revoked ticket can still be inside.
+        if (attendee is null || (command.Kind is not BulkActionKind.CheckOut && !HasValidTicket(attendee)))
+        {
+            return BulkItem.Refuse(id, ScanAnswer.Revoked);
+        }
+
+        var ticket = attendee.Certificate;
+        var isUnchanged = command.Kind switch
+        {
+            BulkActionKind.CheckIn => attendee.State.GetVisit(command.Zone).IsInsideAt(now),
+            BulkActionKind.CheckOut => !attendee.State.GetVisit(command.Zone).IsInsideAt(now),
+            BulkActionKind.ChangeType => (ticket.Type ?? "") == command.Type,
+            BulkActionKind.ChangeValidity => new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd)
+                == command.Validity,
+            BulkActionKind.Block => ticket.Blocked,
+            BulkActionKind.Unblock => !ticket.Blocked,
+            _ => throw new ArgumentOutOfRangeException(nameof(command)),
+        };
+        return new(id, isUnchanged ? BulkOutcome.Unchanged : BulkOutcome.Pending);
+    }
+
+    /// <summary>Returns the result that revoking or deleting a ticket will have.</summary>
+    public static BulkItem DecideWithdrawal(BulkActionKind kind, Guid id, TicketUsage? usage) =>
+        usage is { IsReplaced: false, Ticket: var ticket }
+        && (!ticket.Revoked || (kind is BulkActionKind.Delete && !ticket.Erased))
+            ? new(id, BulkOutcome.Done) { WasScanned = usage.Passages > 0, WasMailed = usage.WasSent }
+            : new(id, BulkOutcome.Unchanged);
+
+    public static bool HasValidTicket(Attendee attendee) => attendee.Certificate is { Revoked: false, Erased: false };
+}

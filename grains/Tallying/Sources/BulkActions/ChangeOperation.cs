@@ -1,0 +1,90 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Checks the selected attendees in or out, or edits their tickets.</summary>
+internal sealed class ChangeOperation(
+    IGrainFactory grains,
+    Tickets tickets,
+    AttendanceStore attendees,
+    TimeProvider time
+) : IBulkOperation
+{
+    public Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken) =>
+        step.RunEachAsync(
+            step.ListPending(),
+            async id => step.Record(await ChangeAsync(action, id, cancellationToken)),
+            cancellationToken
+        );
+
+    private static BulkItem ToResult(Guid id, ScanAnswer? answer) =>
+        answer switch
+        {
+            ScanAnswer.Admitted or ScanAnswer.Left => new(id, BulkOutcome.Done),
+            ScanAnswer.Absent => new(id, BulkOutcome.Unchanged),
+            _ => BulkItem.Refuse(id, answer ?? ScanAnswer.Unconfirmed),
+        };
+
+    private async Task<BulkItem> ChangeAsync(BulkAction action, Guid id, CancellationToken cancellationToken)
+    {
+        // Read each ticket at its turn, because a scanner may have checked the attendee in meanwhile.
+        var found = await attendees.FindAsync(action.Campaign, [id], cancellationToken);
+        var attendee = found.Find(candidate => candidate.Certificate.Id == id);
+        var command = action.Command;
+        var item = BulkRules.DecideChange(command, id, attendee, time.GetUtcNow());
+        if (attendee is null || item.IsSettled())
+        {
+            return item;
+        }
+
+        var change = command.Kind switch
+        {
+            BulkActionKind.CheckIn => ScanAsync(action, attendee, TallyEventType.Seen),
+            BulkActionKind.CheckOut => ScanAsync(action, attendee, TallyEventType.Exit),
+            BulkActionKind.Block => EditAsync(attendee.Certificate, new(Blocked: true)),
+            BulkActionKind.Unblock => EditAsync(attendee.Certificate, new(Blocked: false)),
+            _ => EditAsync(attendee.Certificate, new(Type: command.Type, Validity: command.Validity)),
+        };
+        return await change;
+    }
+
+    private async Task<BulkItem> EditAsync(CertificateInfo ticket, TicketEdit edit)
+    {
+        var outcome = await tickets.ChangeAsync(ticket.Campaign, ticket.Id, edit);
+        return outcome switch
+        {
+            { Status: SaveCertificateStatus.Saved, Certificate: { } saved } => new(
+                ticket.Id,
+                saved.Revision == ticket.Revision ? BulkOutcome.Unchanged : BulkOutcome.Done
+            ),
+            { Status: SaveCertificateStatus.Revoked } => BulkItem.Refuse(ticket.Id, ScanAnswer.Revoked),
+            _ => throw new InvalidOperationException($"The edit was rejected: {outcome.Status}."),
+        };
+    }
+
+    private async Task<BulkItem> ScanAsync(BulkAction action, Attendee attendee, TallyEventType type)
+    {
+        var id = attendee.Certificate.Id;
+        var zone = action.Command.Zone;
+
+        // An action that is resumed late must not overrule a door that has seen the attendee since the request.
+        if (
+            attendee.Rows.Any(row =>
+                row.Scan.IsPassage && row.Scan.ZoneId == zone && row.Scan.Time > action.RequestedAt
+            )
+        )
+        {
+            return new(id, BulkOutcome.Unchanged);
+        }
+
+        // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
+        var eventId = HashedUuid.Create(Encoding.UTF8.GetBytes($"{action.Id}:{id}"));
+        var scan = Scan.CreateForStaff(eventId, action.Campaign, type, now) with
+        {
+            Zone = zone,
+            Answer = ScanAnswer.Ask,
+        };
+        CampaignHint.Set(id, action.Campaign);
+        var response = await grains.GetCertificateGrain(id).ScanAsync(scan);
+        return ToResult(id, response?.Stored?.Answer);
+    }
+}

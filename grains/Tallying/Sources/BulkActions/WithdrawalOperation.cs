@@ -1,0 +1,52 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Revokes or deletes the selected tickets.</summary>
+internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usages, TicketDeleter deleter)
+    : IBulkOperation
+{
+    public Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken) =>
+        step.RunTogetherAsync(
+            step.ListPending(),
+            ids => WithdrawAsync(action, step, ids, cancellationToken),
+            cancellationToken
+        );
+
+    private async Task WithdrawAsync(BulkAction action, BulkStep step, Guid[] ids, CancellationToken cancellationToken)
+    {
+        var kind = action.Command.Kind;
+        var found = await usages.ReadAsync(action.Campaign, ids, cancellationToken);
+        var plan = ids.ToDictionary(id => id, id => BulkRules.DecideWithdrawal(kind, id, found.GetValueOrDefault(id)));
+        var affected = Array.FindAll(ids, id => plan[id].Outcome is BulkOutcome.Done);
+        foreach (var id in ids.Except(affected))
+        {
+            step.Record(plan[id]);
+        }
+
+        if (kind is BulkActionKind.Delete)
+        {
+            await step.RunTogetherAsync(affected, DeleteAsync, cancellationToken);
+        }
+        else
+        {
+            await step.RunEachAsync(affected, RevokeAsync, cancellationToken);
+        }
+
+        async Task RevokeAsync(Guid id)
+        {
+            await tickets.RevokeAsync(action.Campaign, id);
+            step.Record(plan[id]);
+        }
+
+        async Task DeleteAsync(Guid[] current)
+        {
+            // Earlier codes go first, because a repeated step skips a ticket whose current code is deleted.
+            var replaced = await usages.ListReplacedAsync(current, cancellationToken);
+            await deleter.DeleteAsync(action.Campaign, replaced, unusedRevision: null, cancellationToken);
+            var deleted = await deleter.DeleteAsync(action.Campaign, current, unusedRevision: null, cancellationToken);
+            foreach (var id in current)
+            {
+                step.Record(deleted.Contains(id) ? plan[id] : new(id, BulkOutcome.Unchanged));
+            }
+        }
+    }
+}

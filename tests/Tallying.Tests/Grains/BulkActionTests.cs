@@ -1,0 +1,191 @@
+namespace Actors.Tallying.Tests.Grains;
+
+/// <summary>Tests bulk actions and undos that are interrupted. API and console tests cover their rules.</summary>
+public sealed class BulkActionTests : IAsyncLifetime
+{
+    private const string Slug = TallyWorld.CampaignSlug;
+
+    private readonly BrokenTickets _broken = new();
+    private TallyWorld _world = null!;
+    private Guid _bad;
+    private Guid[] _tickets = [];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    private BulkActionStore Store => _world.Cluster.Services.GetRequiredService<BulkActionStore>();
+
+    private ImportJournalStore Journal => _world.Cluster.Services.GetRequiredService<ImportJournalStore>();
+
+    public async ValueTask InitializeAsync()
+    {
+        _world = await TallyWorld.StartAsync(options => options.ConfigureServices = _broken.AddTo);
+        _bad = await _world.CreateCertificateAsync();
+        _tickets = [_bad, await _world.CreateCertificateAsync(), await _world.CreateCertificateAsync()];
+    }
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Theory]
+    [InlineData(BulkActionKind.CheckIn)]
+    [InlineData(BulkActionKind.Block)]
+    [InlineData(BulkActionKind.Revoke)]
+    [InlineData(BulkActionKind.Delete)]
+    [InlineData(BulkActionKind.UndoImport)]
+    public async Task Action_OneTicketTimesOutAndTheSiloCrashes_ChangesTheOthersAndFinishesByItself(BulkActionKind kind)
+    {
+        var action = await StartAndStallAsync(kind);
+        Assert.Equal(2, await CountChangedAsync(kind));
+
+        await _world.Cluster.RestartAsync(graceful: false);
+        _broken.Repair(_bad);
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(3, await CountChangedAsync(kind));
+        Assert.Equal(3, items.Count(item => item.Outcome is BulkOutcome.Done));
+        var reminders = _world.Cluster.Services.GetRequiredService<IReminderTable>();
+        await Poll.UntilAsync(
+            async () => (await reminders.ReadRows(GetGrain(action).GetGrainId())).Reminders.Count == 0,
+            Cancellation
+        );
+        Assert.False(await _world.Cluster.HasStoredStateAsync(GetGrain(action), "bulk-action-intent"));
+    }
+
+    [Fact]
+    public async Task CheckIn_RepeatedBecauseItsResultsWereLost_RecordsEachEntryOnce()
+    {
+        var action = await StartAndStallAsync(BulkActionKind.CheckIn);
+        var batch = (await Store.FindPendingBatchAsync(action.Id, after: 0, Cancellation))!;
+        var unsaved = Array.ConvertAll(batch.Items, item => new BulkItem(item.Certificate));
+        await Store.SaveBatchAsync(action.Id, batch with { Items = unsaved }, Cancellation);
+
+        _broken.Repair(_bad);
+        await AdvanceToEndAsync(action);
+
+        Assert.Equal(3, (await _world.ReadScanLogAsync()).Count);
+    }
+
+    [Fact]
+    public async Task CheckIn_ResumedAfterTheAttendeeCameAndLeft_DoesNotCheckThemInAgain()
+    {
+        var action = await StartAndStallAsync(BulkActionKind.CheckIn);
+        _broken.Repair(_bad);
+        foreach (var type in (TallyEventType[])[TallyEventType.Seen, TallyEventType.Exit])
+        {
+            _world.AdvanceSeconds(1);
+            var scan = Scan.CreateForStaff(Guid.NewGuid(), Slug, type, _world.Now) with { Answer = ScanAnswer.Ask };
+            await _world.GetCertificateGrain(_bad).ScanAsync(scan);
+        }
+
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(new(_bad, BulkOutcome.Unchanged), items[0]);
+    }
+
+    [Fact]
+    public async Task Undo_WithACorruptTicket_RemovesTheOthersAndStaysUnfinished()
+    {
+        _broken.Corrupt(_bad);
+        var action = await AddAsync(BulkActionKind.UndoImport);
+        await GetGrain(action).StartAsync();
+        await WaitForAsync(action, WorkStatus.Done);
+
+        Assert.Equal(new(_bad, BulkOutcome.Failed), (await Store.ListItemsAsync(action.Id, Cancellation))[0]);
+        Assert.Equal(2, await CountChangedAsync(BulkActionKind.UndoImport));
+        Assert.Equal(ImportState.Undoing, (await Journal.FindAsync(Slug, Cancellation))!.State);
+    }
+
+    [Fact]
+    public async Task Undo_ResumedAfterAnotherImport_LeavesTheRemainingTickets()
+    {
+        var action = await StartAndStallAsync(BulkActionKind.UndoImport);
+        await Journal.StartAsync(Slug, Guid.NewGuid(), new([]), "other file", Cancellation);
+
+        _broken.Repair(_bad);
+        await AdvanceToEndAsync(action);
+
+        Assert.Equal(2, await CountChangedAsync(BulkActionKind.UndoImport));
+    }
+
+    [Fact]
+    public async Task Action_WhoseTicketNeverAnswers_GivesUpOnIt()
+    {
+        var items = await AdvanceToEndAsync(await StartAndStallAsync(BulkActionKind.Revoke));
+
+        Assert.Equal(new(_bad, BulkOutcome.Failed), Assert.Single(items, item => !item.IsSettled()));
+    }
+
+    [Fact]
+    public async Task Retention_DeletesAnActionThatWasNeverStarted_ButNotOneThatIsRunning()
+    {
+        var abandoned = await AddAsync(BulkActionKind.Revoke);
+        var running = await AddAsync(BulkActionKind.Revoke);
+        _broken.TimeOut(_bad);
+        await GetGrain(running).StartAsync();
+        await _world.Cluster.StopAsync(graceful: false);
+        _world.Advance(TimeSpan.FromDays(8));
+        await _world.Cluster.StartAgainAsync();
+
+        await _world.Cluster.Services.GetRequiredService<BulkActionRetention>().ApplyAsync(Cancellation);
+
+        Assert.Equal(running, Assert.Single(await Store.ListAsync(Slug, Cancellation)));
+        Assert.Empty(await Store.ListItemsAsync(abandoned.Id, Cancellation));
+    }
+
+    private IBulkActionGrain GetGrain(BulkAction action) => _world.Cluster.Grains.GetBulkActionGrain(Slug, action.Id);
+
+    /// <summary>Unknown UUIDs fill the batch of the bad ticket, so that the last ticket is in the next one.</summary>
+    private async Task<BulkAction> AddAsync(BulkActionKind kind)
+    {
+        var import = new ImportToUndo(Guid.NewGuid(), AddedTypes: [], RestoresBarcodeSetting: null);
+        await Journal.StartAsync(Slug, import.Id, new([]), "file", Cancellation);
+        await Journal.SetStateAsync(import.Id, ImportState.Undoing, Cancellation);
+        var unknown = Enumerable.Range(0, BulkActionStore.BatchSize).Select(_ => Guid.NewGuid());
+        Guid[] ids = [_bad, _tickets[1], .. unknown, _tickets[2]];
+        var command = new BulkCommand(kind, Import: kind is BulkActionKind.UndoImport ? import : null);
+        return await Store.AddAsync(
+            Slug,
+            command,
+            ids.Select(id => new BulkItem(id) { WasAdded = true }),
+            Cancellation
+        );
+    }
+
+    private async Task<BulkAction> StartAndStallAsync(BulkActionKind kind)
+    {
+        const int Total = BulkActionStore.BatchSize + 3;
+        _broken.TimeOut(_bad);
+        var action = await AddAsync(kind);
+        await GetGrain(action).StartAsync();
+        await WaitForAsync(action, WorkStatus.Retrying);
+        Assert.Equal(new(WorkStatus.Retrying, Total - 1, Total, Failed: 1), await GetGrain(action).GetProgressAsync());
+        return action;
+    }
+
+    private Task WaitForAsync(BulkAction action, WorkStatus status) =>
+        Poll.UntilAsync(async () => (await GetGrain(action).GetProgressAsync()).Status == status, Cancellation);
+
+    /// <summary>It does not call the grain, so only the reminder can resume the action.</summary>
+    private async Task<List<BulkItem>> AdvanceToEndAsync(BulkAction action)
+    {
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => await Store.FindAsync(action.Id, Cancellation) is { IsFinished: true },
+            TimeSpan.FromSeconds(10),
+            Cancellation
+        );
+        return await Store.ListItemsAsync(action.Id, Cancellation);
+    }
+
+    private async Task<int> CountChangedAsync(BulkActionKind kind)
+    {
+        var usages = _world.Cluster.Services.GetRequiredService<TicketUsageStore>();
+        return (await usages.ReadAsync(Slug, _tickets, Cancellation)).Values.Count(usage =>
+            kind switch
+            {
+                BulkActionKind.CheckIn => usage.Passages == 1,
+                BulkActionKind.Block => usage.Ticket.Blocked,
+                BulkActionKind.Revoke => usage.Ticket is { Revoked: true, Deleted: false },
+                _ => usage.Ticket.Deleted,
+            }
+        );
+    }
+}
