@@ -58,17 +58,39 @@ internal sealed class PermitImportService(
     }
 
     /// <summary>Undoes an import, and returns the number of permits that were deleted or restored.</summary>
-    public Task<int> UndoPermitImportAsync(Caller caller, Guid id) =>
-        actions.RunAsync(caller, PermitScopes.Write, $"{id}", async () =>
+    /// <remarks>The undo finishes even after a crash. A permit that staff correct meanwhile is counted too.</remarks>
+    public async Task<int> UndoPermitImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)
+    {
+        var grain = grains.GetPermitUndoGrain(id);
+        var total = await actions.RunAsync(caller, PermitScopes.Write, $"{id}", async () =>
         {
             var keys = await register.ListImportedKeysAsync(id, CancellationToken.None);
-            var results = await RunInBatchesAsync(
-                keys,
-                key => grains.GetDossierGrain(key).UndoImportAsync(id),
-                progress: null
-            );
-            return results.Count(isUndone => isUndone);
+            if (!keys.IsEmpty)
+            {
+                await grain.StartAsync(keys.Length);
+            }
+
+            return keys.Length;
         });
+        if (total == 0)
+        {
+            return 0;
+        }
+
+        await WorkPolling.WaitUntilDoneAsync(grain.GetProgressAsync, progress);
+        var remaining = await register.ListImportedKeysAsync(id, CancellationToken.None);
+        return remaining.IsEmpty
+            ? total
+            : throw new InvalidOperationException($"The undo has left {remaining.Length} permits of the import.");
+    }
+
+    /// <summary>Returns the progress of an import's undo, or null if none is running.</summary>
+    public async Task<WorkProgress?> FindUndoProgressAsync(Caller caller, Guid id)
+    {
+        actions.Authorize(caller, PermitScopes.Write);
+        var progress = await grains.GetPermitUndoGrain(id).GetProgressAsync();
+        return progress.Status is WorkStatus.Done ? null : progress;
+    }
 
     private static bool IsChange(ImportRow row) => row.Outcome is ImportOutcome.New or ImportOutcome.Updated;
 

@@ -20,5 +20,9 @@ internal sealed class PermitsPersonalData : ModulePersonalData
             new("permit_removed_count", NotPersonal, "Counts by month, department and nationality"),
         ];
 
-    public override StorageDeclaration[] GrainStates => [new("schedule", NotPersonal, "When a schedule is due")];
+    public override StorageDeclaration[] GrainStates =>
+        [
+            new("schedule", NotPersonal, "When a schedule is due"),
+            new("permit-undo-intent", NotPersonal, "The size of an import that is being undone"),
+        ];
 }

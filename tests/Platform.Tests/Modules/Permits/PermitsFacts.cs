@@ -112,6 +112,6 @@ internal sealed class PermitsFacts : ModuleFacts
     public override string StorageWithoutWithdrawals =>
         """
             permit_alert permit_expired permit_lookup permit_removed_count permit_report permit_run
-            permit_source_cursor state:schedule
+            permit_source_cursor state:permit-undo-intent state:schedule
             """;
 }

@@ -1,0 +1,15 @@
+namespace Actors.Permits;
+
+/// <summary>Undoes an import of permits. The key is the import's ID.</summary>
+[Alias("actors.permits.undo")]
+public interface IPermitUndoGrain : IGrainWithStringKey
+{
+    /// <summary>Starts the undo in the background, or retries it now. It finishes even after a crash.</summary>
+    /// <param name="total">The number of the import's permits, for the progress.</param>
+    [Alias("start"), Idempotent]
+    Task StartAsync(int total);
+
+    /// <summary>Returns the progress. The status is done unless an undo is unfinished.</summary>
+    [Alias("progress"), Idempotent, AlwaysInterleave]
+    Task<WorkProgress> GetProgressAsync();
+}

@@ -1,0 +1,57 @@
+namespace Actors.Permits.Tests.Grains;
+
+public sealed class PermitUndoTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Undo_OnePermitTimesOutAndTheSiloCrashes_DeletesTheOthersAndFinishesByItself()
+    {
+        var outage = new DossierOutage();
+        await using var cluster = await GrainCluster.StartAsync(options =>
+            options.ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(outage)
+        );
+        var import = Guid.NewGuid();
+        var today = DateOnly.FromDateTime(cluster.Clock.GetUtcNow().UtcDateTime);
+        var entry = new PermitEntry("Ada", "Veld", new(1990, 1, 1), today, today.AddYears(1));
+        string[] keys = [ManualPermits.GetKey(1), ManualPermits.GetKey(2), ManualPermits.GetKey(3)];
+        foreach (var key in keys)
+        {
+            await cluster.Grains.GetDossierGrain(key).EnterAsync(new(entry, ImportId: import, ImportSize: keys.Length));
+        }
+
+        outage.Dossier = cluster.Grains.GetDossierGrain(keys[0]).GetGrainId();
+        var undo = cluster.Grains.GetPermitUndoGrain(import);
+        await undo.StartAsync(keys.Length);
+        await Poll.UntilAsync(
+            async () => await undo.GetProgressAsync() is { Status: WorkStatus.Retrying },
+            Cancellation
+        );
+        Assert.Equal(new(WorkStatus.Retrying, Processed: 2, Total: 3, Failed: 1), await undo.GetProgressAsync());
+        Assert.Equal(keys[0], Assert.Single(await ListRemainingAsync()));
+
+        // Do not call the grain after the restart, so that only its reminder can resume the work.
+        await cluster.RestartAsync(graceful: false);
+        outage.Dossier = null;
+        await cluster.AdvanceUntilAsync(
+            async () => (await ListRemainingAsync()).IsEmpty,
+            TimeSpan.FromSeconds(10),
+            Cancellation
+        );
+
+        Assert.Null(await cluster.Grains.GetDossierGrain(keys[0]).GetAsync());
+
+        ValueTask<ImmutableArray<string>> ListRemainingAsync() =>
+            cluster.Services.GetRequiredService<PermitRegister>().ListImportedKeysAsync(import, Cancellation);
+    }
+
+    private sealed class DossierOutage : IIncomingGrainCallFilter
+    {
+        public GrainId? Dossier { get; set; }
+
+        public Task Invoke(IIncomingGrainCallContext context) =>
+            context.TargetId == Dossier
+                ? Task.FromException(new TimeoutException("The silo did not respond."))
+                : context.Invoke();
+    }
+}
