@@ -58,9 +58,10 @@ internal sealed class TicketLookup(
         }
 
         var (attestation, obstacle) = await attestations.FindAsync(slug, id, context.Rules, cancellationToken);
+        var hasBalance = PassRules.HasBalance(context.Rules, ticket.Validity.Type?.Id);
         return ticket with
         {
-            EntriesLeft = await FindEntriesLeftAsync(id, context.Rules),
+            EntriesLeft = hasBalance ? await FindEntriesLeftAsync(id, context.Rules) : null,
             Attestation = attestation,
             AttestationObstacle = obstacle,
         };

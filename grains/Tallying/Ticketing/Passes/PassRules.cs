@@ -9,6 +9,13 @@ public static class PassRules
     /// <summary>The scanner page has the same interval in <c>web/src/shared/tally/repeats.ts</c>.</summary>
     private static readonly TimeSpan s_repeatInterval = TimeSpan.FromMinutes(1);
 
+    /// <summary>Returns whether the tickets of a type have a fixed number of entries in the main zone.</summary>
+    public static bool HasBalance(EntryRules rules, string? type)
+    {
+        var ticket = new TicketTerms(type, ValidityStart: null, ValidityEnd: null, Revoked: false, Blocked: false);
+        return rules.GetZoneFor(Zone.MainId, ticket).Max is not null;
+    }
+
     /// <summary>Returns the balance in the main zone, or null if the ticket has no fixed number of entries.</summary>
     public static int? GetEntriesLeft(EntryRules rules, TicketTerms ticket, AdmissionState state) =>
         rules.GetZoneFor(Zone.MainId, ticket).Max is { } max
