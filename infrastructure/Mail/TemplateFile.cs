@@ -16,7 +16,9 @@ public sealed partial class TemplateFile
     private const int MaxBytes = 256 * 1024;
     private const string LanguageKey = "language";
     private static readonly FluidParser s_parser = new();
+#pragma warning disable RS0030 // This configures Fluid, which encodes the values in operators' templates.
     private static readonly HtmlEncoder s_htmlEncoder = HtmlEncoder.Create(UnicodeRanges.All);
+#pragma warning restore RS0030
 
     // Operators can write loops in their templates, so limit the number of steps and the output size.
     private static readonly TemplateOptions s_options = new TemplateOptionsBuilder()

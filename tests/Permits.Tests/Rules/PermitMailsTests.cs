@@ -177,7 +177,7 @@ public sealed class PermitMailsTests : IDisposable
         var mail = await server.WaitForNextMailAsync();
         Assert.Contains($"\n{Name}\n", ((string)mail["text"]!).ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains(
-            WebUtility.HtmlEncode("<img src=x onerror=alert(1)> {{ groups }} {% raw %} &amp;"),
+            "&lt;img src=x onerror=alert(1)&gt; {{ groups }} {% raw %} &amp;amp;",
             (string)mail["html"]!,
             StringComparison.Ordinal
         );

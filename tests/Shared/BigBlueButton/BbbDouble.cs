@@ -179,10 +179,12 @@ public sealed class BbbDouble : IAsyncDisposable
         }
 
         http.Response.ContentType = "text/html; charset=utf-8";
+#pragma warning disable RS0030 // This page imitates another product.
         await http.Response.WriteAsync(
             "<!doctype html><title>BigBlueButton</title>"
                 + $"<h1 id=\"person\">{WebUtility.HtmlEncode(person)}</h1><p id=\"server\">{_port}</p>"
         );
+#pragma warning restore RS0030
     }
 
     private async Task<bool> TrySimulateFaultAsync(HttpContext http)
