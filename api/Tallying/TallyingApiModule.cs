@@ -45,7 +45,8 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<FontLibrary>();
         services.AddSingleton<BadgeRenderer>();
         services.AddSingleton<BadgeService>();
-        services.AddSingleton<CodeService>();
+        services.AddSingleton<TicketMailService>();
+        services.KeepPublishedSchemaNames();
         services.AddSingleton<TicketLookup>();
         services.AddSingleton<SampleMailService>();
         services.AddSingleton<AudienceService>();
@@ -53,13 +54,13 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<MessageMailSender>();
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();
-        services.AddSingleton<TicketMailSender>();
+        services.AddSingleton<TicketMailComposer>();
         services.AddSingleton<TicketPdf>();
         services.AddSingleton<AttestationPdf>();
         services.AddSingleton<TicketFileLimiter>();
         services.AddSingleton<TicketFileService>();
         services.AddSingleton<WalletPass>();
-        services.AddHostedService<CodeMailer>();
+        services.AddHostedService<OutboxSender>();
         services.AddHostedService<MessageMailer>();
         services.AddSingleton<EntryRulesLookup>();
         services.AddSingleton<BarcodeResolver>();
@@ -149,7 +150,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapUndo();
         app.MapShop();
         app.MapBadges();
-        app.MapCodes();
+        app.MapTicketMails();
         app.MapMailboxQuota();
         app.MapAttendeeMessages();
         app.MapTickets();

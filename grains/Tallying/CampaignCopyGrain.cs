@@ -7,7 +7,7 @@ namespace Actors.Tallying;
 internal sealed class CampaignCopyGrain(
     [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> state,
     CampaignStore campaigns,
-    CodeMailStore mails,
+    TicketMailStore mails,
     SignUpStore signUps,
     CertificateSecrets secrets,
     TimeProvider time,

@@ -172,11 +172,11 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<MailboxQuotaStore>()
             .AddSingleton<SignUpNoticeQueue>()
             .AddSingleton<ISignUpMailer, SignUpMailer>()
-            .AddSingleton<CodeMailCounter>()
-            .AddSingleton<CodeMailQueueStore>()
+            .AddSingleton<TicketMailCounter>()
+            .AddSingleton<OutboxStore>()
             .AddSingleton<AttendeeMessageStore>()
             .AddSingleton<MessageQueueStore>()
-            .AddSingleton<CodeMailStore>();
+            .AddSingleton<TicketMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>
         ActivatorUtilities.CreateInstance<CampaignErasureHandler>(provider, erasure);

@@ -10,5 +10,5 @@ public static class TallySignals
     public const string Certificates = "certificates";
 
     /// <summary>Ticket emails were requested.</summary>
-    public const string CodeMails = "code-mails";
+    public const string Outbox = "code-mails";
 }

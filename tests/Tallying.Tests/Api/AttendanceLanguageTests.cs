@@ -35,7 +35,7 @@ public sealed class AttendanceLanguageTests
     [InlineData("451 Try again later", "451 Try again later")]
     public void StoredDeliveryError_IsTranslated_UnlessTheMailServerWroteIt(string stored, string expected)
     {
-        var mail = new CodeMail(Guid.Empty, "Ada", "ada@example.org", MailState.Queued, stored);
+        var mail = new TicketMailStatus(Guid.Empty, "Ada", "ada@example.org", MailState.Queued, stored);
 
         var text = Languages.Find("fr")!.Translate(mail.DescribeError()!);
 
@@ -46,7 +46,7 @@ public sealed class AttendanceLanguageTests
     public void StoredQueueError_IsTranslated()
     {
         const string Stored = "The email could not be queued (FormatException).";
-        var mail = new CodeMail(Guid.Empty, "Ada", "ada@example.org", MailState.Failed, Stored);
+        var mail = new TicketMailStatus(Guid.Empty, "Ada", "ada@example.org", MailState.Failed, Stored);
 
         var text = Languages.Find("fr")!.Translate(mail.DescribeError()!);
 

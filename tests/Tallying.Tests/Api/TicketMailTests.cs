@@ -241,7 +241,7 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
             Cancellation
         );
         Assert.Equal("bad@example.org", (string?)Assert.Single(failures!["items"]!.AsArray())!["email"]);
-        await campaign.StaffClient.WaitForStatusProblemAsync("CodeMailer");
+        await campaign.StaffClient.WaitForStatusProblemAsync("OutboxSender");
     }
 
     [Fact]

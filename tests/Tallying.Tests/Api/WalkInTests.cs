@@ -135,7 +135,7 @@ public sealed class WalkInTests(WalkInApi api) : IClassFixture<WalkInApi>, IAsyn
 
         Assert.Equal("issued", await IssueAsync(CreateItem(_id, "ada@example.org")));
 
-        var mails = api.Services.GetRequiredService<CodeMailStore>();
+        var mails = api.Services.GetRequiredService<TicketMailStore>();
         Assert.Equal("", (await mails.FindTemplateAsync(_campaign.Slug, Cancellation))!.Site);
     }
 

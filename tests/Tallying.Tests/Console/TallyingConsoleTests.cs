@@ -341,9 +341,9 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
 
         // The default wording that a sign-up stores meanwhile is no conflict.
         await host
-            .Factory.Services.GetRequiredService<CodeMailStore>()
+            .Factory.Services.GetRequiredService<TicketMailStore>()
             .AddTemplateAsync(
-                DefaultCodeMail.Create("gala", "", Language.English),
+                DefaultTicketMail.Create("gala", "", Language.English),
                 TestContext.Current.CancellationToken
             );
         await page.SubmitAsync("Save");

@@ -79,5 +79,5 @@ internal static class TicketFileEndpoints
 
     private static Language ParseLanguage(string code) =>
         Languages.Find(code, IssuedTicket.LanguageArea)
-        ?? throw ProblemException.ForField("language", TicketMessage.DescribeLanguages());
+        ?? throw ProblemException.ForField("language", TicketLanguages.Describe());
 }

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>Issues certificates for the walk-ins that a reader uploads.</summary>
 internal sealed partial class WalkInService(
     Tickets tickets,
-    CodeMailStore mails,
+    TicketMailStore mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
     AuditTrail audit,
@@ -105,10 +105,10 @@ internal sealed partial class WalkInService(
         var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
 
         // Never take the link's address from the request. A reader could point it to another site with its Host header.
-        var template = new CodeMailTemplate(
+        var template = new AttendeeMailTemplate(
             slug,
-            DefaultCodeMail.GetSubject(language),
-            DefaultCodeMail.GetText(language),
+            DefaultTicketMail.GetSubject(language),
+            DefaultTicketMail.GetText(language),
             organisations.Current.PublicUrl ?? "",
             language.Code
         );

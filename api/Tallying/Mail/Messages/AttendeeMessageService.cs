@@ -118,7 +118,7 @@ internal sealed class AttendeeMessageService(
         await access.RequireAsync(Needs.Editable);
         if (mailServer.Current.Host is null)
         {
-            throw new ProblemException(CodeService.NoMailServer);
+            throw new ProblemException(TicketMailService.NoMailServer);
         }
     }
 }

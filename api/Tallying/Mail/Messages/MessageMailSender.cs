@@ -38,7 +38,7 @@ internal sealed class MessageMailSender(
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 skipped.RecordSkippedItem(nameof(MessageMailer), $"an email of message {requested.Message}", exception);
-                var reason = $"{CodeMail.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
+                var reason = $"{TicketMailStatus.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
                 await store.DropAsync(requested, reason, cancellationToken);
             }
         }

@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Does for messages what <see cref="CodeMailer"/> does for tickets.</summary>
+/// <summary>Does for messages what <see cref="OutboxSender"/> does for tickets.</summary>
 internal sealed class MessageMailer(
     MessageQueueStore store,
     MailServerProvider mailServer,
@@ -13,7 +13,7 @@ internal sealed class MessageMailer(
 {
     private const int BatchSize = 100;
 
-    protected override IEnumerable<Signal> WakeSignals => [signals[TallySignals.CodeMails]];
+    protected override IEnumerable<Signal> WakeSignals => [signals[TallySignals.Outbox]];
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {

@@ -5,12 +5,12 @@ namespace Actors.Api.Tallying.Mail;
 /// <summary>Writes what all emails to attendees have in common: the organiser's words and the event's frame.</summary>
 internal sealed class EventMail(MailLayout layout, OrganisationProvider organisations, BrandImages images)
 {
-    public Language GetLanguage(CodeMailTemplate template) =>
+    public Language GetLanguage(AttendeeMailTemplate template) =>
         Languages.Choose([template.Language, organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
 
     /// <summary>Returns an email with only the organiser's words. No ticket is attached.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail CreateMessage(string id, CodeMailTemplate template, TicketBundle bundle)
+    public OutgoingMail CreateMessage(string id, AttendeeMailTemplate template, TicketBundle bundle)
     {
         var (subject, text) = Fill(template, bundle);
         var body = CreateBuilder(label: "", bundle, GetLanguage(template)).AddText(text);
@@ -19,7 +19,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
 
     /// <summary>Returns the template's subject and text with their placeholders filled in.</summary>
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public (string Subject, string Text) Fill(CodeMailTemplate template, TicketBundle bundle)
+    public (string Subject, string Text) Fill(AttendeeMailTemplate template, TicketBundle bundle)
     {
         var language = GetLanguage(template);
         var organisation = organisations.Current;

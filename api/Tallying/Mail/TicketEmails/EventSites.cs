@@ -9,7 +9,7 @@ namespace Actors.Api.Tallying.Mail;
 internal sealed class EventSites(
     OrganisationProvider organisations,
     TokenService tokens,
-    CodeMailStore mails,
+    TicketMailStore mails,
     SignUpStore signUps
 )
 {

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Mail;
 /// <summary>Emails one new ticket, in the default wording if staff have not written any. It checks no scope.</summary>
 internal sealed class NewTicketMailer(
     HolderStore holders,
-    CodeMailStore mails,
+    TicketMailStore mails,
     EventSites sites,
     MailServerProvider mailServer,
     PublicOptions organisation
@@ -39,7 +39,7 @@ internal sealed class NewTicketMailer(
         if (await mails.FindTemplateAsync(slug, CancellationToken.None) is null or { Site: "" })
         {
             var language = Languages.Find(organisation.Language, IssuedTicket.LanguageArea) ?? Language.English;
-            var template = DefaultCodeMail.Create(slug, await sites.ChooseAsync(caller, slug), language);
+            var template = DefaultTicketMail.Create(slug, await sites.ChooseAsync(caller, slug), language);
             await mails.AddTemplateAsync(template, CancellationToken.None);
         }
     }

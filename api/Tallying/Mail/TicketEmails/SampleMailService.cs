@@ -16,7 +16,7 @@ internal sealed class SampleMailService(
     /// <summary>The limit is low, because a test can go to any address.</summary>
     private static readonly ActionLimit s_testLimit = ActionLimit.ForRequests("test-tickets", max: 10);
 
-    private delegate OutgoingMail Compose(string id, CodeMailTemplate template, TicketBundle bundle);
+    private delegate OutgoingMail Compose(string id, AttendeeMailTemplate template, TicketBundle bundle);
 
     public Task<TicketMailPreview> PreviewTicketAsync(Caller caller, string slug, TicketMessage message) =>
         PreviewAsync(caller, slug, message, ticketMail.CreateWithoutPdf);
@@ -73,7 +73,7 @@ internal sealed class SampleMailService(
 
         if (mailServer.Current.Host is null)
         {
-            throw new ProblemException(CodeService.NoMailServer);
+            throw new ProblemException(TicketMailService.NoMailServer);
         }
 
         await actionLimiter.CountAsync(caller, s_testLimit, CancellationToken.None);
@@ -83,7 +83,7 @@ internal sealed class SampleMailService(
         return new MailCountResponse(Count: 1, Emails: 1);
     }
 
-    private TicketBundle CreateSample(TicketContext context, CodeMailTemplate template, string address) =>
+    private TicketBundle CreateSample(TicketContext context, AttendeeMailTemplate template, string address) =>
         new(MailAddresses.Parse(address), [context.CreateSample(eventMail.GetLanguage(template), template.Site)]);
 
     private async Task<TicketContext> GetContextAsync(string slug) =>

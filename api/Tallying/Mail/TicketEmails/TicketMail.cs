@@ -12,7 +12,7 @@ internal sealed class TicketMail(
     private const int MaxShownTickets = 10;
 
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail Create(string id, CodeMailTemplate template, TicketBundle bundle)
+    public OutgoingMail Create(string id, AttendeeMailTemplate template, TicketBundle bundle)
     {
         var mail = CreateWithoutPdf(id, template, bundle);
         var content = pdf.Write(bundle.Tickets, eventMail.GetLanguage(template));
@@ -21,11 +21,11 @@ internal sealed class TicketMail(
     }
 
     /// <exception cref="FormatException">The template has an unknown placeholder.</exception>
-    public OutgoingMail CreateWithoutPdf(string id, CodeMailTemplate template, TicketBundle bundle)
+    public OutgoingMail CreateWithoutPdf(string id, AttendeeMailTemplate template, TicketBundle bundle)
     {
         var language = eventMail.GetLanguage(template);
         var tickets = bundle.Tickets;
-        var wording = tickets.Count > 1 ? DefaultCodeMail.ToPlural(template, language) : template;
+        var wording = tickets.Count > 1 ? DefaultTicketMail.ToPlural(template, language) : template;
         var (subject, text) = eventMail.Fill(wording, bundle);
         var body = eventMail.CreateBuilder(GetBannerLabel(tickets, language), bundle, language);
         if (bundle.HasNewTimes)

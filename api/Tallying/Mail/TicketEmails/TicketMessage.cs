@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>The organiser's part of an email. See <see cref="SendCodes"/> for the placeholders.</summary>
+/// <summary>The organiser's part of an email. See <see cref="SendTickets"/> for the placeholders.</summary>
 /// <param name="Language">
 /// The language of the rest of the email and of the PDF, such as <c>de</c>, or null for the installation's language.
 /// </param>
@@ -22,17 +22,11 @@ public sealed record TicketMessage(
 {
     internal bool IsIncomplete => string.IsNullOrWhiteSpace(Subject) || string.IsNullOrWhiteSpace(Text);
 
-    internal static LocalizableText DescribeLanguages() =>
-        Translatable(
-            "Tickets are available in these languages: {list}.",
-            string.Join(", ", DefaultCodeMail.OfferedLanguages)
-        );
-
     /// <summary>Checks the message, and returns it in the form in which it is stored.</summary>
     /// <param name="site">The base URL of links, or an empty string if there is none.</param>
     /// <param name="fieldPrefix">The path of the message in the request, for the names in errors.</param>
     /// <exception cref="ProblemException">The message cannot be sent.</exception>
-    internal CodeMailTemplate ToTemplate(TicketContext context, string site, string fieldPrefix = "")
+    internal AttendeeMailTemplate ToTemplate(TicketContext context, string site, string fieldPrefix = "")
     {
         ProblemException.ThrowIfInvalid(this);
         var errors = new Dictionary<string, LocalizableText[]>();
@@ -53,7 +47,7 @@ public sealed record TicketMessage(
         var language = Languages.Find(Language, IssuedTicket.LanguageArea);
         if (Language is not null && language is null)
         {
-            errors[$"{fieldPrefix}language"] = [DescribeLanguages()];
+            errors[$"{fieldPrefix}language"] = [TicketLanguages.Describe()];
         }
 
         if (errors.Count > 0)
@@ -61,6 +55,6 @@ public sealed record TicketMessage(
             throw new ProblemException(errors);
         }
 
-        return new CodeMailTemplate(context.Campaign.Slug, Subject, Text, site, language?.Code);
+        return new AttendeeMailTemplate(context.Campaign.Slug, Subject, Text, site, language?.Code);
     }
 }

@@ -5,7 +5,7 @@ internal sealed class EventMoveService(
     IGrainFactory grains,
     MovePlanner planner,
     SignUpStore signUps,
-    CodeMailCounter mails,
+    TicketMailCounter mails,
     EarlyEntryReadiness earlyEntries,
     PollCache cache,
     CampaignActions actions,

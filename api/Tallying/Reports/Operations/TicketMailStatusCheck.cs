@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Checks that mailings of tickets make progress.</summary>
-internal sealed class TicketMailStatusCheck(CodeMailStore store)
+internal sealed class TicketMailStatusCheck(TicketMailStore store)
     : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, TallyingGrainModule.Product)
 {
     public override async Task<StoredStatus> ReadStoredAsync(

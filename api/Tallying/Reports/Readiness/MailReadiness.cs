@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Reports;
 /// <summary>Reports the attendees who would arrive without their ticket, or on the wrong date.</summary>
 internal sealed class MailReadiness(
     ReadinessStore store,
-    CodeMailCounter counter,
+    TicketMailCounter counter,
     MailServerProvider mailServer,
     MailThrottle throttle,
     PollCache cache

@@ -5,7 +5,7 @@ internal sealed class BookingService(
     BookingStore store,
     BookingWriter writer,
     CertificateSecrets secrets,
-    CodeService codes,
+    TicketMailService ticketMails,
     NewTicketMailer mailer,
     CampaignActions actions
 )
@@ -67,7 +67,7 @@ internal sealed class BookingService(
                 if (command.Send)
                 {
                     await mailer.EnsureMessageAsync(caller, slug);
-                    await codes.EnsureCanSendAsync(caller, slug);
+                    await ticketMails.EnsureCanSendAsync(caller, slug);
                 }
 
                 var outcome = await writer.SaveAsync(command, CancellationToken.None);

@@ -7,7 +7,7 @@ internal sealed class AttendeeBulkService(
     AttendanceStore attendees,
     BulkActionClient client,
     BulkResultService results,
-    CodeService codes,
+    TicketMailService ticketMails,
     StaffZones zones,
     EntryRulesLookup rules,
     CampaignActions actions,
@@ -107,7 +107,8 @@ internal sealed class AttendeeBulkService(
             var refused = obstacles.Keys.Except(recipients).ToList();
             var names = await client.ReadNamesAsync(slug, refused, CancellationToken.None);
             var refusals = refused.ConvertAll(id => BulkRefusal.Create(id, names, obstacles[id]!));
-            var queued = recipients.Count == 0 ? 0 : (await codes.ResendCodesAsync(caller, slug, recipients)).Count;
+            var queued =
+                recipients.Count == 0 ? 0 : (await ticketMails.ResendCodesAsync(caller, slug, recipients)).Count;
             return new BulkActionResult(queued, recipients.Count - queued, refusals.Count, refusals);
         });
 

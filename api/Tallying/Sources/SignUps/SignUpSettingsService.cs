@@ -130,7 +130,7 @@ internal sealed class SignUpSettingsService(
             await access.RequireAsync(Needs.Editable);
             if (mailServer.Current.Host is null)
             {
-                throw new ProblemException(CodeService.NoMailServer);
+                throw new ProblemException(TicketMailService.NoMailServer);
             }
         }
 

@@ -6,7 +6,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     private const string Columns = "id, subject, body, audience, created_at, state";
     private const string IsListedSql = "campaign = @campaign AND state <> 0";
 
-    private string LockSql => tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId);
 
     /// <summary>Returns the tickets of an attendee list that may be written to, even without an address.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
@@ -42,7 +42,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     /// <returns>False if another message has this ID.</returns>
     public async Task<bool> AddAsync(
         Guid id,
-        CodeMailTemplate template,
+        AttendeeMailTemplate template,
         MessageAudience audience,
         IEnumerable<Addressee> addressees,
         CancellationToken cancellationToken
@@ -187,7 +187,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
 
     private async Task ReleaseAsync(Guid id, MessageState expected, CancellationToken cancellationToken) =>
         await tables.WriteAndSignalAsync(
-            [TallySignals.CodeMails],
+            [TallySignals.Outbox],
             $"""
             {LockSql}
             UPDATE tally_message SET state = {(int)MessageState.Released} WHERE id = @id AND state = {(int)expected}

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Mail;
 
-/// <summary>Does for messages what <see cref="CodeMailQueueStore"/> does for tickets.</summary>
+/// <summary>Does for messages what <see cref="OutboxStore"/> does for tickets.</summary>
 public sealed class MessageQueueStore(Tables tables, TimeProvider time)
 {
     private const string HasRequestedSql =
@@ -16,7 +16,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
         $"({AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} "
         + $"AND {OutboxSql.IsCurrentAddress})";
 
-    private string LockSql => tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId);
 
     /// <summary>Returns whether any email is in the mail queue, or may enter it.</summary>
     public ValueTask<bool> HasUnfinishedAsync(CancellationToken cancellationToken) =>
@@ -87,7 +87,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             new { message.Id, room },
             cancellationToken
         );
-        var template = new CodeMailTemplate(
+        var template = new AttendeeMailTemplate(
             message.Campaign,
             message.Subject,
             message.Body,
@@ -155,7 +155,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             {
                 requested.Message,
                 requested.Recipient,
-                state = error is null ? CodeMailStore.CancelledState : (int)MailState.Failed,
+                state = error is null ? TicketMailStore.CancelledState : (int)MailState.Failed,
                 error,
             },
             cancellationToken
@@ -172,7 +172,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             ids =>
                 $"""
                     DELETE FROM mail AS q WHERE q.id IN {ids} AND {OutboxSql.IsWaiting};
-                    {MarkUnqueuedSql(ids, CodeMailStore.RequestedState)}
+                    {MarkUnqueuedSql(ids, TicketMailStore.RequestedState)}
                     """,
             cancellationToken
         );
@@ -184,7 +184,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             SELECT DISTINCT m.mail FROM tally_message_mail m LEFT JOIN mail q ON q.id = m.mail
             WHERE {OutboxSql.IsBehindQueue}
             """,
-            ids => CopyStateSql(ids) + MarkUnqueuedSql(ids, CodeMailStore.CancelledState),
+            ids => CopyStateSql(ids) + MarkUnqueuedSql(ids, TicketMailStore.CancelledState),
             cancellationToken
         );
 
@@ -215,7 +215,7 @@ public sealed class MessageQueueStore(Tables tables, TimeProvider time)
             $"""
             {LockSql} {CopyStateSql(Ids)}
             DELETE FROM mail WHERE id IN {Ids};
-            {MarkUnqueuedSql(Ids, CodeMailStore.RequestedState)}
+            {MarkUnqueuedSql(Ids, TicketMailStore.RequestedState)}
             DELETE {FromOwnRows};
             DELETE FROM tally_message AS l WHERE campaign = @campaign AND state <> {(int)MessageState.Preparing}
               AND NOT EXISTS (SELECT 1 FROM tally_message_mail m WHERE m.message = l.id)

@@ -5,7 +5,7 @@ namespace Actors.Tallying.Mail;
 public sealed record RequestedMessage(
     Guid Message,
     string Recipient,
-    CodeMailTemplate Template,
+    AttendeeMailTemplate Template,
     ImmutableArray<Holder> Holders,
     bool IsAwaited
 );

@@ -9,7 +9,7 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 internal sealed class BuyerDataHandler(
     BookingStore bookings,
-    CodeMailStore mails,
+    TicketMailStore mails,
     MessageQueueStore messages,
     SignUpDataHandler signUps,
     AttendanceIndex index,

@@ -10,7 +10,7 @@ public sealed class CertificateEraser(
     IGrainFactory grains,
     Tickets tickets,
     AttendeeRecordStore records,
-    CodeMailStore mails,
+    TicketMailStore mails,
     MessageQueueStore messages
 )
 {

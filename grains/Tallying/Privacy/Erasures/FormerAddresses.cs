@@ -6,7 +6,7 @@ namespace Actors.Tallying.Privacy;
 /// <remarks>Such an address can be a former buyer's, or a stranger's after a typing mistake.</remarks>
 internal sealed class FormerAddresses(
     Tables tables,
-    CodeMailStore mails,
+    TicketMailStore mails,
     MessageQueueStore messages,
     AttendanceIndex index
 ) : IMailHistory

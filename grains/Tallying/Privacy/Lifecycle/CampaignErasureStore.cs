@@ -235,7 +235,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
 
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId)}
             DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE m.certificate IN ({WantedSql}));
             DELETE FROM tally_code_mail WHERE certificate IN ({WantedSql})
             """,
@@ -264,7 +264,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             + $"ORDER BY state, recipient, certificate LIMIT {BatchSize}";
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(CodeMailStore.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId)}
             UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE campaign = @campaign;
             DELETE FROM mail WHERE id IN (SELECT mail {batch});
             DELETE FROM tally_message_mail WHERE (certificate, message) IN (SELECT certificate, message {batch});

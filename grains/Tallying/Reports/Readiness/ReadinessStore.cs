@@ -57,7 +57,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {CodeMailCounter.StateSql} = {CodeMailStore.CancelledState}",
+            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {TicketMailStore.CancelledState}",
             now,
             cancellationToken
         );
@@ -69,7 +69,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {CodeMailCounter.StateSql} = {(int)MailState.Failed}",
+            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)MailState.Failed}",
             now,
             cancellationToken
         );

@@ -13,7 +13,7 @@ public sealed class BookingWriter(
     IGrainFactory grains,
     BookingStore bookings,
     Tickets tickets,
-    CodeMailStore mails,
+    TicketMailStore mails,
     CertificateSecrets secrets
 )
 {

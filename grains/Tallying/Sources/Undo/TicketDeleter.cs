@@ -6,7 +6,7 @@ namespace Actors.Tallying.Sources;
 public sealed class TicketDeleter(
     Tickets tickets,
     TicketUsageStore usages,
-    CodeMailStore mails,
+    TicketMailStore mails,
     MessageQueueStore messages
 )
 {

@@ -89,7 +89,7 @@ public abstract partial class AttendanceConformance<THarness>
             "ABCD1234"
         );
         var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
-        await Storage.GetService<CodeMailStore>().RequestEmailsAsync("expo", holders, [], Cancellation);
+        await Storage.GetService<TicketMailStore>().RequestEmailsAsync("expo", holders, [], Cancellation);
         await UpdateIndexAsync(Index);
 
         var page = await Store.ListAsync("expo", new(), Everybody, certificate: null, Cancellation);

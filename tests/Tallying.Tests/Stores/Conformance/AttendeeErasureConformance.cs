@@ -94,8 +94,8 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
     [Fact]
     public async Task Erase_ListedAndMailedAttendee_LeavesNoCopyEvenIfAMailingIsRunning()
     {
-        var mails = Storage.GetService<CodeMailStore>();
-        var queue = Storage.GetService<CodeMailQueueStore>();
+        var mails = Storage.GetService<TicketMailStore>();
+        var queue = Storage.GetService<OutboxStore>();
         var certificate = await AddCertificateAsync("expo", "Zoé");
         var holders = await Storage.GetService<HolderStore>().ListAsync("expo", since: null, Cancellation);
         await mails.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);

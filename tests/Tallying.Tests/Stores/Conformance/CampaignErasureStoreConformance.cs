@@ -186,7 +186,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
         var holders = await Storage.GetService<HolderStore>().ListAsync(campaign, since: null, Cancellation);
-        await Storage.GetService<CodeMailStore>().RequestEmailsAsync(campaign, holders, [], Cancellation);
+        await Storage.GetService<TicketMailStore>().RequestEmailsAsync(campaign, holders, [], Cancellation);
         var scans = new SampleScans(Storage) { Campaign = campaign };
         await scans.EnterAsync(id);
         await scans.EnterAsync(id);

@@ -84,8 +84,8 @@ public abstract class WalkInStoreConformance<THarness> : StorageConformance<THar
     [Fact]
     public async Task AddTemplate_CampaignHasOne_KeepsIt()
     {
-        var mails = Storage.GetService<CodeMailStore>();
-        var first = new CodeMailTemplate(Campaign, "Your ticket", "Hello", Site: "");
+        var mails = Storage.GetService<TicketMailStore>();
+        var first = new AttendeeMailTemplate(Campaign, "Your ticket", "Hello", Site: "");
 
         await mails.AddTemplateAsync(first, Cancellation);
         await mails.AddTemplateAsync(first with { Subject = "Other" }, Cancellation);

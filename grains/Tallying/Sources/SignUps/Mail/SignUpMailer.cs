@@ -5,7 +5,7 @@ internal sealed class SignUpMailer(
     SignUpNoticeQueue notices,
     MailboxQuotaStore quota,
     HolderStore holders,
-    CodeMailStore tickets,
+    TicketMailStore tickets,
     TimeProvider time
 ) : ISignUpMailer
 {

@@ -3,16 +3,18 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Endpoints that email a campaign's tickets.</summary>
-internal static class CodeEndpoints
+internal static class TicketMailEndpoints
 {
-    public static void MapCodes(this IEndpointRouteBuilder app)
+    public static void MapTicketMails(this IEndpointRouteBuilder app)
     {
         var campaign = app.MapGroup("/api/campaigns/{slug}")
             .RequireCampaignScope(TallyScopes.Write)
             .WithTags("Certificates");
         campaign
-            .MapGet("mailing", (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
-                codes.GetMailingAsync(caller, slug, cancellationToken)
+            .MapGet(
+                "mailing",
+                (Caller caller, TicketMailService ticketMails, string slug, CancellationToken cancellationToken) =>
+                    ticketMails.GetMailingAsync(caller, slug, cancellationToken)
             )
             .WithName("getMailing")
             .WithSummary("Returns the progress of emailing tickets to the attendees.");
@@ -27,8 +29,8 @@ internal static class CodeEndpoints
         campaign
             .MapGet(
                 "mailing/plan",
-                (Caller caller, CodeService codes, string slug, CancellationToken cancellationToken) =>
-                    codes.PlanMailingAsync(caller, slug, cancellationToken)
+                (Caller caller, TicketMailService ticketMails, string slug, CancellationToken cancellationToken) =>
+                    ticketMails.PlanMailingAsync(caller, slug, cancellationToken)
             )
             .WithName("planMailing")
             .WithSummary("Counts the tickets and the emails that would be sent now.");
@@ -39,8 +41,10 @@ internal static class CodeEndpoints
             .WithDescription("The request is safe to retry.")
             .ProducesProblem(StatusCodes.Status409Conflict);
         campaign
-            .MapPut("mailing/message", (Caller caller, CodeService codes, string slug, TicketMessage body) =>
-                codes.SaveTicketMessageAsync(caller, slug, body)
+            .MapPut(
+                "mailing/message",
+                (Caller caller, TicketMailService ticketMails, string slug, TicketMessage body) =>
+                    ticketMails.SaveTicketMessageAsync(caller, slug, body)
             )
             .WithName("saveTicketMessage")
             .WithSummary("Saves the subject, text and language of the ticket email without sending it.")
@@ -75,13 +79,21 @@ internal static class CodeEndpoints
                 "mails",
                 (
                     Caller caller,
-                    CodeService codes,
+                    TicketMailService ticketMails,
                     string slug,
                     [AsParameters] ListQuery query,
                     bool? failed,
                     string? state,
                     CancellationToken cancellationToken
-                ) => codes.ListMailsAsync(caller, slug, query, failed ?? false, ParseState(state), cancellationToken)
+                ) =>
+                    ticketMails.ListMailsAsync(
+                        caller,
+                        slug,
+                        query,
+                        failed ?? false,
+                        ParseState(state),
+                        cancellationToken
+                    )
             )
             .WithName("listCodeMails")
             .WithSummary("Lists the most recent ticket email for each attendee, with its delivery state.")
@@ -98,39 +110,39 @@ internal static class CodeEndpoints
 
     private static async Task<Accepted<MailCountResponse>> SendAsync(
         Caller caller,
-        CodeService codes,
+        TicketMailService ticketMails,
         string slug,
-        SendCodes body
-    ) => ToAccepted(slug, await codes.SendCodesAsync(caller, slug, body));
+        SendTickets body
+    ) => ToAccepted(slug, await ticketMails.SendCodesAsync(caller, slug, body));
 
     private static async Task<Accepted<MailCountResponse>> ResendManyAsync(
         Caller caller,
-        CodeService codes,
+        TicketMailService ticketMails,
         string slug,
-        ResendCodes body
-    ) => ToAccepted(slug, await codes.ResendCodesAsync(caller, slug, body.CertificateIds));
+        ResendTickets body
+    ) => ToAccepted(slug, await ticketMails.ResendCodesAsync(caller, slug, body.CertificateIds));
 
     private static async Task<Accepted<MailCountResponse>> ResendAsync(
         Caller caller,
-        CodeService codes,
+        TicketMailService ticketMails,
         string slug,
         string certificateId,
-        ResendCode body
+        ResendTicket body
     )
     {
         var id = RouteValues.ParseUuid(certificateId, TallyProblems.CertificateUnknown);
-        return ToAccepted(slug, await codes.ResendCodeAsync(caller, slug, id, body));
+        return ToAccepted(slug, await ticketMails.ResendCodeAsync(caller, slug, id, body));
     }
 
     private static async Task<Accepted<MailCountResponse>> SendOutdatedAsync(
         Caller caller,
-        CodeService codes,
+        TicketMailService ticketMails,
         string slug
-    ) => ToAccepted(slug, await codes.SendOutdatedAsync(caller, slug));
+    ) => ToAccepted(slug, await ticketMails.SendOutdatedAsync(caller, slug));
 
-    private static async Task<NoContent> StopAsync(Caller caller, CodeService codes, string slug)
+    private static async Task<NoContent> StopAsync(Caller caller, TicketMailService ticketMails, string slug)
     {
-        await codes.StopMailingAsync(caller, slug);
+        await ticketMails.StopMailingAsync(caller, slug);
         return TypedResults.NoContent();
     }
 

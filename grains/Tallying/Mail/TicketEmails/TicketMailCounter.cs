@@ -3,14 +3,14 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying.Mail;
 
 /// <summary>Counts a campaign's tickets by the status of their email.</summary>
-public sealed class CodeMailCounter(Tables tables, TimeProvider time)
+public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 {
     private const int NoAddress = -2;
-    private const int Unsent = CodeMailStore.CancelledState;
+    private const int Unsent = TicketMailStore.CancelledState;
     private const string TimesColumns =
         "c.ticket_type, c.validity_start, c.validity_end, "
         + $"CASE WHEN m.state > 0 AND {OutboxSql.IsCurrentAddress} THEN m.times "
-        + $"ELSE {CodeMailStore.KnownTimesSql} END AS times";
+        + $"ELSE {TicketMailStore.KnownTimesSql} END AS times";
 
     private const string FromTicketsSql =
         "FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate "
@@ -25,7 +25,11 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
 
     /// <summary>Returns the counts. Counting 100,000 tickets takes a second, so they are kept until a change.</summary>
     /// <param name="rules">The rules, current or planned, that decide which tickets are outdated.</param>
-    public async Task<CodeMailCounts> CountAsync(string campaign, EntryRules rules, CancellationToken cancellationToken)
+    public async Task<TicketMailCounts> CountAsync(
+        string campaign,
+        EntryRules rules,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow();
         var version = await tables.FindAsync<VersionRow>(
@@ -58,10 +62,10 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
         var expired = groups
             .Where(group => group.State == Unsent && group.ValidityEnd <= now)
             .Sum(group => group.Count);
-        var counts = new CodeMailCounts(
+        var counts = new TicketMailCounts(
             WithoutAddress: CountIn(NoAddress),
             Unsent: CountIn(Unsent) - expired,
-            Queued: CountIn(CodeMailStore.RequestedState) + CountIn((int)MailState.Queued),
+            Queued: CountIn(TicketMailStore.RequestedState) + CountIn((int)MailState.Queued),
             Sent: CountIn((int)MailState.Sent),
             Failed: CountIn((int)MailState.Failed)
         )
@@ -97,7 +101,7 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
         );
     }
 
-    /// <summary>Returns the tickets that <see cref="CodeMailCounts.Outdated"/> counts.</summary>
+    /// <summary>Returns the tickets that <see cref="TicketMailCounts.Outdated"/> counts.</summary>
     public async Task<IReadOnlyList<OutdatedTicket>> ListOutdatedAsync(
         string campaign,
         EntryRules rules,
@@ -112,7 +116,7 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
         var unsent = await tables.ListAsync<UnsentRow>(
             $"""
             SELECT {AddressRow.Columns}, {TimesColumns} {FromTicketsSql}
-              AND {StateSql} = {Unsent} AND {CodeMailStore.KnownTimesSql} IS NOT NULL
+              AND {StateSql} = {Unsent} AND {TicketMailStore.KnownTimesSql} IS NOT NULL
             """,
             new { campaign },
             cancellationToken
@@ -160,7 +164,7 @@ public sealed class CodeMailCounter(Tables tables, TimeProvider time)
     private sealed record CachedCounts(
         VersionRow? Version,
         EntryRules Rules,
-        CodeMailCounts Counts,
+        TicketMailCounts Counts,
         DateTimeOffset NextExpiry
     );
 

@@ -12,7 +12,7 @@ namespace Actors.Api.Tallying.Mail;
 /// The language of the rest of the email and of the PDF, such as <c>de</c>, or null for the installation's language.
 /// </param>
 /// <param name="SkipShopTickets">Whether to leave out the tickets that have a shop's barcode.</param>
-public sealed record SendCodes(
+public sealed record SendTickets(
     [property:
         Required,
         StringLength(300),

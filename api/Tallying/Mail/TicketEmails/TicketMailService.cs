@@ -1,10 +1,11 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Emails tickets to attendees, and reports on their delivery.</summary>
-internal sealed class CodeService(
+/// <remarks>The methods that say "code" for a ticket keep their names, because the audit log stores them.</remarks>
+internal sealed class TicketMailService(
     HolderStore holders,
-    CodeMailStore mails,
-    CodeMailCounter counter,
+    TicketMailStore mails,
+    TicketMailCounter counter,
     TicketLookup lookup,
     Tickets tickets,
     EventSites sites,
@@ -20,7 +21,7 @@ internal sealed class CodeService(
         Translatable("No mail server is set up. One can be added under Settings › Email.")
     );
 
-    public async Task<CodeMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    public async Task<TicketMailing> GetMailingAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await GetContextAsync(slug);
@@ -64,7 +65,7 @@ internal sealed class CodeService(
 
     /// <param name="failed">Whether to list only emails with an error, including those that will be retried.</param>
     /// <param name="state">The only state to list, or null for all. It takes precedence over the other filter.</param>
-    public async Task<ListPage<CodeMail>> ListMailsAsync(
+    public async Task<ListPage<TicketMailStatus>> ListMailsAsync(
         Caller caller,
         string slug,
         ListQuery query,
@@ -84,7 +85,7 @@ internal sealed class CodeService(
     /// Queues an email for every unexpired ticket that has not been sent to its current address. The operation is
     /// idempotent and continues if the caller disconnects.
     /// </summary>
-    public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendCodes request) =>
+    public Task<MailCountResponse> SendCodesAsync(Caller caller, string slug, SendTickets request) =>
         actions.RunAsync(
             caller,
             slug,
@@ -146,7 +147,7 @@ internal sealed class CodeService(
         });
 
     /// <summary>Resends one attendee's ticket, unless an email to the same address is still pending.</summary>
-    public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendCode request) =>
+    public Task<MailCountResponse> ResendCodeAsync(Caller caller, string slug, Guid uuid, ResendTicket request) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, $"{uuid}", async access =>
         {
             var context = await GetContextAsync(slug);

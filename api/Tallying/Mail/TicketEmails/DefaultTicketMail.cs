@@ -1,12 +1,8 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>The wording of a campaign's ticket emails until staff write their own.</summary>
-internal static class DefaultCodeMail
+internal static class DefaultTicketMail
 {
-    /// <summary>The languages in which tickets can be sent.</summary>
-    public static IEnumerable<Language> OfferedLanguages =>
-        Languages.All.Where(language => language.IsOfferedIn(IssuedTicket.LanguageArea));
-
     public static string GetSubject(Language language) =>
         language.L("{event}: ticket for {name}", TicketPlaceholders.Event, TicketPlaceholders.Name);
 
@@ -18,14 +14,14 @@ internal static class DefaultCodeMail
             TicketPlaceholders.Event
         );
 
-    public static CodeMailTemplate Create(string campaign, string site, Language language) =>
+    public static AttendeeMailTemplate Create(string campaign, string site, Language language) =>
         new(campaign, GetSubject(language), GetText(language), site, language.Code);
 
     /// <summary>Puts a template into an attendee's language, as far as staff have not reworded it.</summary>
-    public static CodeMailTemplate Translate(CodeMailTemplate template, Language language)
+    public static AttendeeMailTemplate Translate(AttendeeMailTemplate template, Language language)
     {
-        var hasDefaultSubject = OfferedLanguages.Any(other => template.Subject == GetSubject(other));
-        var hasDefaultText = OfferedLanguages.Any(other => template.Text == GetText(other));
+        var hasDefaultSubject = TicketLanguages.Offered.Any(other => template.Subject == GetSubject(other));
+        var hasDefaultText = TicketLanguages.Offered.Any(other => template.Text == GetText(other));
         return template with
         {
             Subject = hasDefaultSubject ? GetSubject(language) : template.Subject,
@@ -35,7 +31,7 @@ internal static class DefaultCodeMail
     }
 
     /// <summary>Adapts a template to an email with several tickets, as far as staff have not reworded it.</summary>
-    public static CodeMailTemplate ToPlural(CodeMailTemplate template, Language language)
+    public static AttendeeMailTemplate ToPlural(AttendeeMailTemplate template, Language language)
     {
         var subject = language.L("{event}: your tickets", TicketPlaceholders.Event);
         var text = language.L(

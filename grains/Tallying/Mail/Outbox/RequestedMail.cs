@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Mail;
 
 /// <summary>An email that was requested but is not in the mail queue yet. It has at least one ticket.</summary>
-public sealed record RequestedMail(CodeMailTemplate Template, ImmutableArray<RequestedTicket> Tickets)
+public sealed record RequestedMail(AttendeeMailTemplate Template, ImmutableArray<RequestedTicket> Tickets)
 {
     /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
     public bool IsAwaited { get; init; }

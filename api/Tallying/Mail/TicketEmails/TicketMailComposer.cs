@@ -1,10 +1,10 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Composes a requested ticket email and adds it to the mail queue.</summary>
-internal sealed class TicketMailSender(
+internal sealed class TicketMailComposer(
     MailQueue queue,
-    CodeMailQueueStore store,
-    CodeMailStore mails,
+    OutboxStore store,
+    TicketMailStore mails,
     SignUpStore signUps,
     OwnTicketReader ownTickets,
     TicketMail ticketMail,
@@ -17,7 +17,7 @@ internal sealed class TicketMailSender(
         var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
         foreach (var campaign in await store.ListWithoutTemplateAsync(cancellationToken))
         {
-            await mails.AddTemplateAsync(DefaultCodeMail.Create(campaign, site: "", language), cancellationToken);
+            await mails.AddTemplateAsync(DefaultTicketMail.Create(campaign, site: "", language), cancellationToken);
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class TicketMailSender(
         }
 
         var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
-            ? DefaultCodeMail.Translate(requested.Template, language)
+            ? DefaultTicketMail.Translate(requested.Template, language)
             : requested.Template;
         var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
         {

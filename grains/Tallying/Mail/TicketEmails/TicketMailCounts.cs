@@ -2,7 +2,7 @@ namespace Actors.Tallying.Mail;
 
 /// <summary>The number of tickets that are not revoked or blocked, by the status of their email.</summary>
 /// <param name="Unsent">The number of tickets that have not been emailed to their current address yet.</param>
-public sealed record CodeMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
+public sealed record TicketMailCounts(int WithoutAddress, int Unsent, int Queued, int Sent, int Failed)
 {
     public int People => WithoutAddress + Unsent + Queued + Sent + Failed + Expired;
 

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Mail;
 /// <summary>The status of the latest QR code email to an attendee.</summary>
 /// <param name="CertificateId">The UUID of the attendee's certificate.</param>
 /// <param name="Error">Why the email failed or, while it is queued, why the last attempt failed.</param>
-public sealed record CodeMail(Guid CertificateId, string Name, string Email, MailState State, string? Error)
+public sealed record TicketMailStatus(Guid CertificateId, string Name, string Email, MailState State, string? Error)
 {
     /// <summary>
     /// The <see cref="Error"/> of an attendee without a valid address. It is stored, so it must not be reworded.

@@ -37,7 +37,7 @@ internal static class OutboxSql
     public static string SelectRoom(string outbox, string condition) =>
         $"""
             SELECT min(room) AS room FROM (
-              SELECT ({CodeMailQueueStore.MaxQueued} + @mailings - 1) / @mailings - count(*) AS room FROM {outbox} m
+              SELECT ({OutboxStore.MaxQueued} + @mailings - 1) / @mailings - count(*) AS room FROM {outbox} m
               WHERE m.state = 1 AND {condition}
               UNION ALL SELECT (@maxUnattempted + @mailings - 1) / @mailings - count(*)
               FROM {outbox} m CROSS JOIN mail q

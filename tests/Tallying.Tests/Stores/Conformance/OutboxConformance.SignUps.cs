@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Tests.Stores;
 
-public abstract partial class CodeMailStoreConformance<THarness>
+public abstract partial class OutboxConformance<THarness>
 {
     private MailboxQuotaStore Quota => Storage.GetService<MailboxQuotaStore>();
 

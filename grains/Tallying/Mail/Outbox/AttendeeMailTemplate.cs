@@ -3,7 +3,7 @@ namespace Actors.Tallying.Mail;
 /// <summary>The subject and text of a campaign's ticket emails.</summary>
 /// <param name="Site">The base URL of the links in the email, or an empty string to use the public address.</param>
 /// <param name="Language">The language of the rest of the email, or null for the default language.</param>
-public sealed record CodeMailTemplate(
+public sealed record AttendeeMailTemplate(
     string Campaign,
     string Subject,
     string Text,

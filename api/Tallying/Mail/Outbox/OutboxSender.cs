@@ -4,23 +4,23 @@ namespace Actors.Api.Tallying.Mail;
 /// Adds requested ticket emails to the mail queue in small batches, so that a large campaign does not delay other
 /// email. Overlapping runs are harmless, because the store queues a requested ticket only once.
 /// </summary>
-internal sealed class CodeMailer(
-    CodeMailQueueStore mails,
+internal sealed class OutboxSender(
+    OutboxStore mails,
     MailServerProvider mailServer,
     TicketLookup tickets,
-    TicketMailSender sender,
+    TicketMailComposer sender,
     SkippedItemTracker skipped,
     SignalBus signals,
     JobScheduler scheduler,
     TimeProvider time,
-    ILogger<CodeMailer> logger
+    ILogger<OutboxSender> logger
 ) : ClusterJob(TimeSpan.FromSeconds(1), scheduler, time, logger)
 {
     private const int BatchSize = 100;
 
     /// <remarks>Unblocking a certificate releases its requested email.</remarks>
     protected override IEnumerable<Signal> WakeSignals =>
-        [signals[TallySignals.CodeMails], signals[TallySignals.Certificates]];
+        [signals[TallySignals.Outbox], signals[TallySignals.Certificates]];
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
@@ -52,11 +52,11 @@ internal sealed class CodeMailer(
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
                 skipped.RecordSkippedItem(
-                    nameof(CodeMailer),
+                    nameof(OutboxSender),
                     $"the email of ticket {new MaskedUuid(mail.Tickets[0].Holder.Id)}",
                     exception
                 );
-                var reason = $"{CodeMail.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
+                var reason = $"{TicketMailStatus.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
                 await mails.MarkFailedAsync(mail, reason, cancellationToken);
             }
         }

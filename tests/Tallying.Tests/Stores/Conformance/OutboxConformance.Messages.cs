@@ -2,7 +2,7 @@ using Actors.Privacy;
 
 namespace Actors.Tallying.Tests.Stores;
 
-public abstract partial class CodeMailStoreConformance<THarness>
+public abstract partial class OutboxConformance<THarness>
 {
     private readonly Guid _message = Guid.NewGuid();
 
@@ -43,7 +43,7 @@ public abstract partial class CodeMailStoreConformance<THarness>
     public async Task Message_ToThoseInside_ReachesARevokedTicket()
     {
         var ada = await SaveCertificateAsync("Ada", "ada@example.org", revoked: true);
-        var template = new CodeMailTemplate("expo", "Storm", "Leave the tent.", "");
+        var template = new AttendeeMailTemplate("expo", "Storm", "Leave the tent.", "");
         await Messages.AddAsync(_message, template, new("inside"), [new(ada, "ada@example.org")], Cancellation);
 
         Assert.Equal(["ada@example.org"], await QueueMessageAsync());
@@ -109,7 +109,7 @@ public abstract partial class CodeMailStoreConformance<THarness>
         Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
         var history = new FormerAddresses(
             Storage.GetService<Tables>(),
-            Storage.GetService<CodeMailStore>(),
+            Storage.GetService<TicketMailStore>(),
             Storage.GetService<MessageQueueStore>(),
             Storage.GetService<AttendanceIndex>()
         );
@@ -126,7 +126,7 @@ public abstract partial class CodeMailStoreConformance<THarness>
         Assert.True(await Storage.GetService<AttendanceIndex>().TryCatchUpAsync("expo", Cancellation));
         var all = new AttendeeFilter(_june, Storage.Clock.GetUtcNow());
         var addressees = await Messages.ListAddresseesAsync("expo", all, search, certificate: null, Cancellation);
-        var template = new CodeMailTemplate("expo", "Rain", "Bring a coat.", "");
+        var template = new AttendeeMailTemplate("expo", "Rain", "Bring a coat.", "");
         return await Messages.AddAsync(id ?? _message, template, new(Search: search), addressees, Cancellation);
     }
 

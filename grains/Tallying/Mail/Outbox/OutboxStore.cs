@@ -1,9 +1,9 @@
-using static Actors.Tallying.Mail.CodeMailStore;
+using static Actors.Tallying.Mail.TicketMailStore;
 
 namespace Actors.Tallying.Mail;
 
-/// <summary>Moves the emails of <see cref="CodeMailStore"/> into the mail queue, and follows them there.</summary>
-public sealed class CodeMailQueueStore(Tables tables, CodeMailStore mails, TimeProvider time)
+/// <summary>Moves the emails of <see cref="TicketMailStore"/> into the mail queue, and follows them there.</summary>
+public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvider time)
 {
     /// <summary>
     /// The number of tickets in the mail queue that mailings share. Each has a PDF, so an outage of the mail server

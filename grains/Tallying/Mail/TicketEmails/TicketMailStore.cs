@@ -9,7 +9,7 @@ namespace Actors.Tallying.Mail;
 /// <remarks>
 /// The <c>state</c> column is -1 (cancelled), 0 (requested but not queued yet) or a <see cref="MailState"/>.
 /// </remarks>
-public sealed class CodeMailStore(Tables tables, TimeProvider time)
+public sealed class TicketMailStore(Tables tables, TimeProvider time)
 {
     internal const int AdvisoryLockId = 11;
     internal const int CancelledState = -1;
@@ -46,7 +46,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         WHERE NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail)
         """;
 
-    public async Task SaveTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
+    public async Task SaveTemplateAsync(AttendeeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             {InsertTemplateSql}
@@ -58,7 +58,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Saves a template. If the campaign already has one, it only fills in a missing site.</summary>
-    public async Task AddTemplateAsync(CodeMailTemplate template, CancellationToken cancellationToken) =>
+    public async Task AddTemplateAsync(AttendeeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
             {InsertTemplateSql}
@@ -68,8 +68,8 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    public ValueTask<CodeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
-        tables.FindAsync<CodeMailTemplate>(
+    public ValueTask<AttendeeMailTemplate?> FindTemplateAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<AttendeeMailTemplate>(
             "SELECT campaign, subject, body AS text, site, language FROM tally_letter WHERE campaign = @campaign",
             new { campaign },
             cancellationToken
@@ -244,7 +244,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     /// <param name="onlyWithErrors">
     /// Whether to return only the emails that have an error, including those that will be retried.
     /// </param>
-    public Task<ListPage<CodeMail>> ListAsync(
+    public Task<ListPage<TicketMailStatus>> ListAsync(
         string campaign,
         ListQuery query,
         bool onlyWithErrors,
@@ -252,7 +252,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
     ) => ListAsync(campaign, query, onlyWithErrors ? "AND m.error IS NOT NULL" : "", cancellationToken);
 
     /// <summary>Returns a page of a campaign's QR code emails that are in one state.</summary>
-    public Task<ListPage<CodeMail>> ListInStateAsync(
+    public Task<ListPage<TicketMailStatus>> ListInStateAsync(
         string campaign,
         ListQuery query,
         MailState state,
@@ -307,7 +307,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         foreach (var batch in batches)
         {
             var requested = await tables.WriteAndSignalAsync<string>(
-                [TallySignals.CodeMails],
+                [TallySignals.Outbox],
                 $"""
                 {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
                 {sql} RETURNING recipient
@@ -326,7 +326,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
         return Recipients.Measure(recipients);
     }
 
-    private Task<ListPage<CodeMail>> ListAsync(
+    private Task<ListPage<TicketMailStatus>> ListAsync(
         string campaign,
         ListQuery query,
         string condition,
@@ -349,7 +349,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             query,
             new { campaign },
             (MailRow row) =>
-                new CodeMail(
+                new TicketMailStatus(
                     row.Certificate,
                     row.ToHolder().Name,
                     row.Address,
@@ -370,7 +370,7 @@ public sealed class CodeMailStore(Tables tables, TimeProvider time)
             Address: isValid ? holder.Recipient : ColumnText.Truncate(holder.Recipient),
             OutboxSql.ToEntry(holder.Recipient),
             State: isValid ? RequestedState : (int)MailState.Failed,
-            Error: isValid ? null : CodeMail.InvalidAddressError,
+            Error: isValid ? null : TicketMailStatus.InvalidAddressError,
             attendeeLanguage,
             isAwaited
         );

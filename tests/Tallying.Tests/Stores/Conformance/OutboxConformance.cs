@@ -1,17 +1,17 @@
 namespace Actors.Tallying.Tests.Stores;
 
-public abstract partial class CodeMailStoreConformance<THarness> : StorageConformance<THarness>
+public abstract partial class OutboxConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private readonly EntryRules _june = CreateRules(new DateOnly(2027, 6, 1));
     private readonly EntryRules _july = CreateRules(new DateOnly(2027, 7, 1));
     private long _lastCertificateVersion;
 
-    private CodeMailStore Store => Storage.GetService<CodeMailStore>();
+    private TicketMailStore Store => Storage.GetService<TicketMailStore>();
 
-    private CodeMailQueueStore Outbox => Storage.GetService<CodeMailQueueStore>();
+    private OutboxStore Outbox => Storage.GetService<OutboxStore>();
 
-    private CodeMailCounter Counter => Storage.GetService<CodeMailCounter>();
+    private TicketMailCounter Counter => Storage.GetService<TicketMailCounter>();
 
     private MailStore Queue => Storage.GetService<MailStore>();
 
@@ -179,7 +179,7 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
     [Fact]
     public async Task MarkFailed_OnAStuckEmail_CountsItAsFailedAndClearsTheOverdueStatus()
     {
-        var status = Storage.GetService<CodeMailStore>();
+        var status = Storage.GetService<TicketMailStore>();
         await SaveCertificateAsync("Ada", "ada@example.org");
         await SaveCertificateAsync("Bob", "bob@example.org");
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", "https://example.org"), Cancellation);
@@ -334,7 +334,7 @@ public abstract partial class CodeMailStoreConformance<THarness> : StorageConfor
     private Task EnqueueAsync(RequestedMail mail) =>
         Outbox.EnqueueAsync(mail, new(GetQueueId(mail), [1]), _june, Cancellation);
 
-    private Task<CodeMailCounts> CountAsync(EntryRules? rules = null) =>
+    private Task<TicketMailCounts> CountAsync(EntryRules? rules = null) =>
         Counter.CountAsync("expo", rules ?? _june, Cancellation);
 
     private async Task SendOneTicketAsync()

@@ -7,13 +7,13 @@ namespace Actors.Api.Tallying.Mail;
 /// <param name="Language">The saved language, or null for the installation's language.</param>
 /// <param name="SampleUrl">The page of a sample ticket, which no scanner accepts. It requires no token.</param>
 /// <param name="SamplePdfUrl">The PDF of the sample ticket.</param>
-public sealed record CodeMailing(
+public sealed record TicketMailing(
     string CampaignName,
     bool HasMailServer,
     bool IsPaused,
     string? Subject,
     string? Text,
-    CodeMailCounts Counts,
+    TicketMailCounts Counts,
     string? Language = null,
     string? SampleUrl = null,
     string? SamplePdfUrl = null

@@ -1,5 +1,0 @@
-using Actors.Tallying.Tests.Stores;
-
-namespace Actors.SystemTests.Storage;
-
-public sealed class PostgresCodeMailStoreTests : CodeMailStoreConformance<PostgresHarness>;

@@ -1,3 +1,0 @@
-namespace Actors.Tallying.Tests.Stores;
-
-public sealed class SqliteCodeMailStoreTests : CodeMailStoreConformance<SqliteHarness>;
