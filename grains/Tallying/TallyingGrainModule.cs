@@ -60,7 +60,6 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddSingleton<WalkInIssuer>();
         services.AddSingleton<SignUpTickets>();
         services.AddSingleton<SignUpFollowUps>();
-        services.AddSingleton<WalkInMailer>();
         services.AddSingleton<AnonymisationMailer>();
         services.AddSingleton<CampaignRetention>();
         services.AddSingleton<SignUpRetention>();
@@ -170,12 +169,10 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton(TallyingRetention.ScanLog)
             .AddSingleton<SnapshotStore>()
             .AddSingleton<MailboxQuotaStore>()
-            .AddSingleton<SignUpNoticeQueue>()
-            .AddSingleton<ISignUpMailer, SignUpMailer>()
+            .AddSingleton<SignUpMailer>()
             .AddSingleton<TicketMailCounter>()
             .AddSingleton<OutboxStore>()
             .AddSingleton<AttendeeMessageStore>()
-            .AddSingleton<MessageQueueStore>()
             .AddSingleton<TicketMailStore>();
 
     private static CampaignErasureHandler CreateHandler(IServiceProvider provider, CampaignErasure erasure) =>

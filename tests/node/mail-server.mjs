@@ -57,6 +57,10 @@ function start(settings, say) {
     onRcptTo: ({ address }, _session, done) => {
       if (address.startsWith('nobody')) return done(refuse(550, `no such user ${address}`));
       if (address.startsWith('poison')) return done(refuse(554, '5.7.1 rejected by policy'));
+      if (address.startsWith('grey-') && !deferred.has(address)) {
+        deferred.add(address);
+        return done(refuse(450, '4.2.1 greylisted'));
+      }
       if (address.startsWith('later') && !deferred.has(address)) {
         deferred.add(address);
         return done(refuse(451, 'try again later'));

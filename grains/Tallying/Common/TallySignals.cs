@@ -9,6 +9,6 @@ public static class TallySignals
     /// <summary>Certificates were created or changed.</summary>
     public const string Certificates = "certificates";
 
-    /// <summary>Ticket emails were requested.</summary>
-    public const string Outbox = "code-mails";
+    /// <summary>Emails to attendees were requested.</summary>
+    public const string Outbox = "attendee-outbox";
 }

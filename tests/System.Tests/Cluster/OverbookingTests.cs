@@ -52,7 +52,7 @@ public sealed class OverbookingTests
         await KillOwnerAsync(cluster, CountTicketsSql, confirmations);
 
         Assert.Equal(Places, await CountAsync(cluster, CountTicketsSql));
-        Assert.Equal(Places, await CountAsync(cluster, "SELECT count(DISTINCT recipient) FROM tally_code_mail"));
+        Assert.Equal(Places, await CountAsync(cluster, "SELECT count(DISTINCT recipient) FROM tally_outbox"));
         Assert.Equal(
             Visitors - Places,
             await CountAsync(cluster, $"{CountSignUpsSql} WHERE state = {(int)SignUpState.Waiting}")

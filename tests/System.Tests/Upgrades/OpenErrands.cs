@@ -170,7 +170,7 @@ internal sealed class OpenErrands(JsonClient admin, Installation installation, O
         _personalLink = await InviteAsync("marie", "marie@example.org");
         Assert.Equal("marie@example.org", await ReceiveMailAsync());
         await InviteAsync("paul", DeferredEmail);
-        await installation.WaitForRowAsync("mail WHERE state = 1 AND last_error IS NOT NULL");
+        await installation.WaitForRowAsync("mail WHERE id LIKE 'meeting-%' AND state = 1 AND last_error IS NOT NULL");
 
         // A meeting with personal links has a key in its shared link.
         _meeting = await CreateMeetingAsync();

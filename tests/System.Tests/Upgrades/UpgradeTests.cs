@@ -79,6 +79,7 @@ public sealed class UpgradeTests : IDisposable
         var fair = new RunningEvent(admin, installation, servers.Webhooks);
         var club = new ClientTickets(admin);
         using var errands = new OpenErrands(admin, installation, servers);
+        var emails = new WaitingEmails(admin, installation);
 
         await fair.BeginAsync();
         await club.BeginAsync();
@@ -88,6 +89,7 @@ public sealed class UpgradeTests : IDisposable
             $"--urls http://127.0.0.1:{LoopbackPorts.Allocate()}"
         );
         AssertFails("in use by process|version 2.0 are still using the database", tooEarly);
+        await emails.BeginAsync();
         await errands.BeginAsync();
         AssertSucceeds(await RunAsync(lastRelease, installation, $"backup '{BackupFile}'"));
         await api.StopAsync();
@@ -111,6 +113,7 @@ public sealed class UpgradeTests : IDisposable
         await fair.ContinueAsync();
         await club.ContinueAsync();
         await errands.FinishAsync();
+        await emails.FinishAsync();
         var dailyReminder = Assert.Single(reminders, reminder =>
             reminder.EndsWith(" expiry", StringComparison.Ordinal)
         );

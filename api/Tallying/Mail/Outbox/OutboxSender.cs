@@ -1,14 +1,17 @@
 namespace Actors.Api.Tallying.Mail;
 
 /// <summary>
-/// Adds requested ticket emails to the mail queue in small batches, so that a large campaign does not delay other
-/// email. Overlapping runs are harmless, because the store queues a requested ticket only once.
+/// Composes the requested emails to attendees, and adds them to the mail queue in small batches, so that a large
+/// campaign does not delay other email. Overlapping runs are harmless, because the store queues a row only once.
 /// </summary>
 internal sealed class OutboxSender(
-    OutboxStore mails,
-    MailServerProvider mailServer,
+    OutboxStore outbox,
+    IEnumerable<IMailComposer> composers,
+    TicketMailStore ticketMails,
     TicketLookup tickets,
-    TicketMailComposer sender,
+    MailQueue queue,
+    MailServerProvider mailServer,
+    OrganisationProvider organisations,
     SkippedItemTracker skipped,
     SignalBus signals,
     JobScheduler scheduler,
@@ -24,55 +27,80 @@ internal sealed class OutboxSender(
 
     protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        if (!await mails.HasUnfinishedAsync(cancellationToken))
+        if (!await outbox.HasUnfinishedAsync(cancellationToken))
         {
             Sleep();
             return;
         }
 
-        await mails.RecallWithdrawnAsync(cancellationToken);
-        if (!mailServer.Current.IsSendingEnabled)
+        await outbox.RecallWithdrawnAsync(cancellationToken);
+        if (mailServer.Current.IsSendingEnabled)
         {
-            return;
+            await AddMissingTemplatesAsync(cancellationToken);
+            await EnqueueBatchAsync(cancellationToken);
         }
 
-        await sender.AddMissingTemplatesAsync(cancellationToken);
-        var requested = await mails.ListRequestedAsync(BatchSize, cancellationToken);
-        var contexts = new Dictionary<string, TicketContext>();
-        foreach (var mail in requested)
+        await outbox.SyncWithQueueAsync(cancellationToken);
+    }
+
+    /// <summary>Gives the default wording to the campaigns that need one for an awaited ticket.</summary>
+    private async Task AddMissingTemplatesAsync(CancellationToken cancellationToken)
+    {
+        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
+        foreach (var campaign in await ticketMails.ListWithoutTemplateAsync(cancellationToken))
         {
+            var template = DefaultTicketMail.Create(campaign, site: "", language);
+            await ticketMails.AddTemplateAsync(template, cancellationToken);
+        }
+    }
+
+    private async Task EnqueueBatchAsync(CancellationToken cancellationToken)
+    {
+        var contexts = new Dictionary<string, TicketContext?>();
+        foreach (var requested in await outbox.ListRequestedAsync(BatchSize, cancellationToken))
+        {
+            if (requested.Tickets.IsEmpty)
+            {
+                await outbox.SkipAsync(requested, cancellationToken);
+                continue;
+            }
+
             try
             {
-                await sender.EnqueueAsync(
-                    mail,
-                    await GetContextAsync(mail.Template.Campaign, contexts),
-                    cancellationToken
-                );
+                var campaign = requested.Template.Campaign;
+                if (!contexts.TryGetValue(campaign, out var context))
+                {
+                    context = await tickets.FindContextAsync(campaign);
+                    contexts.Add(campaign, context);
+                }
+
+                await EnqueueAsync(requested, context, cancellationToken);
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
-                skipped.RecordSkippedItem(
-                    nameof(OutboxSender),
-                    $"the email of ticket {new MaskedUuid(mail.Tickets[0].Holder.Id)}",
-                    exception
-                );
+                var ticket = new MaskedUuid(requested.Tickets[0].Holder.Id);
+                skipped.RecordSkippedItem(nameof(OutboxSender), $"an email about ticket {ticket}", exception);
                 var reason = $"{TicketMailStatus.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
-                await mails.MarkFailedAsync(mail, reason, cancellationToken);
+                await outbox.MarkFailedAsync(requested, reason, cancellationToken);
             }
         }
-
-        await mails.SyncWithQueueAsync(cancellationToken);
     }
 
-    private async Task<TicketContext> GetContextAsync(string campaign, Dictionary<string, TicketContext> loaded)
+    private async Task EnqueueAsync(
+        RequestedMail requested,
+        TicketContext? context,
+        CancellationToken cancellationToken
+    )
     {
-        if (!loaded.TryGetValue(campaign, out var context))
+        if (context is null)
         {
-            context = await tickets.FindContextAsync(campaign)
-                ?? throw new InvalidOperationException($"The campaign {campaign} does not exist.");
-            loaded.Add(campaign, context);
+            await outbox.SkipAsync(requested, cancellationToken);
+            return;
         }
 
-        return context;
+        var composer = composers.Single(candidate => candidate.Kind == requested.Kind);
+        var mail = await composer.ComposeAsync(requested, context, cancellationToken);
+        var prepared = queue.Prepare(requested.IsAwaited ? mail with { Mailing = null } : mail);
+        await outbox.EnqueueAsync(requested, prepared[0], context.Rules, cancellationToken);
     }
 }

@@ -1,27 +1,20 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Composes a requested ticket email and adds it to the mail queue.</summary>
+/// <summary>Gathers the links and the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
 internal sealed class TicketMailComposer(
-    MailQueue queue,
-    OutboxStore store,
-    TicketMailStore mails,
     SignUpStore signUps,
     OwnTicketReader ownTickets,
     TicketMail ticketMail,
     OrganisationProvider organisations
-)
+) : IMailComposer
 {
-    /// <summary>Gives the default wording to the campaigns that need one for an awaited email.</summary>
-    public async Task AddMissingTemplatesAsync(CancellationToken cancellationToken)
-    {
-        var language = Languages.Choose([organisations.Current.DefaultLanguage.Code], IssuedTicket.LanguageArea);
-        foreach (var campaign in await store.ListWithoutTemplateAsync(cancellationToken))
-        {
-            await mails.AddTemplateAsync(DefaultTicketMail.Create(campaign, site: "", language), cancellationToken);
-        }
-    }
+    public AttendeeMailKind Kind => AttendeeMailKind.Ticket;
 
-    public async Task EnqueueAsync(RequestedMail requested, TicketContext context, CancellationToken cancellationToken)
+    public async Task<OutgoingMail> ComposeAsync(
+        RequestedMail requested,
+        TicketContext context,
+        CancellationToken cancellationToken
+    )
     {
         var signUpPage = await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken);
         var site = requested.Template.GetSite(organisations.Current);
@@ -49,10 +42,9 @@ internal sealed class TicketMailComposer(
         var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
             ? DefaultTicketMail.Translate(requested.Template, language)
             : requested.Template;
-        var mail = ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
+        return ticketMail.Create($"code-{Guid.NewGuid():N}", template, bundle) with
         {
-            Mailing = requested.IsAwaited ? null : $"tickets/{template.Campaign}",
+            Mailing = $"tickets/{template.Campaign}",
         };
-        await store.EnqueueAsync(requested, queue.Prepare(mail)[0], context.Rules, cancellationToken);
     }
 }

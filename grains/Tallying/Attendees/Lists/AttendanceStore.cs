@@ -399,8 +399,8 @@ public sealed class AttendanceStore(Tables tables)
             $"""
             SELECT c.certificate, c.metadata, coalesce(c.booking_reference, c.buyer_email, c.buyer_name) AS booking,
             c.data, c.validity_end, EXISTS (
-              SELECT 1 FROM tally_code_mail m
-              WHERE m.certificate = c.certificate AND m.state = {(int)MailState.Failed} AND NOT c.revoked
+              SELECT 1 FROM tally_outbox m
+              WHERE {OutboxSql.IsOwnTicketMail} AND m.state = {(int)OutboxState.Failed} AND NOT c.revoked
                 AND {OutboxSql.IsCurrentAddress}) AS is_email_undelivered,
               c.is_self_cancelled
             FROM tally_certificate c WHERE c.certificate IN (SELECT wanted FROM {WantedIdsSql})

@@ -67,9 +67,9 @@ public sealed class CampaignOverviewStore(Tables tables)
             SELECT count(*) FILTER (WHERE {AttendeeFilterSql.IsExpectedAtEvent}) AS attendees,
               count(first_entry) AS checked_in,
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
-              (SELECT count(*) FROM {TicketMailStore.MailWithCertificateSql}
-                WHERE m.campaign = @campaign AND m.state = {(int)MailState.Failed} AND {HolderStore.CanBeIssuedSql}
-                  AND {OutboxSql.IsCurrentAddress}) AS failed_emails
+              (SELECT count(*) FROM {OutboxSql.WithCertificate}
+                WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state = {(int)OutboxState.Failed}
+                  AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}) AS failed_emails
             FROM tally_attendee a WHERE campaign = @campaign
             """,
             new { campaign },

@@ -9,7 +9,7 @@ namespace Actors.Tallying.Doors;
 /// </remarks>
 internal sealed class WalkInIssuer(
     WalkInStore walkIns,
-    WalkInMailer mailer,
+    TicketMailStore mails,
     IGrainFactory grains,
     IOptions<TallyingOptions> options,
     TimeProvider time
@@ -94,7 +94,12 @@ internal sealed class WalkInIssuer(
             // If staff have changed the certificate since an interrupted attempt, its address may not be the reader's.
             if (walkIn.HasMail && certificate is { Revision: 1 })
             {
-                await mailer.RequestAsync(command.Campaign, id, CancellationToken.None);
+                await mails.RequestForNewTicketsAsync(
+                    command.Campaign,
+                    [id],
+                    attendeeLanguage: null,
+                    CancellationToken.None
+                );
             }
 
             await walkIns.AdvanceAsync(id, WalkInState.Issued, CancellationToken.None);

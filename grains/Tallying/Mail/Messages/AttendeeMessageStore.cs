@@ -4,9 +4,9 @@ namespace Actors.Tallying.Mail;
 public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
 {
     private const string Columns = "id, subject, body, audience, created_at, state";
-    private const string IsListedSql = "campaign = @campaign AND state <> 0";
+    private static readonly string s_isListedSql = $"campaign = @campaign AND state <> {(int)MessageState.Preparing}";
 
-    private string LockSql => tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId);
+    private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
 
     /// <summary>Returns the tickets of an attendee list that may be written to, even without an address.</summary>
     /// <param name="certificate">The certificate to filter by, or null for all.</param>
@@ -22,7 +22,8 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         sql.Parameters["isForBlocked"] = filter.Status == AttendeeStatuses.Blocked;
         sql.Parameters["isForInside"] = filter.Status == AttendeeStatuses.Inside;
         var mayBeWrittenTo = MayBeWrittenToSql("@isForBlocked", "@isForInside");
-        var list = new ListSql(AddressRow.Columns, "tally_attendee a CROSS JOIN tally_certificate c", "a.certificate")
+        const string AddressColumns = $"c.certificate, coalesce({CertificateRow.RecipientSql}, '') AS address";
+        var list = new ListSql(AddressColumns, "tally_attendee a CROSS JOIN tally_certificate c", "a.certificate")
         {
             Where = $"c.certificate = a.certificate AND {sql.Where} AND {mayBeWrittenTo}",
             NameSearchSql = "a.search_key",
@@ -31,7 +32,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         return
         [
             .. rows.Where(row => certificate is null || row.Certificate == certificate)
-                .Select(row => new Addressee(row.Certificate, row.GetAddress())),
+                .Select(row => new Addressee(row.Certificate, row.Address)),
         ];
     }
 
@@ -62,12 +63,12 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         var fingerprint = TextHash.ToHex(request);
         var search = string.IsNullOrWhiteSpace(audience.Search) ? null : "…";
         var stored = await tables.WriteAsync<string>(
-            """
+            $"""
             INSERT INTO tally_message
               (id, campaign, subject, body, site, language, audience, is_for_blocked, is_for_inside,
                fingerprint, state, created_at)
             VALUES (@id, @Campaign, @Subject, @Text, @Site, @Language, @audience, @isForBlocked, @isForInside,
-              @fingerprint, 0, @now)
+              @fingerprint, {(int)MessageState.Preparing}, @now)
             ON CONFLICT DO NOTHING;
             SELECT fingerprint FROM tally_message WHERE id = @id
             """,
@@ -97,7 +98,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         return true;
     }
 
-    /// <summary>Holds a message's emails. <see cref="MessageQueueStore"/> then takes back the queued ones.</summary>
+    /// <summary>Holds a message's emails. <see cref="OutboxStore"/> then takes back the queued ones.</summary>
     public async Task StopAsync(Guid id, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"{LockSql} UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE id = @id",
@@ -111,7 +112,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     public async Task<AttendeeMessage?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken)
     {
         var row = await tables.FindAsync<MessageRow>(
-            $"SELECT {Columns} FROM tally_message WHERE id = @id AND {IsListedSql}",
+            $"SELECT {Columns} FROM tally_message WHERE id = @id AND {s_isListedSql}",
             new { campaign, id },
             cancellationToken
         );
@@ -125,7 +126,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var list = new ListSql(Columns, "tally_message", "created_at DESC, id") { Where = IsListedSql };
+        var list = new ListSql(Columns, "tally_message", "created_at DESC, id") { Where = s_isListedSql };
         var page = await tables.PageAsync<MessageRow>(list, query, new { campaign }, cancellationToken);
         List<AttendeeMessage> messages = [];
         foreach (var row in page.Items)
@@ -142,9 +143,11 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        const string Failures =
-            "(SELECT DISTINCT recipient, error FROM tally_message_mail WHERE message = @id AND state = 3) AS failures";
-        var list = new ListSql("recipient AS email, error", Failures, "recipient");
+        var failures = $"""
+            (SELECT DISTINCT recipient, error FROM tally_outbox
+             WHERE message = @id AND state = {(int)OutboxState.Failed}) AS failures
+            """;
+        var list = new ListSql("recipient AS email, error", failures, "recipient");
         return tables.PageAsync<MessageFailure>(list, query, new { id }, cancellationToken);
     }
 
@@ -158,28 +161,29 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        const string Types = "certificate uuid, recipient text, address text, entry text";
-        var rows = addressees
-            .Where(to => to.Recipient.Length > 0)
-            .Select(to => new
-            {
-                to.Certificate,
-                to.Recipient,
-                to.Address,
-                Entry = OutboxSql.ToEntry(to.Address),
-            });
+        const string Types = "certificate uuid, recipient text, address text";
+        var rows = addressees.Where(to => to.Recipient.Length > 0).ToList();
+
+        // A message to a single address is an answer to one person, so it overtakes mailings.
+        var isAwaited = rows.TrueForAll(to => to.Recipient == rows[0].Recipient);
         foreach (var batch in Recipients.Batch(rows, row => row.Recipient))
         {
             await tables.WriteAsync(
                 $"""
                 {LockSql}
-                INSERT INTO tally_message_mail (message, state, {Tables.GetColumnNames(Types)})
-                SELECT @id, 0, {Tables.GetColumnNames(Types)} FROM {tables.JsonRowsSql("@rows", Types)}
-                WHERE EXISTS (SELECT 1 FROM tally_message WHERE id = @id AND state = {(int)MessageState.Preparing})
+                INSERT INTO tally_outbox (campaign, message, state, is_awaited, {Tables.GetColumnNames(Types)})
+                SELECT l.campaign, l.id, {(int)OutboxState.Requested}, @isAwaited, {Tables.GetColumnNames(Types)}
+                FROM tally_message l CROSS JOIN {tables.JsonRowsSql("@rows", Types)}
+                WHERE l.id = @id AND l.state = {(int)MessageState.Preparing}
                   AND EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
                 ON CONFLICT DO NOTHING
                 """,
-                new { id, rows = ColumnTypes.ToJson(batch) },
+                new
+                {
+                    id,
+                    isAwaited,
+                    rows = ColumnTypes.ToJson(batch),
+                },
                 cancellationToken
             );
         }
@@ -199,10 +203,12 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     private async Task<AttendeeMessage> AddCountsAsync(MessageRow row, CancellationToken cancellationToken)
     {
         var counts = await tables.ListAsync<MessageCounts>(
-            """
-            SELECT count(*) FILTER (WHERE state IN (0, 1)) AS waiting, count(*) FILTER (WHERE state = 2) AS sent,
-              count(*) FILTER (WHERE state = 3) AS failed, count(*) FILTER (WHERE state = -1) AS skipped
-            FROM (SELECT max(state) AS state FROM tally_message_mail WHERE message = @Id GROUP BY recipient) AS emails
+            $"""
+            SELECT count(*) FILTER (WHERE state = {(int)OutboxState.Sent}) AS sent,
+              count(*) FILTER (WHERE state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued})) AS waiting,
+              count(*) FILTER (WHERE state = {(int)OutboxState.Failed}) AS failed,
+              count(*) FILTER (WHERE state = {(int)OutboxState.Cancelled}) AS skipped
+            FROM (SELECT max(state) AS state FROM tally_outbox WHERE message = @Id GROUP BY recipient) AS emails
             """,
             new { row.Id },
             cancellationToken
@@ -218,6 +224,8 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
             counts[0]
         );
     }
+
+    private sealed record AddressRow(Guid Certificate, string Address);
 
     private sealed record MessageRow(
         Guid Id,

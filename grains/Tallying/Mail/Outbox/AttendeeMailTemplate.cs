@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Mail;
 
-/// <summary>The subject and text of a campaign's ticket emails.</summary>
+/// <summary>The subject and text of a campaign's ticket emails, or of a message.</summary>
 /// <param name="Site">The base URL of the links in the email, or an empty string to use the public address.</param>
 /// <param name="Language">The language of the rest of the email, or null for the default language.</param>
 public sealed record AttendeeMailTemplate(

@@ -1,47 +1,53 @@
-using static Actors.Tallying.Mail.TicketMailStore;
-
 namespace Actors.Tallying.Mail;
 
-/// <summary>Moves the emails of <see cref="TicketMailStore"/> into the mail queue, and follows them there.</summary>
-public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvider time)
+/// <summary>Moves requested emails to attendees into the mail queue, follows them there, and erases them.</summary>
+/// <remarks>
+/// <see cref="TicketMailStore"/> and <see cref="AttendeeMessageStore"/> request the emails, with one row for each
+/// ticket. A mailing is a message, or a campaign's ticket emails. Its rows for one recipient become one email.
+/// </remarks>
+public sealed class OutboxStore(Tables tables, TimeProvider time)
 {
     /// <summary>
-    /// The number of tickets in the mail queue that mailings share. Each has a PDF, so an outage of the mail server
+    /// The number of rows in the mail queue that mailings share. A ticket has a PDF, so an outage of the mail server
     /// must not let a whole event's emails pile up there.
     /// </summary>
     public const int MaxQueued = 2_000;
 
-    /// <summary>Written as in the partial index, which SQLite would otherwise not use.</summary>
-    private const string IsAwaitedSql = "m.is_awaited = TRUE";
+    private const string RowsSql = $"{OutboxSql.WithCertificate} LEFT JOIN tally_message l ON l.id = m.message";
 
-    private string LockSql => tables.AdvisoryLockSql(AdvisoryLockId);
+    private static readonly string s_isReleasedSql = $"l.state = {(int)MessageState.Released}";
 
-    /// <summary>Returns whether any email is in the mail queue, or still has to enter it.</summary>
+    /// <summary>The condition that a row's email may still go to its address.</summary>
+    private static readonly string s_qualifiesSql = $"""
+        ({OutboxSql.IsCurrentAddress} AND CASE WHEN {OutboxSql.IsTicketMail} THEN {HolderStore.CanBeIssuedSql}
+          ELSE {AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} END)
+        """;
+
+    /// <summary>A ticket email waits until it qualifies again. A message takes its turn, and is then skipped.</summary>
+    private static readonly string s_isDueSql =
+        $"{OutboxSql.IsRequested} AND CASE WHEN {OutboxSql.IsTicketMail} THEN {s_qualifiesSql} "
+        + $"ELSE {s_isReleasedSql} END";
+
+    private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
+
+    private string ListedSql => tables.JsonRowsSql("@rows", "row_id bigint, change bigint, times text");
+
+    /// <summary>Returns whether any email is in the mail queue, or may enter it.</summary>
     public ValueTask<bool> HasUnfinishedAsync(CancellationToken cancellationToken) =>
         tables.FindAsync<bool>(
             $"""
-            SELECT EXISTS (SELECT 1 FROM tally_code_mail WHERE state = 1)
-              OR EXISTS (SELECT 1 FROM {MailWithCertificateSql} WHERE {RequestedCondition})
+            SELECT EXISTS (SELECT 1 FROM tally_outbox m WHERE {OutboxSql.IsQueued})
+              OR EXISTS (SELECT 1 FROM {OutboxSql.WithCertificate} WHERE {OutboxSql.IsDueTicketMail})
+              OR EXISTS (SELECT 1 FROM tally_message l WHERE {s_isReleasedSql} AND EXISTS (
+                SELECT 1 FROM tally_outbox m WHERE m.message = l.id AND {OutboxSql.IsRequested}))
             """,
             parameters: null,
             cancellationToken
         );
 
-    /// <summary>Returns the campaigns in which an attendee awaits a ticket before staff have worded any email.</summary>
-    /// <remarks>The concatenation keeps SQLite from reading a whole mailing in the order of campaigns.</remarks>
-    public ValueTask<ImmutableArray<string>> ListWithoutTemplateAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<string>(
-            $"""
-            SELECT DISTINCT m.campaign || '' AS campaign FROM tally_code_mail m WHERE m.state = 0 AND {IsAwaitedSql}
-              AND NOT EXISTS (SELECT 1 FROM tally_letter l WHERE l.campaign = m.campaign)
-            """,
-            parameters: null,
-            cancellationToken
-        );
-
-    /// <summary>Returns the next emails to queue, each with the requested tickets of one recipient.</summary>
+    /// <summary>Returns the next emails to queue: the awaited ones, and then an equal share of each mailing.</summary>
     /// <param name="maxUnattempted">
-    /// The most tickets that may wait in the mail queue for their first attempt. The last email can exceed it. Mailings
+    /// The most rows that may wait in the mail queue for their first attempt. The last email can exceed it. Mailings
     /// share this number, and awaited emails have as many places of their own.
     /// </param>
     public async Task<ImmutableArray<RequestedMail>> ListRequestedAsync(
@@ -49,46 +55,21 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
         CancellationToken cancellationToken
     )
     {
-        var awaited = await ListRecipientsAsync(campaign: null, maxUnattempted, mailings: 1, cancellationToken);
-        var campaigns = await tables.ListAsync<string>(
-            $"""
-            SELECT l.campaign FROM tally_letter l WHERE EXISTS (
-              SELECT 1 FROM {MailWithCertificateSql} WHERE m.campaign = l.campaign AND {RequestedCondition})
-            """,
-            parameters: null,
-            cancellationToken
-        );
-        List<RecipientRow> next = [];
-        foreach (var campaign in campaigns)
+        var awaited = await ListShareAsync(mailing: null, maxUnattempted, shares: 1, cancellationToken);
+        var mailings = await ListMailingsAsync(cancellationToken);
+        var remaining = maxUnattempted - awaited.Length;
+        List<RecipientRow> next = [.. awaited];
+        foreach (var mailing in mailings)
         {
-            next.AddRange(
-                await ListRecipientsAsync(
-                    campaign,
-                    maxUnattempted - awaited.Length,
-                    campaigns.Length,
-                    cancellationToken
-                )
-            );
+            next.AddRange(await ListShareAsync(mailing, remaining, mailings.Count, cancellationToken));
         }
 
         List<RequestedMail> requested = [];
-        foreach (var recipient in awaited.Concat(next).Distinct())
+        foreach (var recipient in next.Distinct())
         {
-            var tickets = await tables.ListAsync(
-                $"""
-                SELECT {HolderStore.Columns}, {KnownTimesSql} AS sent_times, m.language FROM {MailWithCertificateSql}
-                WHERE m.campaign = @Campaign AND m.recipient = @Recipient AND {RequestedCondition}
-                LIMIT {Recipients.MaxTicketsPerEmail}
-                """,
-                recipient,
-                (RequestedRow row) => new RequestedTicket(row.ToHolder(), row.SentTimes, row.Language),
-                cancellationToken
-            );
-            if (
-                !tickets.IsEmpty && await mails.FindTemplateAsync(recipient.Campaign, cancellationToken) is { } template
-            )
+            if (await ReadMailAsync(recipient, cancellationToken) is { } mail)
             {
-                requested.Add(new(template, tickets) { IsAwaited = awaited.Contains(recipient) });
+                requested.Add(mail with { IsAwaited = awaited.Contains(recipient) });
             }
         }
 
@@ -96,8 +77,8 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
     }
 
     /// <summary>
-    /// Queues an email and marks its tickets in one write. It does nothing if any of them has been changed, cancelled
-    /// or queued since it was listed.
+    /// Queues an email and marks its rows in one write. It does nothing if its message has been stopped, or if any of
+    /// its tickets has been changed, cancelled or queued since it was listed.
     /// </summary>
     /// <param name="rules">The rules from which the email was written.</param>
     public async Task EnqueueAsync(
@@ -107,28 +88,30 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
         CancellationToken cancellationToken
     )
     {
+        const string IsEnqueued = "EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)";
         var rows = requested.Tickets.Select(ticket => new
         {
-            Certificate = ticket.Holder.Id,
+            ticket.RowId,
             ticket.Holder.Change,
-            Times = ticket.GetTimes(rules),
+            Times = requested.Kind is AttendeeMailKind.Ticket ? ticket.GetTimes(rules) : null,
         });
-        var rowSource = tables.JsonRowsSql("@rows", "certificate uuid, change bigint, times text");
         await tables.WriteAndSignalAsync(
             [MailQueue.SignalName],
             $"""
-            {LockSql} {IncrementRevisionSql} = @Campaign;
+            {LockSql}
             {PreparedMail.InsertWhereSql} NOT EXISTS (
-              SELECT 1 FROM {rowSource} WHERE NOT EXISTS (
-                SELECT 1 FROM {MailWithCertificateSql}
-                WHERE m.certificate = item.certificate AND m.state = 0 AND c.change = item.change));
-            UPDATE tally_code_mail AS m SET state = 1, mail = @Id, times = item.times, ticket_change = item.change
-            FROM {rowSource}
-            WHERE m.certificate = item.certificate AND EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)
+              SELECT 1 FROM {ListedSql} WHERE NOT EXISTS (
+                SELECT 1 FROM {RowsSql} WHERE m.id = item.row_id AND c.change = item.change AND {s_isDueSql}));
+            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Queued}, mail = @Id, times = item.times,
+              ticket_change = CASE WHEN {OutboxSql.IsTicketMail} THEN item.change END
+            FROM {ListedSql} WHERE m.id = item.row_id AND {IsEnqueued};
+            {GetFollowUpSql(requested)} AND {IsEnqueued}
             """,
             new
             {
                 requested.Template.Campaign,
+                requested.Message,
+                requested.Recipient,
                 mail.Id,
                 mail.Payload,
                 mail.Mailing,
@@ -140,35 +123,29 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
     }
 
     /// <summary>Marks a requested email as failed because it cannot be enqueued.</summary>
-    public async Task MarkFailedAsync(RequestedMail mail, string error, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"""
-            {LockSql} {IncrementRevisionSql} = @Campaign;
-            UPDATE tally_code_mail SET state = {(int)MailState.Failed}, error = @error
-            WHERE certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@rows", "wanted uuid")}) AND state = 0
-            """,
-            new
-            {
-                mail.Template.Campaign,
-                rows = ColumnTypes.ToJson(mail.Tickets.Select(ticket => new { Wanted = ticket.Holder.Id })),
-                error,
-                now = time.GetUtcNow(),
-            },
-            cancellationToken
-        );
+    public Task MarkFailedAsync(RequestedMail requested, string error, CancellationToken cancellationToken) =>
+        DropAsync(requested, OutboxState.Failed, error, cancellationToken);
+
+    /// <summary>Cancels a requested email whose tickets or campaign are gone.</summary>
+    public Task SkipAsync(RequestedMail requested, CancellationToken cancellationToken) =>
+        DropAsync(requested, OutboxState.Cancelled, error: null, cancellationToken);
 
     /// <summary>
-    /// Takes back the waiting emails with a ticket that was revoked, blocked or changed. The tickets that are still
-    /// valid for that address get a new email.
+    /// Takes back the waiting emails of a stopped message, those with a ticket that no longer qualifies, and those
+    /// that show a ticket which has changed. Their rows are requested again.
     /// </summary>
     public Task RecallWithdrawnAsync(CancellationToken cancellationToken) =>
         UpdateQueuedAsync(
             $"""
-            SELECT DISTINCT m.mail FROM {MailWithCertificateSql} CROSS JOIN mail q
-            WHERE q.id = m.mail AND m.state = 1 AND {OutboxSql.IsWaiting}
-              AND (c.change <> m.ticket_change OR NOT ({HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}))
+            SELECT DISTINCT m.mail FROM {RowsSql} CROSS JOIN mail q
+            WHERE q.id = m.mail AND {OutboxSql.IsQueued} AND {OutboxSql.IsWaiting}
+              AND (l.state = {(int)MessageState.Stopped} OR NOT {s_qualifiesSql} OR c.change <> m.ticket_change)
             """,
-            RecallSql,
+            ids =>
+                $"""
+                    DELETE FROM mail AS q WHERE q.id IN {ids} AND {OutboxSql.IsWaiting};
+                    {OutboxSql.RequestUnqueued(ids)}
+                    """,
             cancellationToken
         );
 
@@ -176,42 +153,195 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
     public Task SyncWithQueueAsync(CancellationToken cancellationToken) =>
         UpdateQueuedAsync(
             $"""
-            SELECT DISTINCT m.mail FROM tally_code_mail m LEFT JOIN mail q ON q.id = m.mail
-            WHERE {OutboxSql.IsBehindQueue}
+            SELECT DISTINCT m.mail FROM tally_outbox m LEFT JOIN mail q ON q.id = m.mail WHERE {OutboxSql.IsQueued}
+              AND (q.id IS NULL OR q.state <> {(int)MailState.Queued} OR q.last_error <> coalesce(m.error, ''))
             """,
-            ids => $"{CopyStateSql(ids)} {CancelUnqueuedSql} AND m.state = 1 AND m.mail IN {ids}",
+            ids =>
+                $"""
+                    {OutboxSql.CopyState(ids)}
+                    {OutboxSql.CancelUnqueued} AND {OutboxSql.IsQueued} AND m.mail IN {ids}
+                    """,
             cancellationToken
         );
 
-    /// <param name="campaign">The campaign of a mailing, or null for the awaited emails of all campaigns.</param>
-    private async Task<ImmutableArray<RecipientRow>> ListRecipientsAsync(
-        string? campaign,
-        int maxUnattempted,
-        int mailings,
-        CancellationToken cancellationToken
+    /// <summary>
+    /// Deletes a certificate's emails, and the messages that have no other recipient. The other tickets of a queued
+    /// email get a new one.
+    /// </summary>
+    /// <param name="kind">The only kind of email to delete, or null for all.</param>
+    /// <param name="address">The only address whose emails are deleted, as it is stored, or null for all.</param>
+    internal async Task EraseAsync(
+        string campaign,
+        Guid certificate,
+        CancellationToken cancellationToken,
+        AttendeeMailKind? kind = null,
+        string? address = null
     )
     {
-        var condition = campaign is null ? IsAwaitedSql : "m.campaign = @campaign AND NOT m.is_awaited";
-        var order = campaign is null ? "" : "ORDER BY m.recipient";
-        var room = await tables.FindAsync<long>(
-            OutboxSql.SelectRoom("tally_code_mail", condition),
+        var ofKind = kind switch
+        {
+            AttendeeMailKind.Ticket => "AND message IS NULL",
+            AttendeeMailKind.Message => "AND message IS NOT NULL",
+            _ => "",
+        };
+        var fromOwnRows = $"""
+            FROM tally_outbox WHERE certificate = @certificate AND campaign = @campaign {ofKind}
+              AND address = coalesce(CAST(@address AS text), address)
+            """;
+        await tables.WriteAsync(
+            $"""
+            {LockSql} {OutboxSql.IncrementRevision} IN (SELECT campaign {fromOwnRows});
+            {OutboxSql.Recall($"(SELECT mail {fromOwnRows})")}
+            DELETE {fromOwnRows};
+            DELETE FROM tally_message AS l WHERE campaign = @campaign AND state <> {(int)MessageState.Preparing}
+              AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
+            """,
             new
             {
                 campaign,
-                maxUnattempted,
-                mailings,
+                certificate,
+                address,
+                now = time.GetUtcNow(),
             },
             cancellationToken
         );
-        return await tables.ListAsync<RecipientRow>(
+    }
+
+    private static string GetMailingSql(Guid? message) =>
+        message is null ? $"m.campaign = @Campaign AND {OutboxSql.IsTicketMail}" : "m.message = @Message";
+
+    /// <summary>
+    /// Returns the statement that ends an email's turn. A message reaches an address once, so its other rows for that
+    /// address are skipped. Tickets that did not fit get another email.
+    /// </summary>
+    private static string GetFollowUpSql(RequestedMail requested) =>
+        requested.Kind is AttendeeMailKind.Ticket
+            ? $"{OutboxSql.IncrementRevision} = @Campaign"
+            : $"""
+                UPDATE tally_outbox AS m SET state = {(int)OutboxState.Cancelled}
+                WHERE m.message = @Message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
+                """;
+
+    /// <summary>Only a campaign's oldest message is listed, so that a correction follows what it corrects.</summary>
+    private async Task<List<Mailing>> ListMailingsAsync(CancellationToken cancellationToken)
+    {
+        var messages = await tables.ListAsync<Mailing>(
             $"""
-            SELECT m.campaign, m.recipient FROM {MailWithCertificateSql}
-            WHERE {condition} AND {RequestedCondition} {order} LIMIT @limit
+            SELECT l.campaign, l.id AS message FROM tally_message l WHERE {s_isReleasedSql} AND EXISTS (
+              SELECT 1 FROM tally_outbox m WHERE m.message = l.id AND {OutboxSql.IsRequested} AND NOT m.is_awaited)
+            ORDER BY l.created_at
             """,
-            new { campaign, limit = Math.Max(0, room) },
+            parameters: null,
             cancellationToken
         );
+        var tickets = await tables.ListAsync(
+            $"""
+            SELECT t.campaign FROM tally_letter t WHERE EXISTS (
+              SELECT 1 FROM {OutboxSql.WithCertificate} WHERE m.campaign = t.campaign AND {OutboxSql.IsDueTicketMail})
+            """,
+            parameters: null,
+            (string campaign) => new Mailing(campaign, Message: null),
+            cancellationToken
+        );
+        return [.. messages.DistinctBy(message => message.Campaign, StringComparer.Ordinal), .. tickets];
     }
+
+    /// <summary>
+    /// Returns the recipient of each row that may enter the queue now. Each mailing has its own share of both limits,
+    /// rounded up, so that none waits for another.
+    /// </summary>
+    /// <param name="mailing">A mailing, or null for the awaited emails of all campaigns.</param>
+    private async Task<ImmutableArray<RecipientRow>> ListShareAsync(
+        Mailing? mailing,
+        int maxUnattempted,
+        int shares,
+        CancellationToken cancellationToken
+    )
+    {
+        var condition = mailing is null
+            ? OutboxSql.IsAwaited
+            : $"{GetMailingSql(mailing.Message)} AND NOT m.is_awaited";
+        var order = mailing is null ? "m.id" : "m.recipient";
+        var used = await tables.ListAsync<QueueUsage>(
+            $"""
+            SELECT count(*) AS queued, count(*) FILTER (WHERE q.tries = 0) AS unattempted
+            FROM tally_outbox m LEFT JOIN mail q ON q.id = m.mail WHERE {OutboxSql.IsQueued} AND {condition}
+            """,
+            mailing,
+            cancellationToken
+        );
+        var room = Math.Min(GetShare(MaxQueued) - used[0].Queued, GetShare(maxUnattempted) - used[0].Unattempted);
+        if (room <= 0)
+        {
+            return [];
+        }
+
+        return await tables.ListAsync<RecipientRow>(
+            $"""
+            SELECT m.campaign, m.message, m.recipient FROM {RowsSql}
+            WHERE {condition} AND {s_isDueSql} ORDER BY {order} LIMIT @room
+            """,
+            new
+            {
+                mailing?.Campaign,
+                mailing?.Message,
+                room,
+            },
+            cancellationToken
+        );
+
+        int GetShare(int limit) => (limit + shares - 1) / shares;
+    }
+
+    /// <summary>Returns null if the email has no template.</summary>
+    private async Task<RequestedMail?> ReadMailAsync(RecipientRow to, CancellationToken cancellationToken)
+    {
+        var source = to.Message is null
+            ? "tally_letter WHERE campaign = @Campaign"
+            : "tally_message WHERE id = @Message";
+        var template = await tables.FindAsync<AttendeeMailTemplate>(
+            $"SELECT campaign, subject, body AS text, site, language FROM {source}",
+            to,
+            cancellationToken
+        );
+        var tickets = await tables.ListAsync(
+            $"""
+            SELECT m.id, {HolderStore.Columns}, {OutboxSql.KnownTimes} AS sent_times, m.language FROM {RowsSql}
+            WHERE {GetMailingSql(to.Message)} AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
+              AND {s_qualifiesSql}
+            LIMIT {Recipients.MaxTicketsPerEmail}
+            """,
+            to,
+            (RequestedRow row) => new RequestedTicket(row.Id, row.ToHolder(), row.SentTimes, row.Language),
+            cancellationToken
+        );
+        return template is null ? null : new(to.Message, to.Recipient, template, tickets);
+    }
+
+    private async Task DropAsync(
+        RequestedMail requested,
+        OutboxState state,
+        string? error,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.WriteAsync(
+            $"""
+            {LockSql}
+            UPDATE tally_outbox AS m SET state = {(int)state}, error = @error
+            WHERE m.id IN (SELECT row_id FROM {ListedSql}) AND {OutboxSql.IsRequested};
+            {GetFollowUpSql(requested)}
+            """,
+            new
+            {
+                requested.Template.Campaign,
+                requested.Message,
+                requested.Recipient,
+                error,
+                now = time.GetUtcNow(),
+                rows = ColumnTypes.ToJson(requested.Tickets.Select(ticket => new { ticket.RowId })),
+            },
+            cancellationToken
+        );
 
     /// <summary>Reads the IDs of the emails first, because on SQLite even an empty write makes scans wait.</summary>
     private async Task UpdateQueuedAsync(
@@ -230,7 +360,8 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
         await tables.WriteAsync(
             $"""
             {LockSql}
-            {IncrementRevisionSql} IN (SELECT m.campaign FROM tally_code_mail m WHERE m.state = 1 AND m.mail IN {ids});
+            {OutboxSql.IncrementRevision} IN (SELECT m.campaign FROM tally_outbox m
+              WHERE {OutboxSql.IsQueued} AND m.mail IN {ids} AND {OutboxSql.IsTicketMail});
             {createUpdate(ids)}
             """,
             new { now = time.GetUtcNow(), ids = ColumnTypes.ToJson(found) },
@@ -238,7 +369,11 @@ public sealed class OutboxStore(Tables tables, TicketMailStore mails, TimeProvid
         );
     }
 
-    private sealed record RecipientRow(string Campaign, string Recipient);
+    private sealed record Mailing(string Campaign, Guid? Message);
 
-    private sealed record RequestedRow(string? SentTimes, string? Language) : HolderRow;
+    private sealed record QueueUsage(int Queued, int Unattempted);
+
+    private sealed record RecipientRow(string Campaign, Guid? Message, string Recipient);
+
+    private sealed record RequestedRow(long Id, string? SentTimes, string? Language) : HolderRow;
 }

@@ -1,8 +1,18 @@
 namespace Actors.Tallying.Mail;
 
-/// <summary>An email that was requested but is not in the mail queue yet. It has at least one ticket.</summary>
-public sealed record RequestedMail(AttendeeMailTemplate Template, ImmutableArray<RequestedTicket> Tickets)
+/// <summary>An email that was requested but is not in the mail queue yet.</summary>
+/// <param name="Message">The ID of its message, or null for a ticket email.</param>
+/// <param name="Recipient">See <see cref="Recipients.GetKey"/>.</param>
+/// <param name="Tickets">The tickets that still qualify. If there are none, the email must be skipped.</param>
+public sealed record RequestedMail(
+    Guid? Message,
+    string Recipient,
+    AttendeeMailTemplate Template,
+    ImmutableArray<RequestedTicket> Tickets
+)
 {
+    public AttendeeMailKind Kind => Message is null ? AttendeeMailKind.Ticket : AttendeeMailKind.Message;
+
     /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
     public bool IsAwaited { get; init; }
 
@@ -15,9 +25,10 @@ public sealed record RequestedMail(AttendeeMailTemplate Template, ImmutableArray
 }
 
 /// <summary>A ticket of a <see cref="RequestedMail"/>.</summary>
+/// <param name="RowId">The ID of its row in the outbox.</param>
 /// <param name="SentTimes">The fingerprint of the times that the recipient last got, or null.</param>
 /// <param name="Language">The language that the attendee used, or null.</param>
-public sealed record RequestedTicket(Holder Holder, string? SentTimes, string? Language = null)
+public sealed record RequestedTicket(long RowId, Holder Holder, string? SentTimes, string? Language = null)
 {
     internal string GetTimes(EntryRules rules) =>
         TicketTimes.For(rules, Holder.Type, Holder.ValidityStart, Holder.ValidityEnd).Fingerprint;

@@ -6,20 +6,22 @@ namespace Actors.Tallying.Mail;
 public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 {
     private const int NoAddress = -2;
-    private const int Unsent = TicketMailStore.CancelledState;
-    private const string TimesColumns =
+    private const int Unsent = (int)OutboxState.Cancelled;
+    private const string AddressSql = $"coalesce({CertificateRow.RecipientSql}, '') AS address";
+
+    private static readonly string s_timesColumns =
         "c.ticket_type, c.validity_start, c.validity_end, "
-        + $"CASE WHEN m.state > 0 AND {OutboxSql.IsCurrentAddress} THEN m.times "
-        + $"ELSE {TicketMailStore.KnownTimesSql} END AS times";
+        + $"CASE WHEN m.state >= {(int)OutboxState.Queued} AND {OutboxSql.IsCurrentAddress} THEN m.times "
+        + $"ELSE {OutboxSql.KnownTimes} END AS times";
 
     private const string FromTicketsSql =
-        "FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate "
+        $"FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail} "
         + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
 
     /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
     internal static readonly string StateSql =
         $"CASE WHEN {OutboxSql.IsCurrentAddress} THEN m.state "
-        + $"WHEN {OutboxSql.HasAddress} THEN {Unsent} ELSE {NoAddress} END";
+        + $"WHEN {CertificateRow.RecipientSql} IS NOT NULL THEN {Unsent} ELSE {NoAddress} END";
 
     private readonly ConcurrentDictionary<string, CachedCounts> _cache = new(StringComparer.Ordinal);
 
@@ -52,22 +54,22 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
         var groups = await tables.ListAsync<CountRow>(
             $"""
-            SELECT {StateSql} AS state, {TimesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
+            SELECT {StateSql} AS state, {s_timesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
             {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
             """,
             new { campaign },
             cancellationToken
         );
-        var written = groups.Where(group => group.State is Unsent or (int)MailState.Queued or (int)MailState.Sent);
+        var written = groups.Where(group => group.State is Unsent or (int)OutboxState.Queued or (int)OutboxState.Sent);
         var expired = groups
             .Where(group => group.State == Unsent && group.ValidityEnd <= now)
             .Sum(group => group.Count);
         var counts = new TicketMailCounts(
             WithoutAddress: CountIn(NoAddress),
             Unsent: CountIn(Unsent) - expired,
-            Queued: CountIn(TicketMailStore.RequestedState) + CountIn((int)MailState.Queued),
-            Sent: CountIn((int)MailState.Sent),
-            Failed: CountIn((int)MailState.Failed)
+            Queued: CountIn((int)OutboxState.Requested) + CountIn((int)OutboxState.Queued),
+            Sent: CountIn((int)OutboxState.Sent),
+            Failed: CountIn((int)OutboxState.Failed)
         )
         {
             Expired = expired,
@@ -92,7 +94,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     )
     {
         var unsent = await ListRecipientsAsync(campaign, Unsent, skipShopTickets, cancellationToken);
-        var failed = await ListRecipientsAsync(campaign, (int)MailState.Failed, skipShopTickets, cancellationToken);
+        var failed = await ListRecipientsAsync(campaign, (int)OutboxState.Failed, skipShopTickets, cancellationToken);
         var outdated = await ListOutdatedAsync(campaign, rules, cancellationToken);
         return new(
             Recipients.Measure(unsent),
@@ -109,14 +111,17 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     )
     {
         var written = await tables.ListAsync<WrittenRow>(
-            $"SELECT m.certificate, m.mail, m.recipient, {TimesColumns} {FromTicketsSql} AND {StateSql} IN (1, 2)",
+            $"""
+            SELECT m.certificate, m.mail, m.recipient, {s_timesColumns} {FromTicketsSql}
+              AND {StateSql} IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent})
+            """,
             new { campaign },
             cancellationToken
         );
         var unsent = await tables.ListAsync<UnsentRow>(
             $"""
-            SELECT {AddressRow.Columns}, {TimesColumns} {FromTicketsSql}
-              AND {StateSql} = {Unsent} AND {TicketMailStore.KnownTimesSql} IS NOT NULL
+            SELECT c.certificate, {AddressSql}, {s_timesColumns} {FromTicketsSql}
+              AND {StateSql} = {Unsent} AND {OutboxSql.KnownTimes} IS NOT NULL
             """,
             new { campaign },
             cancellationToken
@@ -126,11 +131,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             .. SelectOutdated(written, rules)
                 .Select(row => new OutdatedTicket(row.Certificate, row.Mail, row.Recipient)),
             .. SelectOutdated(unsent, rules)
-                .Select(row => new OutdatedTicket(
-                    row.Certificate,
-                    Mail: null,
-                    Recipients.GetKey(AddressRow.GetAddress(row.Metadata, row.BuyerEmail))
-                )),
+                .Select(row => new OutdatedTicket(row.Certificate, Mail: null, Recipients.GetKey(row.Address))),
         ];
     }
 
@@ -148,7 +149,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {AddressRow.Columns} {FromTicketsSql} AND {StateSql} = @state
+            SELECT {AddressSql} {FromTicketsSql} AND {StateSql} = @state
               AND (c.validity_end IS NULL OR c.validity_end > @now) {(skipShopTickets ? "AND c.barcodes IS NULL" : "")}
             """,
             new
@@ -157,7 +158,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
                 state,
                 now = ColumnTypes.ToTicks(time.GetUtcNow()),
             },
-            (AddressRow row) => Recipients.GetKey(row.GetAddress()),
+            (string address) => Recipients.GetKey(address),
             cancellationToken
         );
 
@@ -186,7 +187,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
     private sealed record CountRow(int State, int Count, int FromShop) : TimesRow;
 
-    private sealed record UnsentRow(Guid Certificate, string Metadata, string? BuyerEmail) : TimesRow;
+    private sealed record UnsentRow(Guid Certificate, string Address) : TimesRow;
 
     private sealed record WrittenRow(Guid Certificate, string Mail, string Recipient) : TimesRow;
 }

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Mail;
 
-/// <summary>The status of the latest QR code email to an attendee.</summary>
+/// <summary>The status of the latest ticket email to an attendee.</summary>
 /// <param name="CertificateId">The UUID of the attendee's certificate.</param>
 /// <param name="Error">Why the email failed or, while it is queued, why the last attempt failed.</param>
 public sealed record TicketMailStatus(Guid CertificateId, string Name, string Email, MailState State, string? Error)

@@ -3,48 +3,18 @@ using Actors.Operations;
 namespace Actors.Tallying.Mail;
 
 /// <summary>
-/// The outbox for ticket emails. It has one row per certificate, which prevents emailing a ticket twice. The rows of
-/// one recipient become one email when they enter the mail queue.
+/// Requests, cancels and lists ticket emails, and stores their wording. A certificate has one such row in the outbox,
+/// which prevents emailing it twice. <see cref="OutboxStore"/> delivers the rows.
 /// </summary>
-/// <remarks>
-/// The <c>state</c> column is -1 (cancelled), 0 (requested but not queued yet) or a <see cref="MailState"/>.
-/// </remarks>
-public sealed class TicketMailStore(Tables tables, TimeProvider time)
+public sealed class TicketMailStore(Tables tables, HolderStore holders, TimeProvider time)
 {
-    internal const int AdvisoryLockId = 11;
-    internal const int CancelledState = -1;
-    internal const int RequestedState = 0;
-
     private const int RowsPerWrite = 1_000;
-    public const string MailWithCertificateSql =
-        "tally_code_mail m JOIN tally_certificate c ON c.certificate = m.certificate";
-
-    /// <summary>The times that an attendee last got, even at a former address or on a ticket since replaced.</summary>
-    internal const string KnownTimesSql = """
-        coalesce(m.sent_times, m.former_times, (
-          SELECT coalesce(sent.sent_times, sent.former_times)
-          FROM tally_replacement lost CROSS JOIN tally_code_mail sent
-          WHERE lost.replacement = c.certificate AND lost.last_held IS NULL AND sent.certificate = lost.certificate
-            AND coalesce(sent.sent_times, sent.former_times) IS NOT NULL
-          ORDER BY coalesce(sent.ticket_change, 0) DESC LIMIT 1))
-        """;
-
     private const string InsertTemplateSql =
         "INSERT INTO tally_letter (campaign, subject, body, site, language) "
         + "VALUES (@Campaign, @Subject, @Text, @Site, @Language)";
-    internal const string IncrementRevisionSql =
-        "UPDATE tally_letter SET revision = revision + 1, revised_at = @now WHERE campaign";
 
-    /// <summary>The SQL condition for requested emails that still have to enter the mail queue.</summary>
-    internal const string RequestedCondition =
-        $"m.state = 0 AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}";
-
-    /// <summary>Cancels rows that are not in the mail queue. A ticket that was sent earlier counts as sent.</summary>
-    internal const string CancelUnqueuedSql = """
-        UPDATE tally_code_mail AS m
-        SET state = CASE WHEN m.sent_times IS NULL THEN -1 ELSE 2 END, times = m.sent_times, error = NULL
-        WHERE NOT EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail)
-        """;
+    private string BeginWriteSql =>
+        $"{tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)} {OutboxSql.IncrementRevision} = @campaign;";
 
     public async Task SaveTemplateAsync(AttendeeMailTemplate template, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
@@ -72,6 +42,19 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         tables.FindAsync<AttendeeMailTemplate>(
             "SELECT campaign, subject, body AS text, site, language FROM tally_letter WHERE campaign = @campaign",
             new { campaign },
+            cancellationToken
+        );
+
+    /// <summary>Returns the campaigns in which an attendee awaits a ticket before staff have worded an email.</summary>
+    /// <remarks>The concatenation keeps SQLite from reading a whole mailing in the order of campaigns.</remarks>
+    public ValueTask<ImmutableArray<string>> ListWithoutTemplateAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<string>(
+            $"""
+            SELECT DISTINCT m.campaign || '' AS campaign FROM tally_outbox m
+            WHERE {OutboxSql.IsRequested} AND {OutboxSql.IsAwaited} AND {OutboxSql.IsTicketMail}
+              AND NOT EXISTS (SELECT 1 FROM tally_letter l WHERE l.campaign = m.campaign)
+            """,
+            parameters: null,
             cancellationToken
         );
 
@@ -104,6 +87,27 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) => RequestAsync(campaign, people, statesToResend, isAwaited: true, attendeeLanguage, cancellationToken);
 
+    /// <summary>Requests the awaited email of tickets that were just issued. It is idempotent.</summary>
+    /// <param name="attendeeLanguage">See <see cref="RequestAwaitedAsync"/>.</param>
+    public async Task RequestForNewTicketsAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        string? attendeeLanguage,
+        CancellationToken cancellationToken
+    )
+    {
+        List<Holder> found = [];
+        foreach (var certificate in certificates)
+        {
+            if (await holders.FindAsync(campaign, certificate, cancellationToken) is { } holder)
+            {
+                found.Add(holder);
+            }
+        }
+
+        await RequestAwaitedAsync(campaign, found, statesToResend: [], attendeeLanguage, cancellationToken);
+    }
+
     private async Task<MailingSize> RequestAsync(
         string campaign,
         IEnumerable<Holder> people,
@@ -114,14 +118,17 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
     )
     {
         const string Types =
-            "certificate uuid, recipient text, name_key text, address text, entry text, state smallint, error text, "
+            "certificate uuid, recipient text, name_key text, address text, state smallint, error text, "
             + "language text, is_awaited boolean";
         var rowSource = tables.JsonRowsSql("@rows", Types);
-        var resendStates = string.Join(", ", statesToResend.Select(state => (int)state).Append(CancelledState));
+        var resendStates = string.Join(
+            ", ",
+            statesToResend.Select(state => (int)state).Append((int)OutboxState.Cancelled)
+        );
         var replaced = $"""
-            (SELECT prior.mail FROM {rowSource} CROSS JOIN tally_code_mail prior
-             WHERE prior.certificate = item.certificate
-               AND (prior.entry <> item.entry OR prior.state IN ({resendStates})))
+            (SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
+             WHERE prior.certificate = item.certificate AND prior.message IS NULL
+               AND (prior.address <> item.address OR prior.state IN ({resendStates})))
             """;
         return await RequestInBatchesAsync(
             campaign,
@@ -132,20 +139,20 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
                 row => row.Recipient
             ),
             $"""
-            {RecallSql(replaced)}
+            {OutboxSql.Recall(replaced)}
             UPDATE mail SET mailing = '' WHERE id IN (
-              SELECT prior.mail FROM {rowSource} CROSS JOIN tally_code_mail prior
-              WHERE item.is_awaited AND prior.certificate = item.certificate);
-            INSERT INTO tally_code_mail AS m (campaign, mail, {Tables.GetColumnNames(Types)})
-            SELECT @campaign, '', {Tables.GetColumnNames(Types)} FROM {rowSource}
+              SELECT prior.mail FROM {rowSource} CROSS JOIN tally_outbox prior
+              WHERE item.is_awaited AND prior.certificate = item.certificate AND prior.message IS NULL);
+            INSERT INTO tally_outbox AS m (campaign, {Tables.GetColumnNames(Types)})
+            SELECT @campaign, {Tables.GetColumnNames(Types)} FROM {rowSource}
             WHERE EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
-            ON CONFLICT (certificate) DO UPDATE SET mail = '', recipient = excluded.recipient,
-              name_key = excluded.name_key, address = excluded.address, entry = excluded.entry, state = excluded.state,
+            ON CONFLICT (certificate) WHERE message IS NULL DO UPDATE SET mail = '', recipient = excluded.recipient,
+              name_key = excluded.name_key, address = excluded.address, state = excluded.state,
               error = excluded.error, sent_times = CASE WHEN m.recipient = excluded.recipient THEN m.sent_times END,
               former_times = coalesce(m.sent_times, m.former_times),
               language = coalesce(excluded.language, m.language), is_awaited = excluded.is_awaited
-            WHERE m.entry <> excluded.entry OR m.state IN ({resendStates})
-              OR (excluded.is_awaited AND NOT m.is_awaited AND m.state = 0)
+            WHERE m.address <> excluded.address OR m.state IN ({resendStates})
+              OR (excluded.is_awaited AND NOT m.is_awaited AND {OutboxSql.IsRequested})
             """,
             cancellationToken
         );
@@ -159,11 +166,10 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
     )
     {
         var unsent = tickets.Where(ticket => ticket.Mail is null).Select(ticket => ticket.Certificate).ToHashSet();
-        var holders =
-            unsent.Count == 0 ? [] : await new HolderStore(tables).ListAsync(campaign, since: null, cancellationToken);
+        var people = unsent.Count == 0 ? [] : await holders.ListAsync(campaign, since: null, cancellationToken);
         var added = await RequestEmailsAsync(
             campaign,
-            holders.Where(holder => unsent.Contains(holder.Id)),
+            people.Where(holder => unsent.Contains(holder.Id)),
             statesToResend: [],
             cancellationToken
         );
@@ -172,9 +178,10 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
             campaign,
             Recipients.Batch(tickets.Where(ticket => ticket.Mail is not null), ticket => ticket.Recipient),
             $"""
-            {RecallSql($"(SELECT item.mail FROM {rowSource})")}
-            UPDATE tally_code_mail AS m SET state = {RequestedState}, mail = '', error = NULL, is_awaited = FALSE
-            FROM {rowSource} WHERE m.certificate = item.certificate AND m.mail = item.mail
+            {OutboxSql.Recall($"(SELECT item.mail FROM {rowSource})")}
+            UPDATE tally_outbox AS m SET state = {(int)OutboxState.Requested}, mail = '', error = NULL,
+              is_awaited = FALSE
+            FROM {rowSource} WHERE m.certificate = item.certificate AND {OutboxSql.IsTicketMail} AND m.mail = item.mail
             """,
             cancellationToken
         );
@@ -186,25 +193,26 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
     public async Task<int> CancelPendingAsync(string campaign, CancellationToken cancellationToken)
     {
         var waiting = await tables.ListAsync(
-            """
-            SELECT certificate FROM tally_code_mail
-            WHERE campaign = @campaign AND state IN (0, 1) AND NOT (is_awaited AND language IS NOT NULL)
-            ORDER BY state DESC, recipient
+            $"""
+            SELECT m.id FROM tally_outbox m WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail}
+              AND m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued})
+              AND NOT (m.is_awaited AND m.language IS NOT NULL)
+            ORDER BY m.state DESC, m.recipient
             """,
             new { campaign },
-            (Guid certificate) => new { certificate },
+            (long wanted) => new { wanted },
             cancellationToken
         );
-        var batchFilter = $"certificate IN (SELECT certificate FROM {tables.JsonRowsSql("@rows", "certificate uuid")})";
+        var batchFilter = $"m.id IN (SELECT wanted FROM {tables.JsonRowsSql("@rows", "wanted bigint")})";
         var count = 0;
         foreach (var batch in waiting.Chunk(RowsPerWrite))
         {
             var stopped = await tables.WriteAsync<int>(
                 $"""
-                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
-                DELETE FROM mail AS q WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE {batchFilter})
+                {BeginWriteSql}
+                DELETE FROM mail AS q WHERE id IN (SELECT m.mail FROM tally_outbox m WHERE {batchFilter})
                   AND {OutboxSql.IsWaiting};
-                {CancelUnqueuedSql} AND {batchFilter} RETURNING 1
+                {OutboxSql.CancelUnqueued} AND {batchFilter} RETURNING 1
                 """,
                 new
                 {
@@ -220,27 +228,7 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         return count;
     }
 
-    /// <summary>Deletes an erased certificate's email. If it is queued, its other tickets get a new one.</summary>
-    internal async Task EraseAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
-    {
-        const string FromOwnRow = "FROM tally_code_mail WHERE certificate = @certificate AND campaign = @campaign";
-        await tables.WriteAsync(
-            $"""
-            {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} IN (SELECT campaign {FromOwnRow});
-            {RecallSql($"(SELECT mail {FromOwnRow})")}
-            DELETE {FromOwnRow}
-            """,
-            new
-            {
-                campaign,
-                certificate,
-                now = time.GetUtcNow(),
-            },
-            cancellationToken
-        );
-    }
-
-    /// <summary>Returns a page of a campaign's QR code emails.</summary>
+    /// <summary>Returns a page of a campaign's ticket emails.</summary>
     /// <param name="onlyWithErrors">
     /// Whether to return only the emails that have an error, including those that will be retried.
     /// </param>
@@ -251,7 +239,7 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     ) => ListAsync(campaign, query, onlyWithErrors ? "AND m.error IS NOT NULL" : "", cancellationToken);
 
-    /// <summary>Returns a page of a campaign's QR code emails that are in one state.</summary>
+    /// <summary>Returns a page of a campaign's ticket emails that are in one state.</summary>
     public Task<ListPage<TicketMailStatus>> ListInStateAsync(
         string campaign,
         ListQuery query,
@@ -259,7 +247,7 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var first = state is MailState.Queued ? RequestedState : (int)state;
+        var first = state is MailState.Queued ? (int)OutboxState.Requested : (int)state;
         return ListAsync(campaign, query, $"AND m.state BETWEEN {first} AND {(int)state}", cancellationToken);
     }
 
@@ -274,27 +262,11 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
             SELECT count(*) AS waiting, 0 AS retrying,
               CASE WHEN (SELECT max(revised_at) FROM tally_letter) < @overdue THEN count(*) ELSE 0 END AS overdue,
               NULL AS failed
-            FROM {MailWithCertificateSql} WHERE {RequestedCondition}
+            FROM {OutboxSql.WithCertificate} WHERE {OutboxSql.IsDueTicketMail}
             """,
             time.GetUtcNow(),
             cancellationToken
         );
-
-    /// <summary>Returns the statement that copies the state of some emails from the queue to their tickets.</summary>
-    internal static string CopyStateSql(string mailIds) =>
-        $"""
-            UPDATE tally_code_mail AS m SET state = q.state, error = q.last_error,
-              sent_times = CASE WHEN q.state = 2 THEN m.times ELSE m.sent_times END
-            FROM mail q WHERE q.id = m.mail AND m.state = 1 AND m.mail IN {mailIds};
-            """;
-
-    /// <summary>Returns the statements that delete emails, and request the tickets of unfinished ones again.</summary>
-    internal static string RecallSql(string mailIds) =>
-        $"""
-            {CopyStateSql(mailIds)}
-            UPDATE tally_code_mail SET state = {RequestedState}, error = NULL WHERE state = 1 AND mail IN {mailIds};
-            DELETE FROM mail WHERE id IN {mailIds};
-            """;
 
     private async Task<MailingSize> RequestInBatchesAsync<T>(
         string campaign,
@@ -309,7 +281,7 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
             var requested = await tables.WriteAndSignalAsync<string>(
                 [TallySignals.Outbox],
                 $"""
-                {tables.AdvisoryLockSql(AdvisoryLockId)} {IncrementRevisionSql} = @campaign;
+                {BeginWriteSql}
                 {sql} RETURNING recipient
                 """,
                 new
@@ -335,13 +307,13 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         tables.PageAsync(
             new ListSql(
                 $"{HolderStore.Columns}, m.address, m.state, m.error",
-                MailWithCertificateSql,
+                OutboxSql.WithCertificate,
                 "m.name_key, m.certificate"
             )
             {
                 Where =
-                    $"m.campaign = @campaign AND m.state <> {CancelledState} AND {HolderStore.CanBeIssuedSql} "
-                    + $"AND {OutboxSql.IsCurrentAddress} {condition}",
+                    $"m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state <> {(int)OutboxState.Cancelled} "
+                    + $"AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress} {condition}",
                 NameSearchSql = "m.name_key",
                 TextSearchSql = "m.address",
                 Sorts = { ["name"] = "m.name_key", ["state"] = "m.state" },
@@ -367,9 +339,8 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
             holder.Id,
             recipient,
             ColumnText.Truncate(NameKey.From(holder.Name)),
-            Address: isValid ? holder.Recipient : ColumnText.Truncate(holder.Recipient),
-            OutboxSql.ToEntry(holder.Recipient),
-            State: isValid ? RequestedState : (int)MailState.Failed,
+            Address: holder.Recipient,
+            State: isValid ? (int)OutboxState.Requested : (int)OutboxState.Failed,
             Error: isValid ? null : TicketMailStatus.InvalidAddressError,
             attendeeLanguage,
             isAwaited
@@ -381,7 +352,6 @@ public sealed class TicketMailStore(Tables tables, TimeProvider time)
         string Recipient,
         string NameKey,
         string Address,
-        string Entry,
         int State,
         string? Error,
         string? Language,

@@ -26,7 +26,7 @@ public sealed class AttendeeRecordStore(Tables tables)
             var page = await tables.ListAsync<SearchRow>(
                 $"""
                 SELECT c.campaign, c.change, c.certificate, c.before_import, c.data, c.metadata, c.note,
-                  (SELECT m.address FROM tally_code_mail m WHERE m.certificate = c.certificate
+                  (SELECT m.address FROM tally_outbox m WHERE {OutboxSql.IsOwnTicketMail}
                     AND lower(m.address) <> lower(coalesce(c.buyer_email, ''))
                     AND (c.booking IS NULL OR c.holder_email IS NOT NULL)) AS address
                 FROM tally_certificate c WHERE (c.campaign, c.change) > (@campaign, @change)
@@ -65,7 +65,7 @@ public sealed class AttendeeRecordStore(Tables tables)
         const string FromOwnRow = "FROM tally_replacement WHERE certificate = @certificate";
         const string Newest = $"coalesce((SELECT replacement {FromOwnRow}), @certificate)";
         const string LastHeld = $"coalesce((SELECT coalesce(last_held, replacement) {FromOwnRow}), @certificate)";
-        const string FromMail = "FROM tally_code_mail m WHERE m.certificate = c.certificate";
+        const string FromMail = $"FROM tally_outbox m WHERE {OutboxSql.IsOwnTicketMail}";
         var tickets = await tables.ListAsync<AttendeeTicket>(
             $"""
             SELECT {CertificateRow.Columns}, change, before_import,
@@ -99,8 +99,8 @@ public sealed class AttendeeRecordStore(Tables tables)
     ) =>
         tables.ListAsync<ReceivedMessage>(
             $"""
-            SELECT l.created_at, l.subject, m.address, m.state = {(int)MailState.Sent} AS is_sent, m.error
-            FROM tally_message_mail m JOIN tally_message l ON l.id = m.message
+            SELECT l.created_at, l.subject, m.address, m.state = {(int)OutboxState.Sent} AS is_sent, m.error
+            FROM tally_outbox m JOIN tally_message l ON l.id = m.message
             WHERE m.certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
             ORDER BY l.created_at
             """,

@@ -16,7 +16,7 @@ public sealed record AttendeeTicket : CertificateRow
     /// <summary>The address of the email, or null if none was requested.</summary>
     public required string? MailAddress { get; init; }
 
-    /// <summary>The <c>state</c> column that <see cref="TicketMailStore"/> describes.</summary>
+    /// <summary>The <see cref="OutboxState"/> of the email, or null.</summary>
     public required int? MailStatus { get; init; }
 
     public required string? MailError { get; init; }

@@ -9,8 +9,7 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 internal sealed class BuyerDataHandler(
     BookingStore bookings,
-    TicketMailStore mails,
-    MessageQueueStore messages,
+    OutboxStore outbox,
     SignUpDataHandler signUps,
     AttendanceIndex index,
     CertificateSecrets secrets,
@@ -150,12 +149,12 @@ internal sealed class BuyerDataHandler(
             // Start with the emails, which a retry cannot find once the certificate has no buyer.
             if (copy.WasSentToBuyer)
             {
-                await mails.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken);
+                await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Ticket);
             }
 
             if (copy.HasMessages)
             {
-                await messages.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken);
+                await outbox.EraseAsync(copy.Campaign, copy.Certificate, cancellationToken, AttendeeMailKind.Message);
             }
 
             await bookings.EraseFormerBuyerAsync(copy.Certificate, cancellationToken);

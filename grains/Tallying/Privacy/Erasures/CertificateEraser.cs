@@ -10,8 +10,7 @@ public sealed class CertificateEraser(
     IGrainFactory grains,
     Tickets tickets,
     AttendeeRecordStore records,
-    TicketMailStore mails,
-    MessageQueueStore messages
+    OutboxStore outbox
 )
 {
     /// <summary>
@@ -50,8 +49,7 @@ public sealed class CertificateEraser(
 
     private async Task EraseCopiesAsync(string campaign, Guid certificate, CancellationToken cancellationToken)
     {
-        await messages.EraseAsync(campaign, certificate, cancellationToken);
-        await mails.EraseAsync(campaign, certificate, cancellationToken);
+        await outbox.EraseAsync(campaign, certificate, cancellationToken);
         await records.EraseFromListsAsync(campaign, certificate, cancellationToken);
     }
 }

@@ -4,12 +4,7 @@ namespace Actors.Tallying.Privacy;
 
 /// <summary>The results of the emails that went to an address which their ticket no longer has.</summary>
 /// <remarks>Such an address can be a former buyer's, or a stranger's after a typing mistake.</remarks>
-internal sealed class FormerAddresses(
-    Tables tables,
-    TicketMailStore mails,
-    MessageQueueStore messages,
-    AttendanceIndex index
-) : IMailHistory
+internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, AttendanceIndex index) : IMailHistory
 {
     private const int RowsPerRead = 5_000;
 
@@ -30,49 +25,33 @@ internal sealed class FormerAddresses(
                 throw new DependencyUnavailableException("The attendee list is still being updated.");
             }
 
-            if (row.IsMessage)
-            {
-                await messages.EraseAsync(row.Campaign, row.Certificate, cancellationToken, row.Address);
-            }
-            else
-            {
-                await mails.EraseAsync(row.Campaign, row.Certificate, cancellationToken);
-            }
+            await outbox.EraseAsync(row.Campaign, row.Certificate, cancellationToken, address: row.Address);
         }
     }
 
     private IAsyncEnumerable<FormerRow> ReadRowsAsync(CancellationToken cancellationToken) =>
-        ReadRowsAsync(isMessage: false, cancellationToken).Concat(ReadRowsAsync(isMessage: true, cancellationToken));
-
-    private IAsyncEnumerable<FormerRow> ReadRowsAsync(bool isMessage, CancellationToken cancellationToken) =>
         KeysetPaging
             .ReadAsync<FormerRow>(last =>
                 tables.ListAsync<FormerRow>(
                     $"""
-                    SELECT c.campaign, m.certificate, m.address, m.error, @isMessage AS is_message,
+                    SELECT m.id, c.campaign, m.certificate, m.address, m.error,
                       EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) AS is_in_queue
-                    FROM {(isMessage ? "tally_message_mail" : "tally_code_mail")} m CROSS JOIN tally_certificate c
-                    WHERE c.certificate = m.certificate AND (m.certificate, m.address) > (@certificate, @address)
-                      AND NOT {OutboxSql.IsCurrentAddress}
-                    ORDER BY m.certificate, m.address LIMIT {RowsPerRead}
+                    FROM tally_outbox m CROSS JOIN tally_certificate c
+                    WHERE c.certificate = m.certificate AND m.id > @after AND NOT {OutboxSql.IsCurrentAddress}
+                    ORDER BY m.id LIMIT {RowsPerRead}
                     """,
-                    new
-                    {
-                        isMessage,
-                        certificate = last?.Certificate ?? Guid.Empty,
-                        address = last?.Address ?? "",
-                    },
+                    new { after = last?.Id ?? 0 },
                     cancellationToken
                 )
             )
             .SelectMany(page => page);
 
     private sealed record FormerRow(
+        long Id,
         string Campaign,
         Guid Certificate,
         string Address,
         string? Error,
-        bool IsMessage,
         bool IsInQueue
     );
 }

@@ -34,7 +34,6 @@ internal sealed class CampaignEraser(
         // The log comes before the certificates, because the attendee list copies a changed certificate's scans.
         var areRowsErased =
             await RepeatAsync(run, () => store.DeleteMailsAsync(campaign, cancellationToken))
-            && await RepeatAsync(run, () => store.DeleteMessagesAsync(campaign, cancellationToken))
             && await RepeatAsync(run, () => store.DeleteSignUpMailsAsync(campaign, cancellationToken))
             && await EraseLogAndCertificatesAsync(run, cancellationToken)
             && await RepeatAsync(run, () => store.EraseOtherRowsAsync(campaign, run.Erasure, cancellationToken));

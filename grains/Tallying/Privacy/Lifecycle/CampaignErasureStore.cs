@@ -219,59 +219,40 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Deletes the next ticket emails, both from their outbox and from the mail queue.</summary>
+    /// <summary>
+    /// Stops the messages, and deletes the next emails from the outbox and the mail queue. A message is deleted with
+    /// its last email.
+    /// </summary>
     /// <returns>False if there were none.</returns>
     public async Task<bool> DeleteMailsAsync(string campaign, CancellationToken cancellationToken)
     {
-        var certificates = await tables.ListAsync<Guid>(
-            $"SELECT certificate FROM tally_code_mail WHERE campaign = @campaign LIMIT {BatchSize}",
-            new { campaign },
-            cancellationToken
-        );
-        if (certificates.IsEmpty)
-        {
-            return false;
-        }
-
-        await tables.WriteAsync(
+        const string HasMessages = "SELECT EXISTS (SELECT 1 FROM tally_message WHERE campaign = @campaign)";
+        var rows = await tables.ListAsync(
             $"""
-            {tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId)}
-            DELETE FROM mail WHERE id IN (SELECT m.mail FROM tally_code_mail m WHERE m.certificate IN ({WantedSql}));
-            DELETE FROM tally_code_mail WHERE certificate IN ({WantedSql})
+            SELECT m.id FROM tally_outbox m WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail}
+            UNION ALL SELECT m.id FROM tally_message l CROSS JOIN tally_outbox m
+            WHERE l.campaign = @campaign AND m.message = l.id LIMIT {BatchSize}
             """,
-            new { ids = ToIdsJson(certificates) },
-            cancellationToken
-        );
-        return true;
-    }
-
-    /// <summary>Stops the messages, and deletes the next emails of one, and then that message itself.</summary>
-    /// <returns>False if there were none.</returns>
-    public async Task<bool> DeleteMessagesAsync(string campaign, CancellationToken cancellationToken)
-    {
-        var found = await tables.ListAsync<Guid>(
-            "SELECT id FROM tally_message WHERE campaign = @campaign LIMIT 1",
             new { campaign },
+            (long wanted) => new { wanted },
             cancellationToken
         );
-        if (found is not [var message])
+        if (rows.IsEmpty && !await tables.FindAsync<bool>(HasMessages, new { campaign }, cancellationToken))
         {
             return false;
         }
 
-        var batch =
-            $"FROM tally_message_mail WHERE message = @message "
-            + $"ORDER BY state, recipient, certificate LIMIT {BatchSize}";
+        var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(TicketMailStore.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)}
             UPDATE tally_message SET state = {(int)MessageState.Stopped} WHERE campaign = @campaign;
             DELETE FROM mail WHERE id IN (SELECT mail {batch});
-            DELETE FROM tally_message_mail WHERE (certificate, message) IN (SELECT certificate, message {batch});
-            DELETE FROM tally_message
-            WHERE id = @message AND NOT EXISTS (SELECT 1 FROM tally_message_mail WHERE message = @message)
+            DELETE {batch};
+            DELETE FROM tally_message AS l
+            WHERE campaign = @campaign AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
             """,
-            new { campaign, message },
+            new { campaign, ids = ColumnTypes.ToJson(rows) },
             cancellationToken
         );
         return true;

@@ -157,7 +157,7 @@ internal static class TicketWithdrawals
         }
     }
 
-    /// <summary>Does what <see cref="TicketDeleter"/> does. An email that other tickets share stays.</summary>
+    /// <summary>Does what <see cref="TicketDeleter"/> does. A queued email that other tickets share stays.</summary>
     private static Task<int> DeletePersonalDataAsync(RestoreComparison comparison, Guid id) =>
         comparison.ExecuteAsync(
             $"""
@@ -165,11 +165,10 @@ internal static class TicketWithdrawals
               erased = TRUE, deleted = TRUE
             WHERE certificate = @id;
             DELETE FROM mail WHERE id IN (
-              SELECT own.mail FROM tally_code_mail own WHERE own.certificate = @id AND NOT EXISTS (
-                SELECT 1 FROM tally_code_mail other WHERE other.state = own.state AND other.campaign = own.campaign
-                  AND other.recipient = own.recipient AND other.mail = own.mail AND other.certificate <> @id));
-            DELETE FROM tally_code_mail WHERE certificate = @id;
-            DELETE FROM tally_message_mail WHERE certificate = @id
+              SELECT own.mail FROM tally_outbox own WHERE own.certificate = @id AND NOT EXISTS (
+                SELECT 1 FROM tally_outbox m
+                WHERE {OutboxSql.IsQueued} AND m.mail = own.mail AND m.certificate <> @id));
+            DELETE FROM tally_outbox WHERE certificate = @id
             """,
             new { id }
         );

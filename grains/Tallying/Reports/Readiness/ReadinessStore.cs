@@ -4,8 +4,7 @@ namespace Actors.Tallying.Reports;
 /// <remarks>It reads the certificates, because the attendee list lags behind just after an import.</remarks>
 public sealed class ReadinessStore(Tables tables)
 {
-    private const string TicketsSql =
-        "tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate";
+    private const string TicketsSql = $"tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}";
 
     /// <summary>An attendee who has another shop's barcode, or has already been at the door, needs no email.</summary>
     private const string NeedsMailSql =
@@ -57,7 +56,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {TicketMailStore.CancelledState}",
+            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)OutboxState.Cancelled}",
             now,
             cancellationToken
         );
@@ -69,7 +68,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)MailState.Failed}",
+            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)OutboxState.Failed}",
             now,
             cancellationToken
         );

@@ -5,7 +5,7 @@ internal sealed class SignUpFollowUps(
     SignUpStore signUps,
     PlaceStore places,
     SignUpTickets tickets,
-    ISignUpMailer mailer,
+    SignUpMailer mailer,
     CertificateSecrets secrets
 )
 {

@@ -3,12 +3,7 @@ using System.Collections.Concurrent;
 namespace Actors.Tallying.Sources;
 
 /// <summary>Deletes certificates, and their emails. The attendee list follows by itself.</summary>
-public sealed class TicketDeleter(
-    Tickets tickets,
-    TicketUsageStore usages,
-    TicketMailStore mails,
-    MessageQueueStore messages
-)
+public sealed class TicketDeleter(Tickets tickets, TicketUsageStore usages, OutboxStore outbox)
 {
     /// <summary>Deletes a batch, and returns the UUIDs that are deleted now. It can be repeated.</summary>
     /// <param name="unusedRevision">See <see cref="ICertificateGrain.DeleteAsync"/>.</param>
@@ -23,8 +18,7 @@ public sealed class TicketDeleter(
         var withMail = await usages.ListWithMailAsync(ids, cancellationToken);
         foreach (var id in withMail)
         {
-            await messages.EraseAsync(campaign, id, cancellationToken);
-            await mails.EraseAsync(campaign, id, cancellationToken);
+            await outbox.EraseAsync(campaign, id, cancellationToken);
         }
 
         var deleted = new ConcurrentQueue<Guid>();

@@ -16,11 +16,11 @@ public sealed class TicketUsageStore(Tables tables)
             $"""
             SELECT {CertificateRow.Columns}, import_baseline, before_import,
               (SELECT count(*) FROM tally_event e WHERE e.certificate = wanted AND e.passage IS NOT NULL) AS passages,
-              (SELECT m.mail FROM tally_code_mail m WHERE m.certificate = wanted
-                AND (m.state IN (0, {(int)MailState.Queued}, {(int)MailState.Sent})
+              (SELECT m.mail FROM tally_outbox m WHERE m.certificate = wanted AND {OutboxSql.IsTicketMail}
+                AND (m.state IN ({(int)OutboxState.Requested}, {(int)OutboxState.Queued}, {(int)OutboxState.Sent})
                   OR m.sent_times IS NOT NULL)) AS mail_id,
-              EXISTS (SELECT 1 FROM tally_code_mail m WHERE m.certificate = wanted
-                AND (m.state = {(int)MailState.Sent} OR m.sent_times IS NOT NULL)) AS was_sent,
+              EXISTS (SELECT 1 FROM tally_outbox m WHERE m.certificate = wanted AND {OutboxSql.IsTicketMail}
+                AND (m.state = {(int)OutboxState.Sent} OR m.sent_times IS NOT NULL)) AS was_sent,
               EXISTS (SELECT 1 FROM tally_replacement r WHERE r.certificate = wanted) AS is_replaced,
               EXISTS (SELECT 1 FROM tally_shop_ticket t WHERE t.certificate = wanted
                 AND t.source = (SELECT s.source FROM tally_shop s WHERE s.campaign = t.campaign)) AS follows_shop
@@ -66,10 +66,7 @@ public sealed class TicketUsageStore(Tables tables)
         CancellationToken cancellationToken
     ) =>
         tables.ListAsync<Guid>(
-            $"""
-            SELECT certificate FROM {WantedSql} CROSS JOIN tally_code_mail WHERE certificate = wanted
-            UNION SELECT certificate FROM {WantedSql} CROSS JOIN tally_message_mail WHERE certificate = wanted
-            """,
+            $"SELECT DISTINCT certificate FROM {WantedSql} CROSS JOIN tally_outbox WHERE certificate = wanted",
             ToParameters(ids),
             cancellationToken
         );

@@ -25,10 +25,10 @@ internal sealed record BuyerCopy(
           c.change, c.certificate, c.booking, coalesce(c.booking_reference, '') AS reference,
           coalesce(c.buyer_name, '') AS name, coalesce(c.buyer_email, '') AS email,
           m.mail AS mail_id, m.address AS mail_address, c.holder_email IS NOT NULL AS has_own_address,
-          EXISTS (SELECT 1 FROM tally_message_mail w
-            WHERE w.certificate = c.certificate
+          EXISTS (SELECT 1 FROM tally_outbox w
+            WHERE w.certificate = c.certificate AND w.message IS NOT NULL
               AND (lower(w.address) = lower(c.buyer_email) OR c.holder_email IS NULL)) AS has_messages
-        FROM tally_certificate c LEFT JOIN tally_code_mail m ON m.certificate = c.certificate
+        FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}
         WHERE coalesce(c.buyer_name, c.buyer_email) IS NOT NULL
         """;
 

@@ -10,9 +10,8 @@ internal sealed class TallyingPersonalData : ModulePersonalData
         [
             new("tally_certificate", Blanked, "Name, other fields, QR text, note and import hashes of a ticket"),
             new("tally_attendee", Blanked, "Name, email address and ticket number for the attendee list"),
-            new("tally_code_mail", Deleted, "Name and address of a ticket email"),
+            new("tally_outbox", Deleted, "Name and address of a ticket email or a message"),
             new("tally_message", Deleted, "What staff wrote to attendees"),
-            new("tally_message_mail", Deleted, "The addresses that a message was written to"),
             new("tally_sign_up", Deleted, "Name, address and answers of a sign-up"),
             new("tally_lost_ticket", NotPlanted, "Name and address of a ticket, only after a restore"),
             new("tally_sign_up_page", NotPersonal, "The settings of sign-up"),

@@ -284,9 +284,9 @@ internal sealed class TallyingFacts : ModuleFacts
             state:bulk-action-intent tally_bulk_action tally_bulk_batch
             state:attendee-intent state:bulk-scan-intent state:campaign-copy-intent state:campaign-zone-counts
             state:entry-rules state:event-move-intent tally_attendee tally_attendee_cursor tally_barcode
-            tally_campaign_details tally_campaign_list tally_code_mail tally_contact tally_data_generation tally_entry
+            tally_campaign_details tally_campaign_list tally_contact tally_data_generation tally_entry
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
-            tally_mailbox_quota tally_message tally_message_mail tally_open_conflict tally_reader tally_reader_list
+            tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_replacement tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
             tally_speed_warning tally_stay tally_walk_in
             """;

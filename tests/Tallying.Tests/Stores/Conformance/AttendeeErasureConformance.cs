@@ -106,13 +106,13 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         Assert.Equal(holders[0].Email, ticket.MailAddress);
 
         await SaveAsync(ToErased(certificate));
-        await mails.EraseAsync("expo", certificate.Id, Cancellation);
+        await queue.EraseAsync("expo", certificate.Id, Cancellation);
         await Records.EraseFromListsAsync("expo", certificate.Id, Cancellation);
         await queue.EnqueueAsync(requested[0], new("code-1", [1]), EntryRules.CreateDefault("UTC"), Cancellation);
 
         Assert.Equal(new(0, 0), await mails.RequestEmailsAsync("expo", holders, [], Cancellation));
         const string CountCopies = """
-            SELECT (SELECT count(*) FROM tally_code_mail) + (SELECT count(*) FROM mail WHERE state = 1)
+            SELECT (SELECT count(*) FROM tally_outbox) + (SELECT count(*) FROM mail WHERE state = 1)
               + (SELECT count(*) FROM tally_attendee
                 WHERE email IS NOT NULL OR search_key LIKE '%ZOE%' OR surname_key LIKE '%ZOE%') AS copies
             """;

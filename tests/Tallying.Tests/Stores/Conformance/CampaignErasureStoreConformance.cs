@@ -16,7 +16,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         "tally_open_conflict",
         "tally_barcode",
         "tally_walk_in",
-        "tally_code_mail",
+        "tally_outbox",
     ];
 
     private CampaignErasureStore Store => Storage.GetService<CampaignErasureStore>();

@@ -8,8 +8,6 @@ public abstract partial class OutboxConformance<THarness>
 
     private AttendeeMessageStore Messages => Storage.GetService<AttendeeMessageStore>();
 
-    private MessageQueueStore MessageQueue => Storage.GetService<MessageQueueStore>();
-
     [Fact]
     public async Task Message_Repeated_ReachesEachMatchingAddressOnce()
     {
@@ -25,12 +23,12 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Equal(["max@example.org", "roy@example.org"], await QueueMessageAsync());
         await Queue.MarkSentAsync("max@example.org", Cancellation);
         await Queue.MarkFailedAsync("roy@example.org", "550", retryAt: null, Cancellation);
-        await MessageQueue.SyncWithQueueAsync(Cancellation);
+        await Outbox.SyncWithQueueAsync(Cancellation);
         await SaveCertificateAsync("Late Roy", "late@example.org");
 
         Assert.True(await AddMessageAsync("roy"));
         Assert.False(await AddMessageAsync("ada"));
-        Assert.False(await MessageQueue.HasUnfinishedAsync(Cancellation));
+        Assert.False(await Outbox.HasUnfinishedAsync(Cancellation));
         var message = Assert.Single((await Messages.ListAsync("expo", new(), Cancellation)).Items);
         Assert.Equal(new(Waiting: 0, Sent: 1, Failed: 1, Skipped: 1), message.Counts);
         Assert.Equal("…", message.Audience.Search);
@@ -47,7 +45,7 @@ public abstract partial class OutboxConformance<THarness>
         await Messages.AddAsync(_message, template, new("inside"), [new(ada, "ada@example.org")], Cancellation);
 
         Assert.Equal(["ada@example.org"], await QueueMessageAsync());
-        await MessageQueue.RecallWithdrawnAsync(Cancellation);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
         Assert.True(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
     }
 
@@ -78,13 +76,13 @@ public abstract partial class OutboxConformance<THarness>
         await AddMessageAsync();
         await QueueMessageAsync();
 
-        await MessageQueue.EraseAsync("expo", zoe, Cancellation);
+        await Outbox.EraseAsync("expo", zoe, Cancellation);
 
         Assert.False(await Queue.IsQueuedAsync("roy@example.org", Cancellation));
         Assert.Single(await records.ListMessagesAsync([zoe, leo], Cancellation));
         Assert.Equal(["roy@example.org"], await QueueMessageAsync());
 
-        Assert.True(await Storage.GetService<CampaignErasureStore>().DeleteMessagesAsync("expo", Cancellation));
+        Assert.True(await Storage.GetService<CampaignErasureStore>().DeleteMailsAsync("expo", Cancellation));
 
         Assert.False(await Queue.IsQueuedAsync("roy@example.org", Cancellation));
         Assert.Null(await Messages.FindAsync("expo", _message, Cancellation));
@@ -107,18 +105,47 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Equal(guest, Assert.Single(copies, copy => copy.WasSentToBuyer).Certificate);
         Assert.Equal(guest, Assert.Single(copies, copy => copy.HasMessages).Certificate);
         Assert.Empty(await records.SearchAsync(buyer, Cancellation).ToListAsync(Cancellation));
-        var history = new FormerAddresses(
-            Storage.GetService<Tables>(),
-            Storage.GetService<TicketMailStore>(),
-            Storage.GetService<MessageQueueStore>(),
-            Storage.GetService<AttendanceIndex>()
-        );
+        var history = new FormerAddresses(Storage.GetService<Tables>(), Outbox, Storage.GetService<AttendanceIndex>());
         var former = await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
         Assert.Equal("old@example.org", Assert.Single(former).Address);
         await AddMessageAsync(id: Guid.NewGuid());
         await history.EraseAsync(former.Select(mail => mail.Address).ToHashSet(), Cancellation);
         Assert.Empty(await history.ReadAllAsync(Cancellation).ToListAsync(Cancellation));
         Assert.Equal("new@example.org", Assert.Single(await records.ListMessagesAsync([guest], Cancellation)).Address);
+    }
+
+    [Fact]
+    public async Task Message_BesideTheTicketEmail_IsNeitherCountedNorRecalledNorCancelledWithIt()
+    {
+        var ada = await SaveCertificateAsync("Ada", "ada@example.org");
+        await AddMessageAsync();
+        Assert.Empty(await Store.ListWithoutTemplateAsync(Cancellation));
+        await QueueMessageAsync();
+        Assert.Equal(new(0, Unsent: 1, 0, 0, 0), await CountAsync());
+        var ticket = Assert.Single(await QueueAllAsync());
+        Assert.Single((await Store.ListAsync("expo", new(), onlyWithErrors: false, Cancellation)).Items);
+
+        await SaveCertificateAsync("Ada Roy", "ada@example.org", ada);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(ticket), Cancellation));
+        Assert.Equal(1, await Store.CancelPendingAsync("expo", Cancellation));
+        await Outbox.EraseAsync("expo", ada, Cancellation, AttendeeMailKind.Ticket);
+
+        Assert.True(await Queue.IsQueuedAsync("ada@example.org", Cancellation));
+    }
+
+    [Fact]
+    public async Task Enqueue_MessageStoppedSinceItWasListed_KeepsItsEmailWaiting()
+    {
+        await SaveCertificateAsync("Ada", "ada@example.org");
+        await AddMessageAsync();
+        var mail = Assert.Single(await Outbox.ListRequestedAsync(10, Cancellation));
+        await Messages.StopAsync(_message, Cancellation);
+
+        await EnqueueAsync(mail);
+
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(mail), Cancellation));
+        Assert.Equal(1, (await Messages.FindAsync("expo", _message, Cancellation))!.Counts.Waiting);
     }
 
     private async Task<bool> AddMessageAsync(string? search = null, Guid? id = null)
@@ -133,17 +160,17 @@ public abstract partial class OutboxConformance<THarness>
     /// <summary>Runs one round of sending, and returns the recipients, which are also the emails' IDs.</summary>
     private async Task<List<string>> QueueMessageAsync()
     {
-        await MessageQueue.RecallWithdrawnAsync(Cancellation);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
         List<string> recipients = [];
-        foreach (var mail in await MessageQueue.ListRequestedAsync(10, Cancellation))
+        foreach (var mail in await Outbox.ListRequestedAsync(10, Cancellation))
         {
-            if (mail.Holders.IsEmpty)
+            if (mail.Tickets.IsEmpty)
             {
-                await MessageQueue.DropAsync(mail, error: null, Cancellation);
+                await Outbox.SkipAsync(mail, Cancellation);
                 continue;
             }
 
-            await MessageQueue.EnqueueAsync(mail, new(mail.Recipient, [1]), Cancellation);
+            await Outbox.EnqueueAsync(mail, new(mail.Recipient, [1]), _june, Cancellation);
             recipients.Add(mail.Recipient);
         }
 

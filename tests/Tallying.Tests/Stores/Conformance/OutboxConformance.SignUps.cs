@@ -14,7 +14,7 @@ public abstract partial class OutboxConformance<THarness>
 
         await Store.RequestAwaitedAsync("expo", own, statesToResend: [], "fr", Cancellation);
 
-        Assert.Equal("expo", Assert.Single(await Outbox.ListWithoutTemplateAsync(Cancellation)));
+        Assert.Equal("expo", Assert.Single(await Store.ListWithoutTemplateAsync(Cancellation)));
         await Store.SaveTemplateAsync(new("expo", "Code", "Hello", ""), Cancellation);
         var first = Assert.Single(await Outbox.ListRequestedAsync(1, Cancellation));
         Assert.Equal(("Zoé", "fr"), (first.Tickets[0].Holder.Name, first.Language));

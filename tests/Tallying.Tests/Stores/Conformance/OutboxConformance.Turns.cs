@@ -12,7 +12,7 @@ public abstract partial class OutboxConformance<THarness>
         var guests = await Holders.ListAsync("gala", since: null, Cancellation);
         await Store.RequestEmailsAsync("gala", guests, statesToResend: [], Cancellation);
         var walkIn = await SaveCertificateAsync("Walk-in", "zoe@example.org");
-        await new WalkInMailer(Holders, Store).RequestAsync("expo", walkIn, Cancellation);
+        await Store.RequestForNewTicketsAsync("expo", [walkIn], attendeeLanguage: null, Cancellation);
 
         var next = await Outbox.ListRequestedAsync(10, Cancellation);
 
@@ -37,6 +37,20 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Empty((await Queue.ReadAsync("zoe", Cancellation))!.Mailing);
     }
 
+    [Fact]
+    public async Task Messages_WhileTicketsFillTheQueue_GetAShareOldestFirst()
+    {
+        await Task.WhenAll("abcdefghijkl".Select(name => SaveCertificateAsync($"{name}", $"{name}@example.org")));
+        await QueueAllAsync();
+        await AddMessageAsync();
+        Storage.Clock.Advance(TimeSpan.FromMinutes(1));
+        await AddMessageAsync(id: Guid.NewGuid());
+
+        var next = await Outbox.ListRequestedAsync(10, Cancellation);
+
+        Assert.Equal(Enumerable.Repeat<Guid?>(_message, 5), next.Select(mail => mail.Message));
+    }
+
     [Theory]
     [InlineData("ada", true)]
     [InlineData(null, false)]
@@ -47,6 +61,6 @@ public abstract partial class OutboxConformance<THarness>
 
         await AddMessageAsync(search);
 
-        Assert.Equal(isAwaited, (await MessageQueue.ListRequestedAsync(10, Cancellation))[0].IsAwaited);
+        Assert.Equal(isAwaited, (await Outbox.ListRequestedAsync(10, Cancellation))[0].IsAwaited);
     }
 }

@@ -231,7 +231,7 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
             {
                 "revoked" => SaveCertificateAsync("Zoé", "roy@example.org", zoe, revoked: true),
                 "readdressed" => SaveCertificateAsync("Zoé", "zoe@example.org", zoe),
-                _ => Store.EraseAsync("expo", zoe, Cancellation),
+                _ => Outbox.EraseAsync("expo", zoe, Cancellation),
             }
         );
         await Outbox.RecallWithdrawnAsync(Cancellation);

@@ -1,13 +1,23 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Adds notices straight to the mail queue, and tickets to the outbox of all ticket emails.</summary>
+/// <summary>
+/// Queues the emails of sign-up, ahead of mailings. A notice has no ticket, so it goes straight to the mail queue.
+/// Tickets go through the outbox. Every method is durable and idempotent.
+/// </summary>
+/// <remarks>
+/// A path is appended to Public:Url, or else to the address at which staff published the page, and never to a host
+/// that a visitor sent. An email that a stranger can cause is dropped silently if its mailbox has had too many.
+/// </remarks>
 internal sealed class SignUpMailer(
-    SignUpNoticeQueue notices,
+    IGrainFactory grains,
+    SignUpStore signUps,
+    MailQueue queue,
+    OrganisationProvider organisations,
     MailboxQuotaStore quota,
     HolderStore holders,
     TicketMailStore tickets,
     TimeProvider time
-) : ISignUpMailer
+)
 {
     private static readonly TimeSpan s_repeatInterval = TimeSpan.FromMinutes(10);
 
@@ -20,6 +30,7 @@ internal sealed class SignUpMailer(
     /// <summary>The expiry of an email without a deadline. The mail queue gives up at about the same time.</summary>
     private DateTimeOffset DefaultExpiry => time.GetUtcNow().AddDays(3);
 
+    /// <summary>Asks to confirm the address, once for each sign-up and deadline.</summary>
     public Task SendConfirmationAsync(
         SignUpRecipient recipient,
         string path,
@@ -32,6 +43,8 @@ internal sealed class SignUpMailer(
             cancellationToken
         );
 
+    /// <summary>Says that the address has signed up before, at most once in ten minutes.</summary>
+    /// <param name="path">The page of the existing sign-up.</param>
     public Task SendAlreadySignedUpAsync(SignUpRecipient recipient, string path, CancellationToken cancellationToken)
     {
         var notice = new SignUpNotice(SignUpNoticeKind.AlreadySignedUp, recipient, path, DefaultExpiry)
@@ -41,45 +54,41 @@ internal sealed class SignUpMailer(
         return SendWithinQuotaAsync(notice, cancellationToken);
     }
 
+    /// <summary>Says that a confirmed sign-up is on the waiting list, once for each sign-up.</summary>
+    /// <param name="path">The page on which the person can leave the list.</param>
     public async Task SendWaitingAsync(SignUpRecipient recipient, string path, CancellationToken cancellationToken)
     {
         var notice = new SignUpNotice(SignUpNoticeKind.Waiting, recipient, path, DefaultExpiry) { Number = 0 };
-        await notices.EnqueueAsync(notice, cancellationToken);
+        await EnqueueAsync(notice, cancellationToken);
         await quota.ResetAsync(recipient.Address, cancellationToken);
     }
 
+    /// <summary>Offers a place, once for each sign-up and deadline.</summary>
     public Task SendOfferAsync(
         SignUpRecipient recipient,
         string path,
         DateTimeOffset until,
         CancellationToken cancellationToken
-    ) => notices.EnqueueAsync(new(SignUpNoticeKind.Offer, recipient, path, until), cancellationToken);
+    ) => EnqueueAsync(new(SignUpNoticeKind.Offer, recipient, path, until), cancellationToken);
 
+    /// <summary>Sends the tickets of a confirmed sign-up, once for each ticket. They must already exist.</summary>
     public async Task SendTicketsAsync(
         SignUpRecipient recipient,
         IReadOnlyCollection<Guid> certificates,
         CancellationToken cancellationToken
     )
     {
-        List<Holder> found = [];
-        foreach (var certificate in certificates)
-        {
-            if (await holders.FindAsync(recipient.Campaign, certificate, cancellationToken) is { } holder)
-            {
-                found.Add(holder);
-            }
-        }
-
-        await tickets.RequestAwaitedAsync(
+        await tickets.RequestForNewTicketsAsync(
             recipient.Campaign,
-            found,
-            statesToResend: [],
+            certificates,
             recipient.Language,
             cancellationToken
         );
         await quota.ResetAsync(recipient.Address, cancellationToken);
     }
 
+    /// <summary>Sends an address its valid tickets again, whatever their origin, or nothing if it has none.</summary>
+    /// <remarks>It searches the attendee list, so call it outside a grain that others wait for.</remarks>
     public async Task SendLostTicketsAsync(
         string campaign,
         string address,
@@ -109,9 +118,23 @@ internal sealed class SignUpMailer(
         var to = notice.Recipient;
         if (await quota.TryCountAsync(to.Campaign, to.Address, notice.MailId, cancellationToken) is { } key)
         {
-            await notices.EnqueueAsync(notice with { ResetKey = key }, cancellationToken);
+            await EnqueueAsync(notice with { ResetKey = key }, cancellationToken);
         }
 
         await padding;
+    }
+
+    /// <summary>Does nothing if the campaign is archived or being erased.</summary>
+    private async Task EnqueueAsync(SignUpNotice notice, CancellationToken cancellationToken)
+    {
+        if (await signUps.FindEventAsync(notice.Recipient.Campaign, cancellationToken) is not { IsActive: true } page)
+        {
+            return;
+        }
+
+        var site = page.GetSite(organisations.Current);
+        var rules = (await grains.GetEntryRulesGrain(page.Slug).GetAsync()).GetCurrent();
+        var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, rules);
+        await queue.EnqueueAsync(writer.Write(notice), cancellationToken);
     }
 }
