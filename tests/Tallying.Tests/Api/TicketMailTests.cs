@@ -20,6 +20,20 @@ public sealed class TicketMailTests(TicketMailTests.Fixture shared) : IClassFixt
     }
 
     [Fact]
+    public async Task Mailing_AddressesUnderOtherKeysOrInTheData_ReachesThem()
+    {
+        using var campaign = await shared.Api.NewCampaignAsync();
+        var metadata = new JsonObject { ["Email"] = "ann@example.org" };
+        await campaign.NewCertificateAsync(new { data = new { name = "Ann" }, metadata });
+        await campaign.NewCertificateAsync(new { data = new { nom = "Zoé", courriel = " zoe@example.org" } });
+
+        Assert.Equal((2, 0), await RunMailingAsync(campaign));
+
+        var recipients = await ReadRecipientsAsync(shared.Smtp, 2);
+        Assert.Equal(["ann@example.org", "zoe@example.org"], recipients.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public async Task Booking_SavedTwiceWithoutAMessage_SendsItsBuyerOneEmail()
     {
         using var campaign = await shared.Api.NewCampaignAsync();
