@@ -94,6 +94,29 @@ public sealed class BulkActionTests : IAsyncLifetime
         Assert.Equal(ImportState.Undoing, (await Journal.FindAsync(Slug, Cancellation))!.State);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Undo_OfAnImportThatChangedTheBarcodeSetting_PutsItBackOnlyIfTheCallerMay(bool mayRestore)
+    {
+        await _world.CampaignGrain.ConfigureAsync(
+            new(Gates: null, ReadableMetadata: null, OfflineRoster: null, OfflineGuessableBarcodes: true)
+        );
+        var import = new ImportToUndo(Guid.NewGuid(), AddedTypes: [], mayRestore);
+        await Journal.StartAsync(Slug, import.Id, new([], WasCheckedOffline: false), "file", Cancellation);
+        var action = await Store.AddAsync(
+            Slug,
+            new(BulkActionKind.UndoImport, Import: import),
+            items: [],
+            Cancellation
+        );
+
+        await GetGrain(action).StartAsync();
+        await WaitForAsync(action, WorkStatus.Done);
+
+        Assert.Equal(!mayRestore, (await _world.CampaignGrain.GetAsync())!.Doors?.OfflineGuessableBarcodes is true);
+    }
+
     [Fact]
     public async Task Undo_ResumedAfterAnotherImport_LeavesTheRemainingTickets()
     {
