@@ -41,8 +41,6 @@ public static class ApiHost
         builder.Services.AddPrivacyServices();
         builder.Services.AddSampleData();
         builder.Services.AddApiDocs();
-        builder.Services.AddSingleton<EndpointLoader>();
-        builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<EndpointLoader>());
     }
 
     /// <summary>Adds the middleware, in the order in which a request passes through it.</summary>
@@ -88,11 +86,8 @@ public static class ApiHost
         app.UseUnknownParameterRejection();
     }
 
-    /// <summary>Maps the pages, routes and hubs in the background. Call it last, before starting the host.</summary>
-    public static void MapActors(this WebApplication app) =>
-        app.Services.GetRequiredService<EndpointLoader>().Begin(app, MapEndpoints);
-
-    private static void MapEndpoints(WebApplication app)
+    /// <summary>Maps the pages, routes and hubs.</summary>
+    public static void MapActors(this WebApplication app)
     {
         var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
         app.MapGet("/", (HttpContext http, PublicStartPage page) => page.ShowAsync(http)).ExcludeFromDescription();

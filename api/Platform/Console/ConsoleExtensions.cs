@@ -43,9 +43,6 @@ internal static class ConsoleExtensions
         // Suppress the warning that the data protection key is stored unencrypted. SecretStore encrypts it if
         // Secrets:Key is set, and otherwise the status page warns.
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
-
-        // Load the data protection key when the first page is opened, instead of at startup.
-        services.Remove(services.Single(service => service.ImplementationType?.Name == "DataProtectionHostedService"));
     }
 
     public static void MapStaffConsole(this WebApplication app)

@@ -181,7 +181,6 @@ public static class SiloHosting
 
         // A silo samples its statistics at this interval even if they are never read.
         silo.Configure<DashboardOptions>(dashboard => dashboard.CounterUpdateIntervalMs = 5_000);
-        DashboardStarter.Register(silo.Services);
     }
 
     /// <summary>Disables the dashboard's log stream, which would bypass secret masking.</summary>

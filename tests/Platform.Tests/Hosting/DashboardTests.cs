@@ -3,7 +3,7 @@ namespace Actors.Platform.Tests.Hosting;
 public sealed class DashboardTests
 {
     [Fact]
-    public async Task SiloPage_WhenOpened_StartsTheCollectionOfCounters()
+    public async Task SiloPage_WhenOpened_ShowsCounters()
     {
         await using var api = new ApiFactory();
         using var client = api.CreateClientWithToken();
