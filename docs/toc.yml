@@ -120,7 +120,7 @@
       href: reference/threats.md
     - name: Personal data
       href: reference/personal-data.md
-    - name: Hubs for printing and notifications
+    - name: Hubs of the modules
       href: reference/module-hubs.md
     - name: Templates of permit emails
       href: reference/mail-templates.md

@@ -3,9 +3,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Actors.Api.Meetings;
 
 /// <summary>
-/// The SignalR hub for lobby pages. On connection and after every change, it sends
-/// <c>State({running,participants,opens,closes,over,cancelled,agentPresent,revision})</c> (protocols/hubs.md).
-/// If the GUID alone does not open the meeting, the message has only <c>running</c>.
+/// The SignalR hub for lobby pages. On connection and after every change, it sends <c>State</c>
+/// (docs/reference/module-hubs.md).
 /// </summary>
 internal sealed class MeetingsHub(
     PushGroups groups,

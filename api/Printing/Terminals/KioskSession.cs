@@ -15,7 +15,9 @@ internal sealed class KioskSession(
 
     public override void AbortConnection() => page.Abort();
 
-    /// <summary>Sends a QR token, job, command or cancellation to the kiosk page (see protocols/hubs.md).</summary>
+    /// <summary>
+    /// Sends a QR token, job, command or cancellation to the kiosk page (see docs/reference/module-hubs.md).
+    /// </summary>
     protected override async Task SendAsync(QrToken? token, TerminalQueueItem? item, bool withId, Guid? cancelled)
     {
         if (token is not null)

@@ -1,8 +1,9 @@
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A message from a terminal (protocols/print.md). It is one of four kinds: a hello that lists the terminal's
-/// capabilities, an acknowledgement, a progress report or the printer's state. print-api terminals send no messages.
+/// A message from a terminal (docs/reference/module-hubs.md). It is one of four kinds: a hello that lists the
+/// terminal's capabilities, an acknowledgement, a progress report or the printer's state. print-api terminals send no
+/// messages.
 /// </summary>
 /// <param name="Ack">The id of the job or command that the terminal acknowledges.</param>
 /// <param name="Id">The id of the job that a progress report is about.</param>

@@ -4,7 +4,8 @@ using System.Net.WebSockets;
 namespace Actors.Api.Printing;
 
 /// <summary>
-/// A terminal session over the print-api WebSocket protocol, with one JSON message per frame (protocols/print.md).
+/// A terminal session over the print-api WebSocket protocol, with one JSON message per frame
+/// (docs/reference/module-hubs.md).
 /// </summary>
 internal sealed class TerminalSocket : TerminalSession, IDisposable
 {

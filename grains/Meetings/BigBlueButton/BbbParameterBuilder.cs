@@ -19,7 +19,7 @@ internal static class BbbParameterBuilder
             new("name", BbbRules.ToSentName(content.Name)),
             new("meetingID", meeting.ToString("D")),
             // Use the same two passwords in every create call for this meeting. BigBlueButton rejects a repeated call
-            // whose passwords differ (protocols/facts.md, 1.3).
+            // whose passwords differ, with the error idNotUnique.
             new("attendeePW", attendeePassword),
             new("moderatorPW", moderatorPassword),
             new("meetingEndedURL", endedUrl),

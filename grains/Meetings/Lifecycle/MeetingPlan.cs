@@ -2,7 +2,7 @@ namespace Actors.Meetings;
 
 /// <summary>
 /// The part of a meeting's metadata that is shown to participants: <c>start</c>, <c>duration</c>, <c>place</c> and
-/// <c>prepare</c> (protocols/meetings.md).
+/// <c>prepare</c>. Passerelle's clients send them when they create it (docs/how-to/meetings-api.md).
 /// </summary>
 /// <param name="DurationMinutes">The planned duration in minutes, or null.</param>
 /// <param name="ItemsToPrepare">Up to 50 things that participants should have ready, such as documents.</param>
@@ -13,7 +13,9 @@ public sealed record MeetingPlan(
     ImmutableArray<string> ItemsToPrepare
 )
 {
-    /// <summary>The last year in which a meeting can start. Later times, such as 9999-12-31, stand for "never".</summary>
+    /// <summary>
+    /// The last year in which a meeting can start. Later times, such as 9999-12-31, stand for "never".
+    /// </summary>
     public const int MaxYear = 2999;
 
     public const int MaxItemsToPrepare = 50;

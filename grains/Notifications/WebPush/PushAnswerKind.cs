@@ -1,6 +1,6 @@
 namespace Actors.Notifications;
 
-/// <summary>The outcome of a request to a push service (RFC 8030, section 5, and facts.md, section 3.2).</summary>
+/// <summary>The outcome of a request to a push service (RFC 8030, section 5).</summary>
 public enum PushAnswerKind
 {
     /// <summary>The service accepted the message: 201 or any other success status.</summary>

@@ -3,12 +3,11 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Notifications;
 
-/// <summary>Builds the JSON payloads that the service worker receives (protocols/push.md).</summary>
+/// <summary>Builds the JSON payloads that the service worker receives (web/src/sw/push.ts).</summary>
 internal static class PushPayload
 {
     /// <summary>
-    /// The maximum payload size. Push services cannot forward larger payloads to older Android devices (facts.md,
-    /// section 3.1).
+    /// The maximum payload size. Push services cannot forward larger payloads to older Android devices.
     /// </summary>
     public const int MaxBytes = 2_700;
 
