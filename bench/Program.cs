@@ -57,7 +57,9 @@ Scenario[] scenarios =
             + "default 100000; any of file, barcodes, batch and scans)",
         ImportCost.RunAsync
     ),
-    new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ => TicketPageCost.RunAsync()),
+    new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ =>
+        TicketPageCost.RunAsync()
+    ),
     new(
         "deletion",
         "time to delete an event with 100,000 tickets while another event scans, and the latency of those scans "

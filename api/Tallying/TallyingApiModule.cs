@@ -124,7 +124,7 @@ public sealed class TallyingApiModule : IApiModule
         services.ConfigureAll<OpenApiOptions>(options => options.AddSchemaTransformer<VoidScansSchemaTransformer>());
         services.AddSingleton<CampaignActions>();
         services.AddSingleton<CampaignService>();
-        services.AddSingleton<CertificateService>();
+        services.AddSingleton<CertificateService>().AddSingleton<BatchService>();
         services.AddSingleton<EventOverviewService>();
         services.AddSingleton<CampaignLifecycleService>();
         services.AddSingleton<EventMoveService>();
@@ -163,6 +163,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapScanLog();
         app.MapBulkScans();
         app.MapEntryRules();
+        app.MapAdmissionCheck();
         app.MapReadiness();
         app.MapAttendance();
         app.MapVisits();

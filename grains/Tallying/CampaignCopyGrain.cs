@@ -8,7 +8,7 @@ internal sealed class CampaignCopyGrain(
     [PersistentState("campaign-copy-intent")] IPersistentState<CopyCampaign> state,
     CampaignStore campaigns,
     TicketMailStore mails,
-    SignUpStore signUps,
+    SignUpPageStore signUpPages,
     CertificateSecrets secrets,
     TimeProvider time,
     ILogger<CampaignCopyGrain> logger
@@ -79,8 +79,8 @@ internal sealed class CampaignCopyGrain(
     /// <remarks>The copy stays private until staff publish it.</remarks>
     private async Task CopySignUpSettingsAsync(string source, DateShift shift)
     {
-        var original = await signUps.FindEventAsync(source, CancellationToken.None);
-        if (original is null || await signUps.FindEventAsync(Slug, CancellationToken.None) is not null)
+        var original = await signUpPages.FindEventAsync(source, CancellationToken.None);
+        if (original is null || await signUpPages.FindEventAsync(Slug, CancellationToken.None) is not null)
         {
             return;
         }

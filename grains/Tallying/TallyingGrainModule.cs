@@ -6,8 +6,6 @@ namespace Actors.Tallying;
 /// <summary>Registers the settings, stores and jobs for check-in.</summary>
 public sealed class TallyingGrainModule : IGrainModule
 {
-    public static ProductModule Product { get; } = new("events");
-
     public ModuleSchema Schema { get; } =
         new("tallying", typeof(TallyingGrainModule).Assembly)
         {
@@ -16,7 +14,7 @@ public sealed class TallyingGrainModule : IGrainModule
             Losses = TallyingRestoreKinds.Losses,
         };
 
-    ProductModule IGrainModule.Product => Product;
+    public ProductModule Product => TallyingProduct.Module;
 
     public void AddSettings(SettingsCatalog settings) =>
         settings
@@ -131,6 +129,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ImportProgressStore>()
             .AddSingleton<ImportJournalStore>()
             .AddSingleton<TicketUsageStore>()
+            .AddSingleton<TicketTypeUsageStore>()
             .AddSingleton<TicketDeleter>()
             .AddSingleton<TicketUndoer>()
             .AddSingleton<BulkActionStore>()
@@ -145,6 +144,8 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<IPersonalDataHandler, AttendeeDataHandler>()
             .AddSingleton<PlaceStore>()
             .AddSingleton<SignUpStore>()
+            .AddSingleton<TicketOriginStore>()
+            .AddSingleton<SignUpPageStore>()
             .AddSingleton<BookingStore>()
             .AddSingleton<BookingWriter>()
             .AddSingleton<BookingTransfers>()

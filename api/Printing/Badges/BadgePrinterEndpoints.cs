@@ -10,7 +10,7 @@ internal static class BadgePrinterEndpoints
     public static void MapBadgePrinters(this IEndpointRouteBuilder app)
     {
         // These are routes of an event. While Printing is switched off, they remain and say so.
-        var events = app.MapModule(TallyingGrainModule.Product);
+        var events = app.MapModule(TallyingProduct.Module);
         var campaign = events.MapGroup("/api/campaigns/{slug}").WithTags("Readers");
         campaign
             .MapGet("badge-printers", ListAsync)

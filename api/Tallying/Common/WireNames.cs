@@ -5,25 +5,6 @@ namespace Actors.Api.Tallying.Common;
 /// </summary>
 internal static class WireNames
 {
-    private static readonly string[] s_outcomes =
-    [
-        "unconfirmed",
-        "first",
-        "duplicate",
-        "unknown",
-        "foreign",
-        "expired",
-        "early",
-        "revoked",
-        "left",
-        "absent",
-        "undone",
-        "reinstated",
-        "unchanged",
-        "forged",
-        "resolved",
-    ];
-
     private static readonly string[] s_answers =
     [
         "ask",
@@ -50,8 +31,6 @@ internal static class WireNames
     private static readonly string[] s_policies = ["afterExit", "once", "limited", "daily", "unlimited"];
     private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
-
-    public static string Format(ScanOutcome outcome) => s_outcomes[(int)outcome];
 
     public static string Format(TallyEventType type) => s_types[(int)type];
 

@@ -9,7 +9,7 @@ namespace Actors.Api.StaffConsole.Tallying;
 internal static class TallyingConsole
 {
     private static readonly ConsoleModule s_module = new(
-        TallyingGrainModule.Product,
+        TallyingProduct.Module,
         typeof(TallyingConsole),
         Icons.Named("ticket"),
         Translatable("Events"),
@@ -26,7 +26,7 @@ internal static class TallyingConsole
             new MenuEntry(
                 Translatable("Events"),
                 Icons.Named("ticket"),
-                TallyingGrainModule.Product,
+                TallyingProduct.Module,
                 "campaigns",
                 TallyScopes.Read
             )
@@ -35,7 +35,7 @@ internal static class TallyingConsole
             new MenuEntry(
                 Translatable("Check-in desk"),
                 Icons.Named("user-check"),
-                TallyingGrainModule.Product,
+                TallyingProduct.Module,
                 "desk",
                 TallyScopes.Desk
             )

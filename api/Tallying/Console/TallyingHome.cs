@@ -6,7 +6,7 @@ namespace Actors.Api.StaffConsole.Tallying;
 /// <summary>Reads the current events for the home page.</summary>
 internal sealed class TallyingHome(EventOverviewService events) : IHomeContributor
 {
-    public ProductModule Product => TallyingGrainModule.Product;
+    public ProductModule Product => TallyingProduct.Module;
 
     public async Task<IHomeSummary?> LoadAsync(Caller caller, CancellationToken cancellationToken) =>
         new TallyingToday(await events.ListCurrentAsync(caller, cancellationToken));

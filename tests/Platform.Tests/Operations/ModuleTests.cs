@@ -64,10 +64,10 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     public async Task SwitchOff_Module_RemovesOnlyItsRoutesFromTheOpenApiDocument()
     {
         using var admin = api.CreateClientWithToken();
-        await SwitchAsync(admin, TallyingGrainModule.Product.Name, isEnabled: false);
+        await SwitchAsync(admin, TallyingProduct.Module.Name, isEnabled: false);
 
         var documented = await ListDocumentedPathsAsync(admin);
-        await SwitchAsync(admin, TallyingGrainModule.Product.Name, isEnabled: true);
+        await SwitchAsync(admin, TallyingProduct.Module.Name, isEnabled: true);
 
         Assert.Equal(s_routeOfEachModule.Except(["/api/campaigns"]), s_routeOfEachModule.Intersect(documented));
     }
@@ -76,10 +76,10 @@ public sealed class ModuleTests(ApiFactory api) : IClassFixture<ApiFactory>
     public async Task SwitchOff_Events_DoesNotTellScannersThatTheirLinkHasEnded()
     {
         using var admin = api.CreateClientWithToken();
-        await SwitchAsync(admin, TallyingGrainModule.Product.Name, isEnabled: false);
+        await SwitchAsync(admin, TallyingProduct.Module.Name, isEnabled: false);
 
         using var response = await admin.GetAsync($"/pointage/snapshot?uuid={Guid.NewGuid()}".ToUri(), Cancellation);
-        await SwitchAsync(admin, TallyingGrainModule.Product.Name, isEnabled: true);
+        await SwitchAsync(admin, TallyingProduct.Module.Name, isEnabled: true);
 
         // A scanner deletes its attendee list only for codes such as reader_unknown.
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);

@@ -107,7 +107,7 @@ public sealed class BrandedPagesTests(SharedApiFactory api)
     public async Task ServiceWorker_OnlyWithEventsSwitchedOff_SkipsTheScannerPages()
     {
         const string HiddenPages = "/reader.html /scanner-check.html";
-        var withoutEvents = new OrganisationProfile { DisabledModules = [TallyingGrainModule.Product] };
+        var withoutEvents = new OrganisationProfile { DisabledModules = [TallyingProduct.Module] };
 
         var whileOff = await RenderAsync(BrandedPages.ServiceWorker, withoutEvents);
         var whileOn = await RenderAsync(BrandedPages.ServiceWorker, new OrganisationProfile());

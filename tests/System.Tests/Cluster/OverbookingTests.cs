@@ -37,7 +37,9 @@ public sealed class OverbookingTests
         await host.StopAsync(Cancellation);
 
         var forms = Task.WhenAll(
-            Enumerable.Range(0, Visitors).Select(visitor => PostAsync(cluster, visitor, SignUpLinks.GetPagePath(Slug)))
+            Enumerable
+                .Range(0, Visitors)
+                .Select(visitor => PostAsync(cluster, visitor, SignUpPageRules.GetPagePath(Slug)))
         );
         var killed = await KillOwnerAsync(cluster, CountSignUpsSql, forms);
         await killed.StartAsync(Cancellation);

@@ -153,7 +153,7 @@ public sealed class ShopGrainTests : IAsyncLifetime
 
         // A restore keeps the erasure of a ticket that the backup does not have.
         var lostId = _secret.GetAttendeeId($"shop:0:{_pretix.Url} {FakePretix.Organizer} {Gala.Slug} {lost.Id}");
-        await Get<ErasureStore>().RequestAsync(AttendeeErasures.Kind, $"{lostId}", Cancellation);
+        await Get<ErasureStore>().RequestAsync(ErasureKeys.AttendeeKind, $"{lostId}", Cancellation);
         await StartAsync();
         await Get<CertificateEraser>()
             .EraseAsync(Slug, (await FindAsync(erased.Secret))!.Id, revoke: true, Cancellation);

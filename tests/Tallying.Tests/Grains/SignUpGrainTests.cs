@@ -11,6 +11,8 @@ public sealed class SignUpGrainTests : IAsyncLifetime
 
     private ISignUpGrain Grain => _world.Cluster.Grains.GetSignUpGrain(Slug);
 
+    private SignUpPageStore Pages => _world.Cluster.Services.GetRequiredService<SignUpPageStore>();
+
     private SignUpStore Store => _world.Cluster.Services.GetRequiredService<SignUpStore>();
 
     public async ValueTask InitializeAsync()
@@ -107,8 +109,8 @@ public sealed class SignUpGrainTests : IAsyncLifetime
         await Grain.FollowMoveAsync(times);
         await grains.GetCampaignCopyGrain("next").CopyAsync(new(Slug, "Next", new(2037, 3, 26), WithReaders: false));
 
-        Assert.Equal(closing.AddDays(2), (await Store.FindEventAsync(Slug, Cancellation))!.Settings.ClosesAt);
-        var copy = await Store.FindEventAsync("next", Cancellation);
+        Assert.Equal(closing.AddDays(2), (await Pages.FindEventAsync(Slug, Cancellation))!.Settings.ClosesAt);
+        var copy = await Pages.FindEventAsync("next", Cancellation);
         Assert.Equal(closing.AddDays(9), copy!.Settings.ClosesAt);
         Assert.False(copy.IsPublic);
     }

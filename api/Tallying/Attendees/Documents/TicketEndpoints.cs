@@ -37,10 +37,15 @@ internal static class TicketEndpoints
         return AdvicePage.Create(language, title, advice, StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IResult> ShowAsync(HttpContext http, OwnTicketReader own, string campaign, string uuid)
+    private static async Task<IResult> ShowAsync(
+        HttpContext http,
+        TicketCancellations cancellations,
+        string campaign,
+        string uuid
+    )
     {
         var (ticket, language) = await GetTicketAsync(http, campaign, uuid);
-        return CreatePage(http, await own.AddCancellationAsync(ticket, http.RequestAborted), language);
+        return CreatePage(http, await cancellations.AddCancellationAsync(ticket, http.RequestAborted), language);
     }
 
     private static async Task<IResult> GetPdfAsync(

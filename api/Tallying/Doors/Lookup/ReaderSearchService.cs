@@ -60,7 +60,7 @@ internal sealed class ReaderSearchService(
 
         var reads = ids.Take(MaxResults).Select(id => grains.GetCertificateGrain(id).GetAsync());
         var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased);
-        return new FoundCertificates([.. certificates.Select(CertificateResponses.ForReader)], ids.Count > MaxResults);
+        return new FoundCertificates([.. certificates.Select(ReaderCertificates.ForReader)], ids.Count > MaxResults);
     }
 
     private async Task<List<Guid>> FindIdsAsync(string campaign, string text, CancellationToken cancellationToken)

@@ -137,7 +137,7 @@ internal sealed class PeerService(
                 }
                 else
                 {
-                    outcomes[scan.EventId] = WireNames.Format(ScanOutcome.Unconfirmed);
+                    outcomes[scan.EventId] = ScanOutcomes.Format(ScanOutcome.Unconfirmed);
                     unconfirmedCertificates.Add(scan.CertificateId);
                 }
             }

@@ -72,11 +72,11 @@ internal sealed class SnapshotWriter : IDisposable
 
     private void WriteHeader(SnapshotCursors cursors, int pageCount)
     {
-        var feedPrefix = CertificateResponses.GetCursorPrefix(_key.Content.HasNames);
+        var feedPrefix = ReaderCertificates.GetCursorPrefix(_key.Content.HasNames);
         _json.WriteStartObject();
         _json.WriteNumber("format", FormatVersion);
         _json.WriteString("kind", _key.Content.GetKind(_key.Generation));
-        _json.WriteString("logCursor", Cursors.Format(Math.Max(cursors.Log, SyncRequest.LogStartCursor)));
+        _json.WriteString("logCursor", Cursors.Format(Math.Max(cursors.Log, LogCursors.Start)));
         _json.WriteString("feedCursor", Cursors.Format(cursors.Feed, feedPrefix));
         _json.WriteNumber("pages", pageCount);
         _json.WriteNumber("tickets", _tickets.Count);
@@ -117,7 +117,7 @@ internal sealed class SnapshotWriter : IDisposable
         _buffer.Advance(UuidLength);
         _buffer.Write("\t"u8);
         _json.WriteStartObject();
-        CertificateResponses.WriteSnapshotFields(_json, certificate);
+        ReaderCertificates.WriteSnapshotFields(_json, certificate);
         if (_key.Content.HasNames && !certificate.Data.IsEmpty)
         {
             _json.WriteStartObject("data"u8);

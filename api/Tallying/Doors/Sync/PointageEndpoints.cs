@@ -154,8 +154,8 @@ internal static class PointageEndpoints
         int? limit
     ) => WithValidReaderAsync(grains, time, uuid, async reader =>
         {
-            var hadData = cursor is not [CertificateResponses.CursorPrefixWithoutData, ..];
-            if (!Cursors.TryParse(cursor, out var after, CertificateResponses.GetCursorPrefix(hadData)))
+            var hadData = cursor is not [ReaderCertificates.CursorPrefixWithoutData, ..];
+            if (!Cursors.TryParse(cursor, out var after, ReaderCertificates.GetCursorPrefix(hadData)))
             {
                 return Problem.Invalid.ToResult(Translatable("'cursor' must be a value returned by this endpoint."));
             }
@@ -175,7 +175,7 @@ internal static class PointageEndpoints
             }
 
             var secret = (await secrets.FindAsync(reader.Campaign))!;
-            return Envelope.Success(CertificateResponses.ToChangesPage(changes!, content, secret));
+            return Envelope.Success(ReaderCertificates.ToChangesPage(changes!, content, secret));
         });
 
     private static Task<IResult> ListReaderContactsAsync(IGrainFactory grains, TimeProvider time, string? uuid) =>
@@ -219,7 +219,7 @@ internal static class PointageEndpoints
             return guess switch
             {
                 { RetryAfter: { } wait } => http.CreateTooManyAttemptsResult(wait),
-                { Value: { } certificate } => Envelope.Success(CertificateResponses.ForReader(certificate)),
+                { Value: { } certificate } => Envelope.Success(ReaderCertificates.ForReader(certificate)),
                 _ => TallyProblems.CodeUnknown.ToResult(),
             };
 
@@ -258,7 +258,7 @@ internal static class PointageEndpoints
             }
 
             await AuditReadAsync(http, reader, certificate.Id);
-            return Envelope.Success(CertificateResponses.ForReader(certificate));
+            return Envelope.Success(ReaderCertificates.ForReader(certificate));
         });
 
     private static Task<IResult> SearchAsync(

@@ -3,10 +3,32 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>Translates a scan's answer and effect to the <c>outcome</c> of <c>/pointage/</c>.</summary>
 internal static class ScanOutcomes
 {
+    /// <summary>The strings in JSON, in the order of <see cref="ScanOutcome"/>. They must never change.</summary>
+    private static readonly string[] s_outcomes =
+    [
+        "unconfirmed",
+        "first",
+        "duplicate",
+        "unknown",
+        "foreign",
+        "expired",
+        "early",
+        "revoked",
+        "left",
+        "absent",
+        "undone",
+        "reinstated",
+        "unchanged",
+        "forged",
+        "resolved",
+    ];
+
+    public static string Format(ScanOutcome outcome) => s_outcomes[(int)outcome];
+
     /// <summary>Returns the outcome as it is written in JSON.</summary>
     /// <param name="scan">The stored scan, or null if it was not confirmed as stored.</param>
     public static string Format(ScanSummary? scan) =>
-        WireNames.Format(scan is { } stored ? From(stored) : ScanOutcome.Unconfirmed);
+        Format(scan is { } stored ? From(stored) : ScanOutcome.Unconfirmed);
 
     public static ScanOutcome From(ScanSummary scan) =>
         scan switch

@@ -42,14 +42,11 @@ internal sealed record SyncRequest(
     /// <summary>The first value of the <c>protocol</c> parameter that knows about zones and entry rules.</summary>
     public const int ZonesProtocol = 2;
 
-    /// <summary>The cursor for the whole scan log. The cursor 0 would list only the last 24 hours.</summary>
-    public const long LogStartCursor = 1;
-
     /// <summary>Returns the query for the campaign's new events, or null if the client wants none.</summary>
     public ListEvents? ToEventQuery()
     {
         // To apply a policy such as "ten entries" offline, a page needs the scans of earlier days too.
-        var after = SupportsZones ? Math.Max(AfterPosition, LogStartCursor) : AfterPosition;
+        var after = SupportsZones ? Math.Max(AfterPosition, LogCursors.Start) : AfterPosition;
         return PageSize > 0 ? new ListEvents(after, PageSize) : null;
     }
 }

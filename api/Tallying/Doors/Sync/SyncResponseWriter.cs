@@ -101,7 +101,7 @@ internal static class SyncResponseWriter
 
         if (result.Certificate is { } certificate)
         {
-            CertificateResponses.WriteTicket(json, certificate);
+            ReaderCertificates.WriteTicket(json, certificate);
         }
     }
 

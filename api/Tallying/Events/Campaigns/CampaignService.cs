@@ -138,7 +138,7 @@ internal sealed class CampaignService(
     public async Task<EventPage> ReadEventsAsync(Caller caller, string slug, long after, int limit)
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read);
-        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(SyncRequest.LogStartCursor, after), limit)
+        var page = await GetCampaignGrain(slug).ReadEventsAsync(Math.Max(LogCursors.Start, after), limit)
             ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         await access.RecordReadAsync();
         return page;

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Actors.Api.Tallying.Events;
 
-/// <summary>Endpoints for a campaign's zones, ticket types and presets, and for simulating an entry.</summary>
+/// <summary>Endpoints for a campaign's zones, ticket types and presets.</summary>
 internal static class EntryRulesEndpoints
 {
     private const string ZoneExample = """
@@ -82,15 +82,6 @@ internal static class EntryRulesEndpoints
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
             .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
             .ProducesProblem(StatusCodes.Status409Conflict);
-        campaign
-            .MapGet("certificates/{certificateId}/admission", CheckAdmissionAsync)
-            .RequireCampaignScope(TallyScopes.Read)
-            .WithName("checkAdmission")
-            .WithSummary("Returns whether a certificate would be admitted, and why. Nothing is recorded.")
-            .WithDescription(
-                "`zone` defaults to `main`. `at` is an ISO 8601 time and defaults to now. A time without an offset "
-                    + "is in the campaign's time zone."
-            );
     }
 
     private static async Task<ListPage<ZoneBody>> ListZonesAsync(
@@ -236,26 +227,7 @@ internal static class EntryRulesEndpoints
         );
     }
 
-    private static Task<AdmissionCheck> CheckAdmissionAsync(
-        HttpContext http,
-        Caller caller,
-        AdmissionCheckService service,
-        string slug,
-        string certificateId,
-        string? zone,
-        string? at
-    ) =>
-        service.CheckAdmissionAsync(
-            caller,
-            slug,
-            certificateId,
-            zone,
-            at,
-            GetResponseLanguage(http),
-            http.RequestAborted
-        );
-
-    private static Language GetResponseLanguage(HttpContext http) =>
+    public static Language GetResponseLanguage(HttpContext http) =>
         http.FindRequestedLanguage(area: "console") ?? Language.English;
 
     private static ZoneBody ToBody(HttpContext http, EntryRules rules, Zone zone) =>

@@ -3,8 +3,8 @@ namespace Actors.Api.Tallying.Events;
 /// <summary>Reads and changes a campaign's zones and ticket types, for the console and the HTTP API.</summary>
 internal sealed class EntryRulesService(
     IGrainFactory grains,
-    SignUpStore signUps,
-    TicketUsageStore usages,
+    SignUpPageStore signUpPages,
+    TicketTypeUsageStore typeUsages,
     CampaignActions actions
 )
 {
@@ -84,7 +84,7 @@ internal sealed class EntryRulesService(
             }
 
             // A new type with the same ID would otherwise be public from the start.
-            var page = await signUps.FindEventAsync(slug, CancellationToken.None);
+            var page = await signUpPages.FindEventAsync(slug, CancellationToken.None);
             if (page is { IsPublic: true } && page.Settings.Types.Any(type => type.Id == id))
             {
                 throw new ProblemException(
@@ -94,7 +94,7 @@ internal sealed class EntryRulesService(
             }
 
             var hasLimits = rules.FindType(id) is { Windows: not null } or { Policy: not null };
-            if (hasLimits && (await usages.CountByTypeAsync(slug, CancellationToken.None)).ContainsKey(id))
+            if (hasLimits && (await typeUsages.CountByTypeAsync(slug, CancellationToken.None)).ContainsKey(id))
             {
                 throw new ProblemException(
                     EntryRulesProblems.TicketTypeInUse,

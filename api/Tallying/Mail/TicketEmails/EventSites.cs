@@ -10,7 +10,7 @@ internal sealed class EventSites(
     OrganisationProvider organisations,
     TokenService tokens,
     TicketMailStore mails,
-    SignUpStore signUps
+    SignUpPageStore signUpPages
 )
 {
     public static readonly Problem NoPublicAddress = new(
@@ -33,7 +33,7 @@ internal sealed class EventSites(
             return caller.BaseUrl;
         }
 
-        return await signUps.FindEventAsync(slug, CancellationToken.None) is { Site.Length: > 0 } page
+        return await signUpPages.FindEventAsync(slug, CancellationToken.None) is { Site.Length: > 0 } page
             ? page.Site
             : (await mails.FindTemplateAsync(slug, CancellationToken.None))?.Site ?? "";
     }

@@ -2,8 +2,8 @@ namespace Actors.Api.Tallying.Mail;
 
 /// <summary>Gathers the links and the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
 internal sealed class TicketMailComposer(
-    SignUpStore signUps,
-    OwnTicketReader ownTickets,
+    SignUpPageStore signUpPages,
+    TicketCancellations cancellations,
     TicketMail ticketMail,
     OrganisationProvider organisations
 ) : IMailComposer
@@ -16,7 +16,7 @@ internal sealed class TicketMailComposer(
         CancellationToken cancellationToken
     )
     {
-        var signUpPage = await signUps.FindEventAsync(context.Campaign.Slug, cancellationToken);
+        var signUpPage = await signUpPages.FindEventAsync(context.Campaign.Slug, cancellationToken);
         var site = requested.Template.GetSite(organisations.Current);
         if (site.Length == 0)
         {
@@ -33,7 +33,7 @@ internal sealed class TicketMailComposer(
             List<IssuedTicket> tickets = [];
             foreach (var ticket in bundle.Tickets)
             {
-                tickets.Add(await ownTickets.AddCancellationAsync(ticket, cancellationToken));
+                tickets.Add(await cancellations.AddCancellationAsync(ticket, cancellationToken));
             }
 
             bundle = bundle with { Tickets = tickets };

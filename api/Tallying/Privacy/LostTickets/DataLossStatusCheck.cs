@@ -4,8 +4,8 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying.Privacy;
 
 /// <summary>Reports the sign-ups that an unconfirmed loss of data has paused, and leads to the lost tickets.</summary>
-internal sealed class DataLossStatusCheck(SignUpStore signUps, LostTicketStore lostTickets, TimeProvider time)
-    : StatusCheck(order: 205, TallyingGrainModule.Product)
+internal sealed class DataLossStatusCheck(SignUpPageStore signUpPages, LostTicketStore lostTickets, TimeProvider time)
+    : StatusCheck(order: 205, TallyingProduct.Module)
 {
     public override async Task<StoredStatus> ReadStoredAsync(StoredStatus stored, CancellationToken cancellationToken)
     {
@@ -14,7 +14,9 @@ internal sealed class DataLossStatusCheck(SignUpStore signUps, LostTicketStore l
             return stored;
         }
 
-        var published = epoch.Loss is { IsUnconfirmed: true } ? await signUps.ListPublicAsync(cancellationToken) : [];
+        var published = epoch.Loss is { IsUnconfirmed: true }
+            ? await signUpPages.ListPublicAsync(cancellationToken)
+            : [];
         var status = new DataLossStatus(
             published.Any(page => !IsOver(page)),
             await lostTickets.HasAnyAsync(campaigns: null, cancellationToken)
@@ -54,7 +56,7 @@ internal sealed class DataLossStatusCheck(SignUpStore signUps, LostTicketStore l
 
     private bool IsOver(SignUpEvent page) =>
         page.Details is { } details
-        && SignUpRules.IsOver(EntryRules.CreateDefault(details.TimeZone) with { Event = details }, time.GetUtcNow());
+        && EventHours.IsOver(EntryRules.CreateDefault(details.TimeZone) with { Event = details }, time.GetUtcNow());
 }
 
 /// <summary>What a loss of data means for events, as a part of <see cref="EpochStatus"/>.</summary>

@@ -4,7 +4,7 @@ namespace Actors.Api.Tallying.Reports;
 internal sealed class EventMoveService(
     IGrainFactory grains,
     MovePlanner planner,
-    SignUpStore signUps,
+    SignUpPageStore signUpPages,
     TicketMailCounter mails,
     EarlyEntryReadiness earlyEntries,
     PollCache cache,
@@ -67,7 +67,7 @@ internal sealed class EventMoveService(
         });
 
         await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
-        if (await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
+        if (await signUpPages.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true })
         {
             // Shorten the open offers now, instead of within a minute.
             await grains.GetSignUpGrain(slug).RefreshAsync();
@@ -95,8 +95,8 @@ internal sealed class EventMoveService(
 
     private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
         current.Event.GetSchedule() != moved.Event.GetSchedule()
-        && await signUps.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
-        && SignUpRules.GetEventWindow(moved)?.From < time.GetUtcNow().AddHours(page.Settings.OfferHours)
+        && await signUpPages.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
+        && EventHours.GetEventWindow(moved)?.From < time.GetUtcNow().AddHours(page.Settings.OfferHours)
         && (await grains.GetSignUpGrain(slug).GetPlacesAsync()).Total.Offered > 0;
 
     private async Task<(EntryRulesHistory History, MoveEvent Command)> ParseAsync(
@@ -122,7 +122,7 @@ internal sealed class EventMoveService(
             command = command with { PostponedUntil = moved == until ? null : moved };
         }
 
-        if (request.SignUp && await signUps.FindEventAsync(slug, CancellationToken.None) is { } page)
+        if (request.SignUp && await signUpPages.FindEventAsync(slug, CancellationToken.None) is { } page)
         {
             var times = MovedSignUpTimes.Find(page, history, schedule, time.GetUtcNow());
             command = command with { SignUp = times };

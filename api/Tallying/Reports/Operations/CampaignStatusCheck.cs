@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Warns of campaigns that are about to be anonymised, and of readers that scan too fast.</summary>
 internal sealed class CampaignStatusCheck(CampaignStore campaigns, SpeedWarningStore speedWarnings)
-    : StatusCheck(order: 810, TallyingGrainModule.Product)
+    : StatusCheck(order: 810, TallyingProduct.Module)
 {
     private const int MaxSpeedWarnings = 20;
     private const int MaxAnonymisations = 20;

@@ -4,7 +4,7 @@ using static Actors.Operations.FindingLevel;
 namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Reports how far the scanners have brought back the scans that a failover or restore lost.</summary>
-internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(order: 210, TallyingGrainModule.Product)
+internal sealed class RecoveryStatusCheck(RecoveryStore store) : StatusCheck(order: 210, TallyingProduct.Module)
 {
     private const int MaxNamedReaders = 10;
 

@@ -5,7 +5,7 @@ namespace Actors.Api.Tallying.Reports;
 
 /// <summary>Checks that mailings of tickets make progress.</summary>
 internal sealed class TicketMailStatusCheck(TicketMailStore store)
-    : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, TallyingGrainModule.Product)
+    : QueueStatusCheck("ticket_mail", Translatable("Ticket emails"), order: 510, TallyingProduct.Module)
 {
     public override async Task<StoredStatus> ReadStoredAsync(
         StoredStatus stored,

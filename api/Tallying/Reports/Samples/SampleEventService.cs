@@ -35,7 +35,7 @@ internal sealed class SampleEventService(
     {
         if (
             await samples.FindAsync(cancellationToken) is not { IsBeingRemoved: false } set
-            || !set.AddedModules.Contains(TallyingGrainModule.Product.Name, StringComparer.Ordinal)
+            || !set.AddedModules.Contains(TallyingProduct.Module.Name, StringComparer.Ordinal)
         )
         {
             return null;

@@ -11,7 +11,7 @@ internal sealed class TallyingSample(
     SampleDoors doors
 ) : IModuleSample
 {
-    public ProductModule Product => TallyingGrainModule.Product;
+    public ProductModule Product => TallyingProduct.Module;
 
     public async Task AddAsync(Caller caller, SampleSet samples)
     {

@@ -35,7 +35,7 @@ internal static class BatchEndpoint
     private static async Task<BatchReport> CreateAsync(
         HttpContext http,
         Caller caller,
-        CertificateService certificates,
+        BatchService batches,
         EntryRulesLookup rules,
         TimeProvider time,
         string slug,
@@ -65,14 +65,7 @@ internal static class BatchEndpoint
                 ),
             };
             var language = http.FindRequestedLanguage(area: null) ?? Language.English;
-            var report = await certificates.ImportAsync(
-                caller,
-                slug,
-                rows,
-                idempotencyKey ?? "",
-                language,
-                linked.Token
-            );
+            var report = await batches.ImportAsync(caller, slug, rows, idempotencyKey ?? "", language, linked.Token);
             if (report is { Saved: 0, Refused: [{ Code: BatchRow.MalformedErrorCode } malformed] })
             {
                 throw ProblemException.ForField(

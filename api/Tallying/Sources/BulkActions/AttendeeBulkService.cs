@@ -14,11 +14,8 @@ internal sealed class AttendeeBulkService(
     TimeProvider time
 )
 {
-    /// <summary>The most attendees that one action accepts.</summary>
-    public const int MaxAttendees = 1_000;
-
     /// <summary>Returns the attendees who match a search and filters, on all pages.</summary>
-    /// <exception cref="ProblemException">More than <see cref="MaxAttendees"/> attendees match.</exception>
+    /// <exception cref="ProblemException">More than <see cref="AttendeeSelection.MaxAttendees"/> attendees match.</exception>
     public async Task<IReadOnlyList<Guid>> ListMatchingAsync(
         Caller caller,
         string slug,
@@ -27,9 +24,9 @@ internal sealed class AttendeeBulkService(
         CancellationToken cancellationToken
     )
     {
-        var query = new ListQuery(Limit: MaxAttendees) { Search = search };
+        var query = new ListQuery(Limit: AttendeeSelection.MaxAttendees) { Search = search };
         var page = await attendance.ListCertificatesAsync(caller, slug, query, filters, cancellationToken);
-        EnsureWithinLimit(page.Total);
+        AttendeeSelection.EnsureWithinLimit(page.Total);
         return [.. page.Items.Select(line => line.Id)];
     }
 
@@ -42,7 +39,7 @@ internal sealed class AttendeeBulkService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
-        EnsureWithinLimit(uuids.Count);
+        AttendeeSelection.EnsureWithinLimit(uuids.Count);
         var found = await FindAsync(slug, uuids, cancellationToken);
         var printable = found.Values.Where(attendee =>
             BulkRules.HasValidTicket(attendee) && !attendee.Certificate.Blocked
@@ -97,7 +94,7 @@ internal sealed class AttendeeBulkService(
     public Task<BulkActionResult> ResendTicketsAsync(Caller caller, string slug, IReadOnlyCollection<Guid> uuids) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, async access =>
         {
-            EnsureWithinLimit(uuids.Count);
+            AttendeeSelection.EnsureWithinLimit(uuids.Count);
             await access.RequireAsync(Needs.Exists | Needs.Open);
             var found = await FindAsync(slug, uuids, CancellationToken.None);
             var obstacles = uuids
@@ -111,21 +108,6 @@ internal sealed class AttendeeBulkService(
                 recipients.Count == 0 ? 0 : (await ticketMails.ResendCodesAsync(caller, slug, recipients)).Count;
             return new BulkActionResult(queued, recipients.Count - queued, refusals.Count, refusals);
         });
-
-    /// <exception cref="ProblemException">The count exceeds <see cref="MaxAttendees"/>.</exception>
-    public static void EnsureWithinLimit(int count)
-    {
-        if (count > MaxAttendees)
-        {
-            throw new ProblemException(
-                Problem.Invalid,
-                Translatable(
-                    "Select at most {max} attendees at a time. Use the filters or the search to narrow the list.",
-                    MaxAttendees
-                )
-            );
-        }
-    }
 
     private static LocalizableText? FindMailObstacle(Attendee? attendee) =>
         attendee switch
@@ -174,7 +156,7 @@ internal sealed class AttendeeBulkService(
     )
     {
         var slug = access.Slug;
-        EnsureWithinLimit(uuids.Count);
+        AttendeeSelection.EnsureWithinLimit(uuids.Count);
         await access.RequireAsync(Needs.Exists | Needs.Open);
         await zones.EnsureExistsAsync(slug, command.Zone);
         if (command.Type is { Length: > 0 } type && (await rules.GetCurrentAsync(slug)).FindType(type) is null)

@@ -9,7 +9,7 @@ internal sealed class ShopStatusCheck(
     CampaignOverviewStore campaigns,
     PublicOptions organisation,
     TimeProvider time
-) : StatusCheck(order: 820, TallyingGrainModule.Product)
+) : StatusCheck(order: 820, TallyingProduct.Module)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 

@@ -26,8 +26,8 @@ internal sealed class SignUpFindings(Language language)
 
     public IEnumerable<ReadinessFinding> CheckSettings(SignUpSettings settings, EntryRules rules, int? capacity)
     {
-        var types = SignUpRules.GetOfferedTypes(settings, rules).ToList();
-        if (settings.OpensAt >= SignUpRules.GetEventWindow(rules)?.Until)
+        var types = SignUpPageRules.GetOfferedTypes(settings, rules).ToList();
+        if (settings.OpensAt >= EventHours.GetEventWindow(rules)?.Until)
         {
             yield return Create(
                 "sign_up_never_opens",

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class SignUpListService(
     IGrainFactory grains,
     SignUpStore store,
+    TicketOriginStore origins,
     EntryRulesLookup rulesLookup,
     CampaignActions actions
 )
@@ -50,7 +51,7 @@ internal sealed class SignUpListService(
     )
     {
         await actions.AuthorizeAsync(caller, ticket.Campaign, Needs.Read);
-        return ticket.Revoked && await store.IsSelfCancelledAsync(ticket.Id, cancellationToken);
+        return ticket.Revoked && await origins.IsSelfCancelledAsync(ticket.Id, cancellationToken);
     }
 
     /// <summary>Deletes a sign-up that has no tickets, if it exists.</summary>

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Runs <see cref="SignUpFindings"/> for a campaign that has a published page.</summary>
 internal sealed class SignUpReadiness(
-    SignUpStore store,
+    SignUpPageStore signUpPages,
     SignUpMailHealth mail,
     MailServerProvider mailServer,
     OrganisationProvider organisations
@@ -12,7 +12,7 @@ internal sealed class SignUpReadiness(
         ReadinessContext context,
         CancellationToken cancellationToken
     ) =>
-        await store.FindEventAsync(context.Campaign.Slug, cancellationToken) is { } page
+        await signUpPages.FindEventAsync(context.Campaign.Slug, cancellationToken) is { } page
             ? await CheckAsync(
                 page,
                 context.Forecast.Rules,

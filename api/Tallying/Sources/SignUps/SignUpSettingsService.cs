@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class SignUpSettingsService(
     IGrainFactory grains,
     SignUpStore store,
+    SignUpPageStore signUpPages,
     SignUpReadiness readiness,
     EventSites sites,
     MailServerProvider mailServer,
@@ -148,13 +149,19 @@ internal sealed class SignUpSettingsService(
     }
 
     private async Task<SignUpEvent> ReadAsync(CampaignInfo campaign, CancellationToken cancellationToken) =>
-        await store.FindEventAsync(campaign.Slug, cancellationToken)
+        await signUpPages.FindEventAsync(campaign.Slug, cancellationToken)
         ?? new(campaign.Slug, campaign.Name, new SignUpSettings(), Site: "", IsActive: true, Details: null);
 
     private SignUpOverview CreateOverview(Caller caller, SignUpEvent page, SignUpPlaces places)
     {
         var site = page.Site.Length > 0 ? page.GetSite(organisations.Current) : caller.BaseUrl;
-        return new(site + SignUpLinks.GetPagePath(page.Slug), places.Phase, page.Settings, places.Total, places.Types);
+        return new(
+            site + SignUpPageRules.GetPagePath(page.Slug),
+            places.Phase,
+            page.Settings,
+            places.Total,
+            places.Types
+        );
     }
 
     private sealed record SettingsChange(SignUpEvent Before, SignUpEvent After, EntryRules Rules, int? Capacity);

@@ -2,7 +2,7 @@ namespace Actors.Tallying.Attendees;
 
 /// <summary>Derives an attestation from the scan log. Nothing is stored, so an undone scan counts at once.</summary>
 public sealed class AttestationReader(
-    SignUpStore signUps,
+    SignUpPageStore signUpPages,
     AttendeeRecordStore records,
     AttendanceStore attendance,
     TimeProvider time
@@ -23,8 +23,9 @@ public sealed class AttestationReader(
         // Tickets that are opened at the door need no query.
         var now = time.GetUtcNow();
         if (
-            now < SignUpRules.GetEventWindow(rules)?.Until
-            || await signUps.FindEventAsync(campaign, cancellationToken) is not { Settings.AllowsCertificates: true }
+            now < EventHours.GetEventWindow(rules)?.Until
+            || await signUpPages.FindEventAsync(campaign, cancellationToken)
+                is not { Settings.AllowsCertificates: true }
         )
         {
             return default;

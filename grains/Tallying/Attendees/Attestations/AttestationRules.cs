@@ -12,12 +12,12 @@ internal static class AttestationRules
     )
     {
         var days = entries.Select(entry => GetDay(rules, entry)).Distinct().Order();
-        if (SignUpRules.GetEventWindow(rules) is null)
+        if (EventHours.GetEventWindow(rules) is null)
         {
             return [.. days.Where(day => day < GetDay(rules, now))];
         }
 
-        return SignUpRules.IsOver(rules, now) ? [.. days] : [];
+        return EventHours.IsOver(rules, now) ? [.. days] : [];
     }
 
     /// <summary>An entry after midnight belongs to the previous evening, if that has not ended.</summary>

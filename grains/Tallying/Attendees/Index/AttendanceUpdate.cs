@@ -7,9 +7,6 @@ namespace Actors.Tallying.Attendees;
 /// <param name="endPosition">The log position of the campaign's last scan when the update started.</param>
 internal sealed class AttendanceUpdate(string campaign, long endPosition)
 {
-    /// <summary>A scan writes less than a changed certificate, and needs no history.</summary>
-    public const int InitialScanBatchSize = 100;
-
     /// <summary>Batches start small because, on SQLite, new scans must wait while a batch is written.</summary>
     private const int SmallBatchSize = 25;
     private const int MaxSmallBatches = 40;
@@ -36,7 +33,7 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
     public int ChangeBatchSize { get; private set; } = SmallBatchSize;
 
     /// <summary>The maximum number of scanned certificates in the next batch.</summary>
-    public int ScanBatchSize { get; private set; } = InitialScanBatchSize;
+    public int ScanBatchSize { get; private set; } = ChangedCampaigns.ScanBatchSize;
 
     /// <summary>Whether most certificates of the last batch had no scans, as after an import.</summary>
     public bool HasFewScans { get; private set; }
@@ -79,7 +76,9 @@ internal sealed class AttendanceUpdate(string campaign, long endPosition)
             HasFewScans = changes.Count(change => change.Attendee.Rows.Count == 0) * 2 > changes.Count;
             ChangeBatchSize = Math.Clamp((int)(TargetRowsPerBatch / rowsPerAttendee), 1, LargeBatchSize);
             ScanBatchSize =
-                _batchCount < MaxSmallBatches ? Math.Min(InitialScanBatchSize, ChangeBatchSize) : ChangeBatchSize;
+                _batchCount < MaxSmallBatches
+                    ? Math.Min(ChangedCampaigns.ScanBatchSize, ChangeBatchSize)
+                    : ChangeBatchSize;
         }
     }
 }

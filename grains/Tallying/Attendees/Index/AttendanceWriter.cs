@@ -5,8 +5,6 @@ namespace Actors.Tallying.Attendees;
 /// </summary>
 internal sealed class AttendanceWriter(Tables tables)
 {
-    public const int AdvisoryLockId = 10;
-
     private const string CursorUnchanged = "campaign = @campaign AND change = @change AND place = @place";
     private const string IsCurrent = $"EXISTS (SELECT 1 FROM tally_attendee_cursor WHERE {CursorUnchanged})";
 
@@ -67,7 +65,7 @@ internal sealed class AttendanceWriter(Tables tables)
     /// <summary>Returns the statements that a batch needs. Ordinary scans need only a few.</summary>
     private IEnumerable<string> GetStatements(List<AttendeeChange> changes, AttendanceCursor from)
     {
-        yield return tables.AdvisoryLockSql(AdvisoryLockId);
+        yield return tables.AdvisoryLockSql(TallyLog.ListsLockId);
         if (from.Change == 0)
         {
             yield return $"""

@@ -187,7 +187,7 @@ public sealed class AttendanceStore(Tables tables)
         var columns = $"""
             a.certificate AS id, a.name, a.email, a.reference, {sql.Status} AS status,
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
-            {WalkInStore.ReaderNameSql} AS walk_in_reader_name,
+            {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
             a.revoked
             """;
@@ -278,7 +278,7 @@ public sealed class AttendanceStore(Tables tables)
     ) =>
         tables.FindAsync<string>(
             $"""
-            SELECT {WalkInStore.ReaderNameSql} AS name FROM tally_certificate a
+            SELECT {TicketOriginStore.WalkInReaderNameSql} AS name FROM tally_certificate a
             WHERE a.certificate = @certificate AND a.campaign = @campaign
             """,
             new { campaign, certificate },

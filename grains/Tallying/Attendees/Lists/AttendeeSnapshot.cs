@@ -110,7 +110,7 @@ public sealed class AttendeeSnapshot : IDisposable
     internal static string CreateLinesSql(AttendeeFilterSql sql) =>
         $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
-              a.ticket_type, {WalkInStore.ReaderNameSql} AS walk_in_reader_name
+              a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name
             FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.name_key, a.certificate
             """;
 

@@ -23,8 +23,6 @@ public sealed class CampaignOverviewStore(Tables tables)
             AND {PassageSql.IsNotUndone("moved")}))
         """;
 
-    private static readonly JsonStateSerializer s_serializer = new();
-
     /// <summary>Returns all campaigns, including archived ones, newest first.</summary>
     /// <param name="defaultTimeZone">The time zone of a campaign whose entry rules were never saved.</param>
     public ValueTask<ImmutableArray<CampaignSchedule>> ListSchedulesAsync(
@@ -146,7 +144,7 @@ public sealed class CampaignOverviewStore(Tables tables)
             {
                 campaign,
                 revision,
-                details = s_serializer.Serialize(details).ToString(),
+                details = EventDetailsColumn.Format(details),
             },
             cancellationToken
         );
@@ -157,10 +155,6 @@ public sealed class CampaignOverviewStore(Tables tables)
             new { campaign },
             cancellationToken
         );
-
-    /// <summary>Reads <c>tally_campaign_details.details</c>, whose format differs from other JSON columns.</summary>
-    internal static EventDetails? ReadDetails(string? json) =>
-        json is null ? null : s_serializer.Deserialize<EventDetails>(BinaryData.FromString(json));
 
     private sealed record ScheduleRow(
         string Slug,
@@ -174,7 +168,7 @@ public sealed class CampaignOverviewStore(Tables tables)
     {
         public CampaignSchedule ToSchedule(string defaultTimeZone)
         {
-            var details = ReadDetails(Details) ?? new EventDetails(defaultTimeZone);
+            var details = EventDetailsColumn.Parse(Details) ?? new EventDetails(defaultTimeZone);
             return new CampaignSchedule(Slug, Name, CreatedAt, Stage, IsArchived, details, LastScanAt);
         }
     }

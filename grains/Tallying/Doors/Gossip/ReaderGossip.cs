@@ -9,7 +9,7 @@ internal sealed partial class ReaderGossip(
     ITallyLog tallyLog,
     CounterCache counters,
     TimeProvider time,
-    ILogger<ReaderGrain> logger
+    ILogger<ReaderGossip> logger
 )
 {
     /// <summary>The minimum time between two reports to the directory. Contacts in between are combined.</summary>

@@ -5,7 +5,7 @@ internal sealed partial class SpeedMonitor(
     SpeedWarningStore speedWarnings,
     IOptions<TallyingOptions> options,
     TimeProvider time,
-    ILogger<ReaderGrain> logger
+    ILogger<SpeedMonitor> logger
 )
 {
     private const int MaxSpeedWarningAttempts = 3;

@@ -13,7 +13,7 @@ internal sealed class SyncProcessor(
     TallyingInstruments instruments,
     IOptions<TallyingOptions> options,
     TimeProvider time,
-    ILogger<ReaderGrain> logger
+    ILogger<SyncProcessor> logger
 )
 {
     /// <summary>Returns one result per scan, in the order of the command.</summary>

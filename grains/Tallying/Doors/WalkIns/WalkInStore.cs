@@ -6,17 +6,6 @@ internal sealed class WalkInStore(Tables tables, TimeProvider time)
 {
     public const int MaxVoidedPerPage = 100;
 
-    /// <summary>
-    /// A SQL expression for the name of the reader that added a certificate, or one that it replaces. It is NULL for
-    /// other certificates. The query must have a table <c>a</c> with <c>certificate</c> and <c>campaign</c> columns.
-    /// </summary>
-    public const string ReaderNameSql = """
-        coalesce(
-          (SELECT w.reader_name FROM tally_walk_in w WHERE w.certificate = a.certificate AND w.campaign = a.campaign),
-          (SELECT w.reader_name FROM tally_replacement r CROSS JOIN tally_walk_in w
-            WHERE r.replacement = a.certificate AND w.certificate = r.certificate AND w.campaign = a.campaign LIMIT 1))
-        """;
-
     private const int AdvisoryLockId = 29;
 
     public ValueTask<WalkIn?> FindAsync(Guid certificate, CancellationToken cancellationToken) =>

@@ -5,7 +5,7 @@ internal sealed partial class OccupancyTracker(
     ITallyLog tallyLog,
     TallyingInstruments instruments,
     TimeProvider time,
-    ILogger<CampaignGrain> logger
+    ILogger<OccupancyTracker> logger
 )
 {
     private Task? _countsUpdate;

@@ -3,6 +3,9 @@ namespace Actors.Tallying.Events;
 /// <summary>The campaigns that this process has written to since <see cref="AttendanceIndexer"/> took them.</summary>
 public sealed class ChangedCampaigns(TimeProvider time)
 {
+    /// <summary>A full batch. A scan writes less than a changed certificate, and needs no history.</summary>
+    internal const int ScanBatchSize = 100;
+
     /// <summary>How long scans wait for a full batch. A batch needs the same statements whatever its size.</summary>
     internal static readonly TimeSpan MaxScanDelay = TimeSpan.FromSeconds(10);
 
@@ -64,7 +67,7 @@ public sealed class ChangedCampaigns(TimeProvider time)
         {
             foreach (var (campaign, (since, count)) in _waitingScans)
             {
-                if (count >= AttendanceUpdate.InitialScanBatchSize || time.GetElapsedTime(since) >= MaxScanDelay)
+                if (count >= ScanBatchSize || time.GetElapsedTime(since) >= MaxScanDelay)
                 {
                     _due.Add(campaign);
                 }

@@ -88,6 +88,15 @@ public sealed class EventHours(EventDetails details, TimeOnly dayEnds)
             period.End ?? DayEnds.ToInstant(period.LastDay.AddDays(1), TimeOnly.MinValue, _timeZone)
         );
 
+    /// <summary>Returns when an event starts and ends, or null if it has no dates.</summary>
+    public static TimeWindow? GetEventWindow(EntryRules rules)
+    {
+        var hours = new EventHours(rules);
+        return hours.GetPeriod() is { } period ? hours.GetWindow(period) : null;
+    }
+
+    public static bool IsOver(EntryRules rules, DateTimeOffset now) => now >= GetEventWindow(rules)?.Until;
+
     private DateTimeOffset? At(DateOnly date, TimeOnly? time) =>
         time is null ? null : DayEnds.ToInstant(date, time.Value, _timeZone);
 }

@@ -5,7 +5,6 @@ namespace Actors.Tallying.Mail;
 /// <summary>Counts a campaign's tickets by the status of their email.</summary>
 public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 {
-    private const int NoAddress = -2;
     private const int Unsent = (int)OutboxState.Cancelled;
     private const string AddressSql = $"coalesce({CertificateRow.RecipientSql}, '') AS address";
 
@@ -17,11 +16,6 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     private const string FromTicketsSql =
         $"FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail} "
         + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
-
-    /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
-    internal static readonly string StateSql =
-        $"CASE WHEN {OutboxSql.IsCurrentAddress} THEN m.state "
-        + $"WHEN {CertificateRow.RecipientSql} IS NOT NULL THEN {Unsent} ELSE {NoAddress} END";
 
     private readonly ConcurrentDictionary<string, CachedCounts> _cache = new(StringComparer.Ordinal);
 
@@ -54,7 +48,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
         var groups = await tables.ListAsync<CountRow>(
             $"""
-            SELECT {StateSql} AS state, {s_timesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
+            SELECT {OutboxSql.TicketMailState} AS state, {s_timesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
             {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
             """,
             new { campaign },
@@ -65,7 +59,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             .Where(group => group.State == Unsent && group.ValidityEnd <= now)
             .Sum(group => group.Count);
         var counts = new TicketMailCounts(
-            WithoutAddress: CountIn(NoAddress),
+            WithoutAddress: CountIn(OutboxSql.NoAddress),
             Unsent: CountIn(Unsent) - expired,
             Queued: CountIn((int)OutboxState.Requested) + CountIn((int)OutboxState.Queued),
             Sent: CountIn((int)OutboxState.Sent),
@@ -113,7 +107,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
         var written = await tables.ListAsync<WrittenRow>(
             $"""
             SELECT m.certificate, m.mail, m.recipient, {s_timesColumns} {FromTicketsSql}
-              AND {StateSql} IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent})
+              AND {OutboxSql.TicketMailState} IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent})
             """,
             new { campaign },
             cancellationToken
@@ -121,7 +115,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
         var unsent = await tables.ListAsync<UnsentRow>(
             $"""
             SELECT c.certificate, {AddressSql}, {s_timesColumns} {FromTicketsSql}
-              AND {StateSql} = {Unsent} AND {OutboxSql.KnownTimes} IS NOT NULL
+              AND {OutboxSql.TicketMailState} = {Unsent} AND {OutboxSql.KnownTimes} IS NOT NULL
             """,
             new { campaign },
             cancellationToken
@@ -149,7 +143,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {AddressSql} {FromTicketsSql} AND {StateSql} = @state
+            SELECT {AddressSql} {FromTicketsSql} AND {OutboxSql.TicketMailState} = @state
               AND (c.validity_end IS NULL OR c.validity_end > @now) {(skipShopTickets ? "AND c.barcodes IS NULL" : "")}
             """,
             new

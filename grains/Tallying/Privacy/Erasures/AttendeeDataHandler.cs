@@ -21,7 +21,7 @@ internal sealed class AttendeeDataHandler(
 {
     private const int MaxErasuresPerCall = 100;
 
-    public string Kind => AttendeeErasures.Kind;
+    public string Kind => ErasureKeys.AttendeeKind;
 
     public LocalizableText Title { get; } = Translatable("Attendee");
 

@@ -9,8 +9,6 @@ namespace Actors.Tallying.Privacy;
 /// </remarks>
 public sealed class AttendeeErasures(Tables tables, ErasureStore erasures)
 {
-    internal const string Kind = "attendee";
-
     private readonly AttendeeRecordStore _records = new(tables);
 
     /// <returns>The erasure, or null if the campaign has no such certificate.</returns>
@@ -21,14 +19,14 @@ public sealed class AttendeeErasures(Tables tables, ErasureStore erasures)
             return null;
         }
 
-        await erasures.RequestAsync(Kind, id, cancellationToken);
-        return await erasures.FindAsync(Kind, id, cancellationToken);
+        await erasures.RequestAsync(ErasureKeys.AttendeeKind, id, cancellationToken);
+        return await erasures.FindAsync(ErasureKeys.AttendeeKind, id, cancellationToken);
     }
 
     /// <returns>Null if the campaign has no such certificate, or if its erasure has not been requested.</returns>
     public async Task<Erasure?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
         await FindRecordIdAsync(campaign, certificate, cancellationToken) is { } id
-            ? await erasures.FindAsync(Kind, id, cancellationToken)
+            ? await erasures.FindAsync(ErasureKeys.AttendeeKind, id, cancellationToken)
             : null;
 
     private async Task<string?> FindRecordIdAsync(

@@ -16,11 +16,9 @@ internal sealed class BuyerDataHandler(
     Tickets tickets
 ) : IPersonalDataHandler
 {
-    public const string ErasureKind = "buyer";
-
     private const int MaxErasuresPerCall = 100;
 
-    public string Kind => ErasureKind;
+    public string Kind => ErasureKeys.BuyerKind;
 
     public LocalizableText Title { get; } = Translatable("Buyer");
 
@@ -35,7 +33,7 @@ internal sealed class BuyerDataHandler(
         {
             if (await secrets.FindAsync(copy.Campaign) is { } secret)
             {
-                var id = GetId(copy.Campaign, copy.ToBooking(), secret);
+                var id = ErasureKeys.GetBuyerId(copy.Campaign, copy.ToBooking(), secret);
                 found.TryAdd(id, ToRecord(id, copy));
             }
 
@@ -94,19 +92,13 @@ internal sealed class BuyerDataHandler(
             return true;
         }
 
-        var id = GetId(ticket.Campaign, ticket.Booking!, secret);
+        var id = ErasureKeys.GetBuyerId(ticket.Campaign, ticket.Booking!, secret);
         await signUps.EraseForBookingAsync(ticket.Campaign, ticket.Booking!.Id, cancellationToken);
         await EraseFromOldValuesAsync(id, cancellationToken);
 
         // The ticket keeps its own copy, by which a retry finds the others, until it is erased as a whole.
         var copies = await ListCopiesAsync(id, cancellationToken);
         return await EraseCopiesAsync(copies.FindAll(copy => copy.Certificate != ticket.Id), cancellationToken);
-    }
-
-    public static string GetId(string campaign, Booking booking, CertificateSecret secret)
-    {
-        var buyer = secret.GetBookingId(BookingRules.GetBuyerKey(booking.BuyerName, booking.BuyerEmail) ?? "");
-        return $"{campaign}:{booking.Id:N}:{buyer:N}";
     }
 
     private static PersonalRecord ToRecord(string id, BuyerCopy copy)
@@ -213,7 +205,9 @@ internal sealed class BuyerDataHandler(
         var copies = await read(campaign, booking);
         return
         [
-            .. copies.Where(copy => GetId(copy.Campaign, copy.ToBooking(), secret) == id).OrderBy(copy => copy.Change),
+            .. copies
+                .Where(copy => ErasureKeys.GetBuyerId(copy.Campaign, copy.ToBooking(), secret) == id)
+                .OrderBy(copy => copy.Change),
         ];
     }
 }

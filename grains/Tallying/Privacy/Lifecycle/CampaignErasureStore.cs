@@ -156,7 +156,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         await tables.WriteAsync(
             $"""
             {TallyCounters.Certificates.AdvanceSql};
-            {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
             UPDATE tally_certificate
             SET {CertificateRow.ErasePersonalDataSql}, barcodes = NULL, erased = TRUE,
               import_baseline = NULL,
@@ -212,7 +212,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
     public async Task StopIndexingAsync(string campaign, CancellationToken cancellationToken) =>
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
             DELETE FROM tally_attendee_cursor WHERE campaign = @campaign
             """,
             new { campaign },

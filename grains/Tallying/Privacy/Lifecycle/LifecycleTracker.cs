@@ -8,7 +8,7 @@ internal sealed partial class LifecycleTracker(
     CampaignLifecycleStore lifecycles,
     ErasureStore erasures,
     CertificateSecrets secrets,
-    ILogger<CampaignGrain> logger
+    ILogger<LifecycleTracker> logger
 )
 {
     private Grain _grain = null!;

@@ -7,7 +7,7 @@ internal static class LostTicketFinder
 
     /// <summary>An erasure or the end of a campaign may have been requested, but not yet carried out.</summary>
     private static readonly string s_deleteErasedSql = $"""
-        WITH erased AS (SELECT unhex(record_id, '-') AS id FROM erasure WHERE kind = '{AttendeeErasures.Kind}')
+        WITH erased AS (SELECT unhex(record_id, '-') AS id FROM erasure WHERE kind = '{ErasureKeys.AttendeeKind}')
         DELETE FROM tally_lost_ticket
         WHERE certificate IN (SELECT id FROM erased) OR (replaces IN (SELECT id FROM erased) AND NOT is_transfer)
           OR certificate IN (SELECT replacement FROM replaced.tally_replacement

@@ -5,6 +5,7 @@ namespace Actors.Tallying.Privacy;
 /// <summary>Finds, exports and erases a sign-up in any state. Its tickets are records of their own.</summary>
 internal sealed class SignUpDataHandler(
     SignUpStore signUps,
+    SignUpPageStore signUpPages,
     SignUpRecordStore records,
     ErasureStore erasures,
     MailStore mails,
@@ -106,5 +107,5 @@ internal sealed class SignUpDataHandler(
             : null;
 
     private async Task<string> GetEventNameAsync(SignUp signUp, CancellationToken cancellationToken) =>
-        (await signUps.FindEventAsync(signUp.Campaign, cancellationToken))?.Name ?? signUp.Campaign;
+        (await signUpPages.FindEventAsync(signUp.Campaign, cancellationToken))?.Name ?? signUp.Campaign;
 }

@@ -12,4 +12,7 @@ public sealed record ShopLink(
 {
     /// <summary>Identifies the shop's event, whatever the device and the list.</summary>
     public string Source => $"{Access.Address} {Access.Account} {EventId}";
+
+    /// <summary>Returns the reader under which the scans of the check-in list are logged.</summary>
+    public Guid GetReaderId() => ShopReaders.GetId(Campaign, Source, ListId);
 }

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Keeps a campaign's ticket types and entry policy in line with the shop, unless staff edited them.</summary>
-internal sealed class ShopRulesWriter(IGrainFactory grains, TicketUsageStore usages)
+internal sealed class ShopRulesWriter(IGrainFactory grains, TicketTypeUsageStore typeUsages)
 {
     /// <param name="sold">The products of the tickets that are about to be written.</param>
     public async Task<ShopSubscription> FollowAsync(
@@ -44,7 +44,7 @@ internal sealed class ShopRulesWriter(IGrainFactory grains, TicketUsageStore usa
     public async Task RevertAsync(string campaign, ShopSubscription subscription, CancellationToken cancellationToken)
     {
         var grain = grains.GetEntryRulesGrain(campaign);
-        var counts = await usages.CountByTypeAsync(campaign, cancellationToken);
+        var counts = await typeUsages.CountByTypeAsync(campaign, cancellationToken);
         var rules = (await grain.GetAsync()).GetCurrent();
         var used = counts.Keys.Concat(rules.Zones.SelectMany(zone => zone.Types ?? []));
         Zone[] zones =

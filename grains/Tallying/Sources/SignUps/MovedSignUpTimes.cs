@@ -10,7 +10,7 @@ public static class MovedSignUpTimes
         // Start from the dates for which the times were chosen, so that a move can be repeated or made later.
         var settings = page.Settings;
         var dated = history.Versions.Where(rules => rules.Event.StartDate is not null).ToList();
-        var basis = dated.FindLast(rules => SignUpRules.GetEventWindow(rules)?.From == page.EventStart);
+        var basis = dated.FindLast(rules => EventHours.GetEventWindow(rules)?.From == page.EventStart);
         var before = (basis ?? dated.LastOrDefault())?.Event;
         if (
             before?.StartDate is not { } formerDay

@@ -5,10 +5,8 @@ public static class SignUpLinks
 {
     private const int IdLength = 32;
 
-    public static string GetPagePath(string campaign) => $"/events/{campaign}";
-
     public static string GetPath(string campaign, CertificateSecret secret, Guid id) =>
-        $"{GetPagePath(campaign)}/sign-ups/{GetToken(secret, id)}";
+        $"{SignUpPageRules.GetPagePath(campaign)}/sign-ups/{GetToken(secret, id)}";
 
     public static string GetToken(CertificateSecret secret, Guid id) => $"{id:N}{secret.HashForSignUp($"link:{id:N}")}";
 

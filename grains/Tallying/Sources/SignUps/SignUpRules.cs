@@ -1,47 +1,11 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>When sign-up is open, and which settings and forms are valid.</summary>
+/// <summary>Which settings and forms of sign-up are valid.</summary>
 public static class SignUpRules
 {
-    /// <summary>Returns when an event starts and ends, or null if it has no dates.</summary>
-    public static TimeWindow? GetEventWindow(EntryRules rules)
-    {
-        var hours = new EventHours(rules);
-        return hours.GetPeriod() is { } period ? hours.GetWindow(period) : null;
-    }
-
-    public static bool IsOver(EntryRules rules, DateTimeOffset now) => now >= GetEventWindow(rules)?.Until;
-
     /// <summary>Returns a deadline, or the event's end if that is earlier. Nothing can be confirmed later.</summary>
     public static DateTimeOffset LimitToEvent(DateTimeOffset deadline, EntryRules rules) =>
-        GetEventWindow(rules) is { } window && window.Until < deadline ? window.Until : deadline;
-
-    /// <summary>Returns the phase of an event that is neither archived nor anonymised.</summary>
-    public static SignUpPhase GetPhase(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
-    {
-        if (!settings.IsPublished)
-        {
-            return SignUpPhase.Unpublished;
-        }
-
-        if (IsOver(rules, now))
-        {
-            return SignUpPhase.EventOver;
-        }
-
-        if (now >= settings.ClosesAt || (!settings.Types.IsEmpty && !GetOfferedTypes(settings, rules).Any()))
-        {
-            return SignUpPhase.Closed;
-        }
-
-        return now < settings.OpensAt ? SignUpPhase.NotYetOpen : SignUpPhase.Open;
-    }
-
-    public static IEnumerable<SignUpType> GetOfferedTypes(SignUpSettings settings, EntryRules rules) =>
-        settings.Types.Where(type => rules.FindType(type.Id) is not null);
-
-    public static bool IsOffered(string? type, SignUpSettings settings, EntryRules rules) =>
-        type is null ? settings.Types.IsEmpty : GetOfferedTypes(settings, rules).Any(offered => offered.Id == type);
+        EventHours.GetEventWindow(rules) is { } window && window.Until < deadline ? window.Until : deadline;
 
     public static bool IsValid(SignUpSettings settings) =>
         IsValidLimit(settings.Limit)
@@ -59,7 +23,7 @@ public static class SignUpRules
         && IsValidEmail(form.Email)
         && form.Places >= 1
         && form.Places <= settings.MaxPlaces
-        && IsOffered(form.Type, settings, rules)
+        && SignUpPageRules.IsOffered(form.Type, settings, rules)
         && form.Answers.Length == settings.Questions.Length
         && settings.Questions.Zip(form.Answers).All(pair => IsValidAnswer(pair.First, pair.Second));
 
@@ -91,7 +55,7 @@ public static class SignUpRules
     internal static DateTimeOffset GetOfferDeadline(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
     {
         var longest = TimeSpan.FromHours(settings.OfferHours);
-        if (GetEventWindow(rules) is not { } window)
+        if (EventHours.GetEventWindow(rules) is not { } window)
         {
             return now + longest;
         }
@@ -104,7 +68,7 @@ public static class SignUpRules
     /// <summary>Returns the time that an open offer exceeds only if the event has been brought forward.</summary>
     internal static DateTimeOffset? GetLatestOfferDeadline(EntryRules rules, DateTimeOffset now)
     {
-        if (GetEventWindow(rules) is not { } window)
+        if (EventHours.GetEventWindow(rules) is not { } window)
         {
             return null;
         }

@@ -7,6 +7,7 @@ internal sealed class SignUpTickets(
     HolderStore holders,
     AttendanceStore attendance,
     SignUpStore signUps,
+    TicketOriginStore origins,
     EntryRulesCache rules,
     TimeProvider time
 )
@@ -100,12 +101,12 @@ internal sealed class SignUpTickets(
             return CancelTicketStatus.NotCancellable;
         }
 
-        if (!ticket.Revoked && !await signUps.IsFromSignUpAsync(certificate, cancellationToken))
+        if (!ticket.Revoked && !await origins.IsFromSignUpAsync(certificate, cancellationToken))
         {
             return CancelTicketStatus.NotCancellable;
         }
 
-        if (!ticket.Revoked && SignUpRules.IsOver((await rules.GetAsync(campaign)).GetCurrent(), time.GetUtcNow()))
+        if (!ticket.Revoked && EventHours.IsOver((await rules.GetAsync(campaign)).GetCurrent(), time.GetUtcNow()))
         {
             return CancelTicketStatus.EventOver;
         }
@@ -119,7 +120,7 @@ internal sealed class SignUpTickets(
 
         if (!ticket.Revoked)
         {
-            await signUps.MarkSelfCancelledAsync(certificate, cancellationToken);
+            await origins.MarkSelfCancelledAsync(certificate, cancellationToken);
         }
 
         return CancelTicketStatus.Cancelled;

@@ -8,6 +8,7 @@ public sealed class TicketUndoer(
     Tickets tickets,
     ImportJournalStore journal,
     TicketUsageStore usages,
+    TicketTypeUsageStore typeUsages,
     TicketDeleter deleter,
     CertificateSecrets secrets
 )
@@ -56,7 +57,7 @@ public sealed class TicketUndoer(
     )
     {
         var rules = (await grains.GetEntryRulesGrain(campaign).GetAsync()).GetCurrent();
-        var counts = await usages.CountByTypeAsync(campaign, cancellationToken);
+        var counts = await typeUsages.CountByTypeAsync(campaign, cancellationToken);
         var untouched = import
             .Settings.AddedTypes.Where(type => UndoRules.IsUntouched(type, rules))
             .Select(type => type.Id);

@@ -71,24 +71,8 @@ public sealed class TicketUsageStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Counts the tickets that are not revoked, by ticket type.</summary>
-    public async Task<Dictionary<string, int>> CountByTypeAsync(string campaign, CancellationToken cancellationToken)
-    {
-        var rows = await tables.ListAsync<TypeRow>(
-            """
-            SELECT ticket_type, count(*) AS count FROM tally_certificate
-            WHERE campaign = @campaign AND ticket_type IS NOT NULL AND NOT revoked GROUP BY ticket_type
-            """,
-            new { campaign },
-            cancellationToken
-        );
-        return rows.ToDictionary(row => row.TicketType, row => row.Count, StringComparer.Ordinal);
-    }
-
     private static object ToParameters(IEnumerable<Guid> ids) =>
         new { ids = ColumnTypes.ToJson(ids.Distinct().Select(wanted => new { wanted })) };
-
-    private sealed record TypeRow(string TicketType, int Count);
 
     private sealed record UsageRow : CertificateRow
     {

@@ -1,7 +1,7 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Reads what <see cref="BookingRules.Transfer"/> needs to choose a transferred ticket's booking.</summary>
-internal sealed class BookingTransfers(HolderStore holders, SignUpStore signUps)
+internal sealed class BookingTransfers(HolderStore holders, TicketOriginStore origins)
 {
     /// <param name="replacement">The new certificate's UUID. It must already be recorded as the replacement.</param>
     public async Task<Booking> ChooseBookingAsync(
@@ -17,7 +17,7 @@ internal sealed class BookingTransfers(HolderStore holders, SignUpStore signUps)
         var next = new TicketOwner(person.Name.Full, person.Email, newHolder.Ticket?.Booking);
         var isSignUp =
             (next.Booking ?? current.Booking) is { } booking
-            && await signUps.FindByBookingAsync(current.Campaign, booking.Id, cancellationToken) is not null;
+            && await origins.IsSignUpBookingAsync(current.Campaign, booking.Id, cancellationToken);
         return BookingRules.Transfer(next, former, isSignUp);
     }
 }

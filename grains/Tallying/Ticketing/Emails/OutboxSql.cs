@@ -10,6 +10,9 @@ internal static class OutboxSql
     /// <summary>Every write to the outbox takes this lock.</summary>
     public const int AdvisoryLockId = 11;
 
+    /// <summary>The <see cref="TicketMailState"/> of a certificate without a recipient. It is never stored.</summary>
+    public const int NoAddress = -2;
+
     public const string WithCertificate = "tally_outbox m JOIN tally_certificate c ON c.certificate = m.certificate";
 
     public const string IsTicketMail = "m.message IS NULL";
@@ -48,6 +51,12 @@ internal static class OutboxSql
     /// <summary>The condition that the email is neither finished nor in its first attempt.</summary>
     public static readonly string IsWaiting =
         $"(q.state = {(int)MailState.Queued} AND (q.tries = 0 OR q.last_error IS NOT NULL))";
+
+    /// <summary>The state of the email <c>m</c> of a certificate <c>c</c>. It needs an outer join.</summary>
+    public static readonly string TicketMailState =
+        $"CASE WHEN {IsCurrentAddress} THEN m.state "
+        + $"WHEN {CertificateRow.RecipientSql} IS NOT NULL THEN {(int)OutboxState.Cancelled} "
+        + $"ELSE {NoAddress} END";
 
     /// <summary>Cancels rows that are not in the mail queue. A ticket that was sent earlier counts as sent.</summary>
     public static readonly string CancelUnqueued = $"""

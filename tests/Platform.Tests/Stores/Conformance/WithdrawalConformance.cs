@@ -235,7 +235,7 @@ public abstract class WithdrawalConformance : IDisposable
         );
         var lifecycle = await services.GetRequiredService<CampaignLifecycleStore>().GetAsync(Campaign, Cancellation);
         Assert.True(lifecycle is { IsArchived: true, PostponedUntil: not null });
-        var page = await services.GetRequiredService<SignUpStore>().FindEventAsync(Campaign, Cancellation);
+        var page = await services.GetRequiredService<SignUpPageStore>().FindEventAsync(Campaign, Cancellation);
         Assert.False(page!.Settings.IsPublished);
         Assert.Null((await sample.ReadStateAsync<ShopState>("shop", $"campaign:{Campaign}")).Access);
         Assert.Empty(await sample.ListAsync("SELECT campaign FROM tally_shop"));

@@ -189,7 +189,7 @@ public sealed class EventPublicPageTests(ConsoleHost host, SharedApiFactory with
             "Talk",
             rules
         );
-        var end = SignUpRules.GetEventWindow(rules)?.Until ?? default;
+        var end = EventHours.GetEventWindow(rules)?.Until ?? default;
         var to = new SignUpRecipient(_talk.Slug, Guid.NewGuid(), "ada@example.org", "en");
 
         var text = writer.Write(new(SignUpNoticeKind.Confirmation, to, "/link", end.AddHours(20))).Text;

@@ -189,7 +189,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
         Storage.Clock.Advance(ChangedCampaigns.MaxScanDelay);
         Assert.Equal(["expo"], changed.TakeDue());
 
-        changed.AddScans("gala", AttendanceUpdate.InitialScanBatchSize);
+        changed.AddScans("gala", ChangedCampaigns.ScanBatchSize);
         Assert.Equal(["gala"], changed.TakeDue());
         Assert.True(changed.IsEmpty);
     }

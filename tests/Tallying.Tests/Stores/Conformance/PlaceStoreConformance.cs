@@ -10,6 +10,8 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
     private PlaceStore Store => Storage.GetService<PlaceStore>();
 
+    private TicketOriginStore Origins => Storage.GetService<TicketOriginStore>();
+
     private SignUpStore SignUps => Storage.GetService<SignUpStore>();
 
     [Fact]
@@ -44,8 +46,8 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(tickets[2], Assert.Single(booked).Id);
         Assert.True((await holders.FindAsync(Campaign, tickets[0], Cancellation))!.Change > lastChange);
         Assert.Equal("Ada", Assert.Single(await holders.ListReplacedAsync(tickets[0], Cancellation)).Name);
-        Assert.True(await SignUps.IsFromSignUpAsync(tickets[0], Cancellation));
-        Assert.False(await SignUps.IsFromSignUpAsync(await SaveTicketAsync(), Cancellation));
+        Assert.True(await Origins.IsFromSignUpAsync(tickets[0], Cancellation));
+        Assert.False(await Origins.IsFromSignUpAsync(await SaveTicketAsync(), Cancellation));
 
         async Task<Guid> TransferAsync(string name)
         {
@@ -132,12 +134,14 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
         Assert.Equal(booked, (await Store.FindForAddressAsync(Campaign, repeated, Cancellation))!.Id);
         Assert.Equal(booked, (await SignUps.FindByBookingAsync(Campaign, booking.Id, Cancellation))!.Id);
+        Assert.True(await Origins.IsSignUpBookingAsync(Campaign, booking.Id, Cancellation));
+        Assert.False(await Origins.IsSignUpBookingAsync(Campaign, Guid.NewGuid(), Cancellation));
         Assert.Equal(2, await SignUps.GetPositionAsync(Campaign, second, Cancellation));
         var waiting = await SignUps.ListAsync(Campaign, [SignUpState.Waiting], new ListQuery(), Cancellation);
         Assert.Equal([first, second], waiting.Items.Select(signUp => signUp.Id));
         await ApplyAsync(ledger => ledger.Withdraw(first));
         Assert.Null(await SignUps.FindAsync(Campaign, first, Cancellation));
-        Assert.Empty(await SignUps.ListListedEventsAsync(Cancellation));
+        Assert.Empty(await Storage.GetService<SignUpPageStore>().ListListedEventsAsync(Cancellation));
     }
 
     [Fact]

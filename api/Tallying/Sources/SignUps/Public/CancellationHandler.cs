@@ -5,7 +5,8 @@ internal sealed class CancellationHandler(
     EventVisitLoader visits,
     IGrainFactory grains,
     TicketLookup lookup,
-    OwnTicketReader tickets
+    OwnTicketReader tickets,
+    TicketCancellations cancellations
 )
 {
     /// <summary>Asks on GET, and cancels on POST.</summary>
@@ -24,7 +25,7 @@ internal sealed class CancellationHandler(
         }
 
         visit = visit with { Path = ticket.Links.Page };
-        if (!await tickets.CanCancelAsync(ticket, http.RequestAborted))
+        if (!await cancellations.CanCancelAsync(ticket, http.RequestAborted))
         {
             var obstacle = visit.IsOver ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable;
             return CancellationResultPage.Create(visit, [(ticket, obstacle)]);

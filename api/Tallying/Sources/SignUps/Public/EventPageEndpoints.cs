@@ -6,7 +6,7 @@ internal static class EventPageEndpoints
     public static void AddEventPages(this IServiceCollection services)
     {
         services.AddSingleton<EventVisitLoader>();
-        services.AddSingleton<OwnTicketReader>();
+        services.AddSingleton<OwnTicketReader>().AddSingleton<TicketCancellations>();
         services.AddSingleton<SignUpFormHandler>();
         services.AddSingleton<SignUpLinkHandler>();
         services.AddSingleton<LostTicketHandler>();

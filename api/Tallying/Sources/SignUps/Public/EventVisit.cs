@@ -14,11 +14,11 @@ public sealed record EventVisit(
 {
     public const string LanguageArea = "sign-up";
 
-    public string EventPath => SignUpLinks.GetPagePath(Event.Slug);
+    public string EventPath => SignUpPageRules.GetPagePath(Event.Slug);
 
     public string LostTicketPath => $"{EventPath}/lost-ticket";
 
-    public bool IsOver => SignUpRules.IsOver(Context.Rules, Now);
+    public bool IsOver => EventHours.IsOver(Context.Rules, Now);
 
     /// <summary>Returns a relative URL that keeps the language. No URL on these pages uses the Host header.</summary>
     public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);

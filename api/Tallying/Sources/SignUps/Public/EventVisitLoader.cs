@@ -1,7 +1,12 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Loads the event of a public request. Unknown and unpublished events fail with the same problem.</summary>
-internal sealed class EventVisitLoader(SignUpStore signUps, TicketLookup tickets, TimeProvider time)
+internal sealed class EventVisitLoader(
+    SignUpStore signUps,
+    SignUpPageStore signUpPages,
+    TicketLookup tickets,
+    TimeProvider time
+)
 {
     public Task<EventVisit> LoadPublishedAsync(HttpContext http, string slug) =>
         LoadAsync(http, slug, mustBePublic: true);
@@ -22,7 +27,7 @@ internal sealed class EventVisitLoader(SignUpStore signUps, TicketLookup tickets
     private async Task<EventVisit> LoadAsync(HttpContext http, string slug, bool mustBePublic)
     {
         // The table comes first, so that a made-up slug activates no grain.
-        var found = TextRules.IsSlug(slug) ? await signUps.FindEventAsync(slug, http.RequestAborted) : null;
+        var found = TextRules.IsSlug(slug) ? await signUpPages.FindEventAsync(slug, http.RequestAborted) : null;
         if (found is null || (mustBePublic && !found.IsPublic))
         {
             throw new ProblemException(Problem.NotFound);
@@ -30,6 +35,6 @@ internal sealed class EventVisitLoader(SignUpStore signUps, TicketLookup tickets
 
         var context = await tickets.FindContextAsync(slug) ?? throw new ProblemException(Problem.NotFound);
         var language = http.GetLanguage(EventVisit.LanguageArea);
-        return new(found, context, language, time.GetUtcNow(), SignUpLinks.GetPagePath(slug));
+        return new(found, context, language, time.GetUtcNow(), SignUpPageRules.GetPagePath(slug));
     }
 }

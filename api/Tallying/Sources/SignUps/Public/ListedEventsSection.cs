@@ -1,14 +1,14 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Lists the next events that chose to appear on the public start page.</summary>
-internal sealed class ListedEventsSection(SignUpStore signUps, TimeProvider time) : IStartPageSection
+internal sealed class ListedEventsSection(SignUpPageStore signUpPages, TimeProvider time) : IStartPageSection
 {
     private const int MaxEvents = 50;
 
     private readonly Lock _lock = new();
     private Task<ImmutableArray<SignUpEvent>>? _query;
 
-    public ProductModule Product => TallyingGrainModule.Product;
+    public ProductModule Product => TallyingProduct.Module;
 
     public LocalizableText Heading => Translatable("Upcoming events");
 
@@ -39,7 +39,7 @@ internal sealed class ListedEventsSection(SignUpStore signUps, TimeProvider time
     private static StartPageLink ToLink(SignUpEvent listed, Language language)
     {
         var detail = listed.Details is { } details ? EventDateTexts.FormatRangeAndPlace(language, details) : null;
-        return new(SignUpLinks.GetPagePath(listed.Slug), listed.Name, detail ?? "");
+        return new(SignUpPageRules.GetPagePath(listed.Slug), listed.Name, detail ?? "");
     }
 
     /// <summary>Visitors share a running query, so that a crowd takes only one database connection.</summary>
@@ -50,7 +50,7 @@ internal sealed class ListedEventsSection(SignUpStore signUps, TimeProvider time
             if (_query is not { IsCompleted: false })
             {
                 _query = Task.Run(
-                    () => signUps.ListListedEventsAsync(CancellationToken.None).AsTask(),
+                    () => signUpPages.ListListedEventsAsync(CancellationToken.None).AsTask(),
                     CancellationToken.None
                 );
             }

@@ -66,7 +66,7 @@ public sealed record SignUpInput(
         }
 
         errors.AddRange(ValidateEmail(Email, language));
-        if (!settings.Types.IsEmpty && !SignUpRules.GetOfferedTypes(settings, rules).Any(type => type.Id == Type))
+        if (!settings.Types.IsEmpty && !SignUpPageRules.GetOfferedTypes(settings, rules).Any(type => type.Id == Type))
         {
             errors.Add(new("type", language.L("Choose one of these ticket types.")));
         }

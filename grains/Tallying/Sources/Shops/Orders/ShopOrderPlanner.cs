@@ -22,7 +22,7 @@ internal sealed class ShopOrderPlanner(
         var matches = await matcher.MatchAsync(batch.Link, secret, [.. tickets], batch.AddsDeleted, cancellationToken);
         var byTicket = matches.ToLookup(match => match.Ticket);
         var erasedBuyers = await erasures.ListRequestedAsync(
-            BuyerDataHandler.ErasureKind,
+            ErasureKeys.BuyerKind,
             bookings.OfType<Booking>().Select(GetBuyerId),
             cancellationToken
         );
@@ -59,7 +59,7 @@ internal sealed class ShopOrderPlanner(
 
         return [.. planned.DistinctBy(ticket => ticket.Match.Ticket.Id, StringComparer.Ordinal)];
 
-        string GetBuyerId(Booking booking) => BuyerDataHandler.GetId(campaign, booking, secret);
+        string GetBuyerId(Booking booking) => ErasureKeys.GetBuyerId(campaign, booking, secret);
     }
 
     private static bool IsRelevant(ShopTicketMatch match, ShopCatalogue catalogue) =>

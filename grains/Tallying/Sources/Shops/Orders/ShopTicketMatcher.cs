@@ -37,7 +37,7 @@ internal sealed class ShopTicketMatcher(
         await FindByDerivedIdAsync(link, Array.FindAll(searches, IsOpen), cancellationToken);
         await FindByBarcodeAsync(link, Array.FindAll(searches, IsOpen), cancellationToken);
         var erased = await erasures.ListRequestedAsync(
-            AttendeeErasures.Kind,
+            ErasureKeys.AttendeeKind,
             searches.SelectMany(GetErasureIds),
             cancellationToken
         );

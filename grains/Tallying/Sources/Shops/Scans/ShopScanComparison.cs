@@ -18,7 +18,7 @@ internal sealed class ShopScanComparison(
     /// <summary>A scan that a phone sends again after a restore gets a slightly different corrected time.</summary>
     private static readonly TimeSpan s_recoveryDrift = TimeSpan.FromSeconds(5);
 
-    private readonly Guid _list = ShopReaders.GetId(link);
+    private readonly Guid _list = link.GetReaderId();
 
     /// <summary>The entries and exits of the main zone, including undone ones, but no copies.</summary>
     private readonly List<TallyRow> _passages =

@@ -51,7 +51,7 @@ internal sealed class ShopScanStore(Tables tables, AttendanceStore attendance)
             {
                 ids = ToIdsJson(scans.Select(row => row.Scan.EventId)),
                 link.Campaign,
-                list = ShopReaders.GetId(link),
+                list = link.GetReaderId(),
             },
             cancellationToken
         );
@@ -102,7 +102,7 @@ internal sealed class ShopScanStore(Tables tables, AttendanceStore attendance)
             new
             {
                 link.Campaign,
-                list = ShopReaders.GetId(link),
+                list = link.GetReaderId(),
                 rows = ColumnTypes.ToJson(rows),
             },
             cancellationToken
@@ -124,7 +124,7 @@ internal sealed class ShopScanStore(Tables tables, AttendanceStore attendance)
             """,
             new
             {
-                list = ShopReaders.GetId(link),
+                list = link.GetReaderId(),
                 now,
                 limit,
             },

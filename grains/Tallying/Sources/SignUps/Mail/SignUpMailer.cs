@@ -10,7 +10,7 @@ namespace Actors.Tallying.Sources;
 /// </remarks>
 internal sealed class SignUpMailer(
     IGrainFactory grains,
-    SignUpStore signUps,
+    SignUpPageStore signUpPages,
     MailQueue queue,
     OrganisationProvider organisations,
     MailboxQuotaStore quota,
@@ -127,7 +127,10 @@ internal sealed class SignUpMailer(
     /// <summary>Does nothing if the campaign is archived or being erased.</summary>
     private async Task EnqueueAsync(SignUpNotice notice, CancellationToken cancellationToken)
     {
-        if (await signUps.FindEventAsync(notice.Recipient.Campaign, cancellationToken) is not { IsActive: true } page)
+        if (
+            await signUpPages.FindEventAsync(notice.Recipient.Campaign, cancellationToken)
+            is not { IsActive: true } page
+        )
         {
             return;
         }

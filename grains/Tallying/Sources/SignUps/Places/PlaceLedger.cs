@@ -46,7 +46,7 @@ internal sealed class PlaceLedger
     private SignUpSettings Settings => Setup.Settings;
 
     private SignUpPhase ScheduledPhase =>
-        _stored.IsActive ? SignUpRules.GetPhase(Settings, _rules, _now) : SignUpPhase.Unpublished;
+        _stored.IsActive ? SignUpPageRules.GetPhase(Settings, _rules, _now) : SignUpPhase.Unpublished;
 
     private SignUpPhase Phase =>
         _stored.IsPaused && ScheduledPhase == SignUpPhase.Open ? SignUpPhase.Paused : ScheduledPhase;
@@ -57,7 +57,7 @@ internal sealed class PlaceLedger
 
     public void Configure(SignUpSettings settings, string site)
     {
-        Setup = new(settings, site, SignUpRules.GetEventWindow(_rules)?.From);
+        Setup = new(settings, site, EventHours.GetEventWindow(_rules)?.From);
         ServeWaitingList();
     }
 
@@ -151,7 +151,7 @@ internal sealed class PlaceLedger
         new(
             Phase,
             Count(type: null),
-            [.. SignUpRules.GetOfferedTypes(Settings, _rules).Select(type => Count(type.Id))]
+            [.. SignUpPageRules.GetOfferedTypes(Settings, _rules).Select(type => Count(type.Id))]
         );
 
     private ConfirmSignUpStatus ConfirmAddress(PlaceClaim claim)
@@ -197,7 +197,7 @@ internal sealed class PlaceLedger
     private bool IsTypeAvailable(PlaceClaim claim) =>
         claim.State == SignUpState.Held
             ? claim.TicketType is null || _rules.FindType(claim.TicketType) is not null
-            : SignUpRules.IsOffered(claim.TicketType, Settings, _rules);
+            : SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
 
     private ConfirmSignUpStatus RefuseSecondTicket(PlaceClaim claim)
     {

@@ -40,7 +40,7 @@ internal sealed class PlaceStore(Tables tables)
     {
         var page = await tables.FindAsync<PageRow>(
             $"""
-            SELECT p.version, p.settings, p.site, p.event_start, {SignUpStore.IsActiveSql} AS is_active,
+            SELECT p.version, p.settings, p.site, p.event_start, {SignUpPageStore.IsActiveSql} AS is_active,
               {EpochStore.HasUnconfirmedLossSql} AS is_paused,
               (SELECT coalesce(max(c.change), 0) FROM tally_certificate c WHERE c.campaign = @campaign) AS change,
               (SELECT coalesce(max(e.id), 0) FROM tally_event e WHERE e.campaign = @campaign) AS last_event

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>The result of the readiness check.</summary>
 /// <param name="Tickets">The number of tickets that were checked. It is 0 once the event is over.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>The tickets that a finding is about. Revoked, blocked and erased tickets are never among them.</summary>
 public sealed record TicketSelection(int Count)

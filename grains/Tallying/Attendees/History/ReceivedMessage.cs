@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Privacy;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>A message that was written to an attendee, as their data export shows it.</summary>
 internal sealed record ReceivedMessage(

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>What an import does to an existing ticket. The values are stored, so do not renumber them.</summary>
 public enum ImportAction

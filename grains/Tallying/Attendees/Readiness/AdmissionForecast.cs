@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>Asks <see cref="AdmissionRules"/> where and when each class of tickets would be admitted.</summary>
 /// <remarks>An instance is not thread-safe.</remarks>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Tells staff what would go wrong at the door, while they can still correct it.</summary>
 internal sealed class ReadinessService(

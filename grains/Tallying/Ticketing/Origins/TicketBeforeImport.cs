@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>An existing ticket as an import found it. The action may never have followed.</summary>
 /// <param name="Result">The <see cref="Hash"/> that the ticket has after the action.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>A certificate, and what has happened to it.</summary>
 /// <param name="Passages">The number of its entries and exits that have not been undone.</param>

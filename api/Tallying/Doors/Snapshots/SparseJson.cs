@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Common;
+namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Writes JSON properties only if they have a value, which keeps snapshots small.</summary>
 internal static class SparseJson

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Privacy;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>One of an attendee's certificates, with the latest email that was requested for it.</summary>
 public sealed record AttendeeTicket : CertificateRow

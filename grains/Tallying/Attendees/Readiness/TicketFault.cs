@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>Why tickets would get a wrong answer. In snake case, the names are codes in the API.</summary>
 internal enum TicketFault

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Doors;
 
 /// <summary>In the scan log, each check-in list of a shop appears as a reader. It has no state and no link.</summary>
 internal static class ShopReaders
@@ -7,8 +7,6 @@ internal static class ShopReaders
 
     /// <summary>Marks these IDs, so that the scans of a list that was followed earlier are recognised too.</summary>
     private static ReadOnlySpan<byte> Prefix => "shop\0\0"u8;
-
-    public static Guid GetId(ShopLink link) => GetId(link.Campaign, link.Source, link.ListId);
 
     public static Guid GetId(string campaign, string source, string listId)
     {

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Actors.Privacy;
 
-namespace Actors.Tallying.Privacy;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>Finds and reads attendees in all campaigns, for data-subject requests.</summary>
 /// <remarks>
@@ -114,7 +114,7 @@ public sealed class AttendeeRecordStore(Tables tables)
         var name = TicketHolder.None.GetDisplayName(certificate, buyerName: null);
         await tables.WriteAsync(
             $"""
-            {tables.AdvisoryLockSql(AttendanceWriter.AdvisoryLockId)}
+            {tables.AdvisoryLockSql(TallyLog.ListsLockId)}
             UPDATE tally_attendee
             SET name = @name, email = NULL, reference = NULL, name_key = @nameKey, surname_key = @nameKey,
               search_key = @nameKey

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>Something that will go wrong at the door unless staff act. The texts are translated.</summary>
 /// <param name="Code">A stable name for this kind of finding.</param>

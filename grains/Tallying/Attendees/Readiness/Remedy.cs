@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>What staff can do about a <see cref="ReadinessFinding"/>.</summary>
 /// <param name="Page">The console page for it, relative to the event's page.</param>

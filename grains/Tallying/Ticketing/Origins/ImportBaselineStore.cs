@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Ticketing;
 
 /// <summary>Stores the fingerprints of what the last import read for each certificate.</summary>
 /// <remarks>They are a column of the certificate's row, so that they are erased and deleted with it.</remarks>

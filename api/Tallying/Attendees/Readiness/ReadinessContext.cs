@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Events;
+namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>The campaign that an <see cref="IReadinessSource"/> checks. The caller may read it.</summary>
 /// <param name="Version">A number that changes with any certificate, for use in cache keys.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>The tickets that have the same type and validity, and so get the same answers at the door.</summary>
 /// <param name="ValidFrom">The start of their own validity, or the Unix epoch.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Reports;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>Reads the tickets for the readiness check.</summary>
 /// <remarks>It reads the certificates, because the attendee list lags behind just after an import.</remarks>
@@ -56,7 +56,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)OutboxState.Cancelled}",
+            $"{NeedsMailSql} AND {OutboxSql.TicketMailState} = {(int)OutboxState.Cancelled}",
             now,
             cancellationToken
         );
@@ -68,7 +68,7 @@ public sealed class ReadinessStore(Tables tables)
     ) =>
         SelectAsync(
             campaign,
-            $"{NeedsMailSql} AND {TicketMailCounter.StateSql} = {(int)OutboxState.Failed}",
+            $"{NeedsMailSql} AND {OutboxSql.TicketMailState} = {(int)OutboxState.Failed}",
             now,
             cancellationToken
         );

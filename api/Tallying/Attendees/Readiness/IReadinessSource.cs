@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Events;
+namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>Adds findings to the readiness check. Sources run in the order of their registration.</summary>
 internal interface IReadinessSource

@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Attendees;
 
 /// <summary>The console forms that resolve findings.</summary>
 public enum RemedyForm

@@ -1,0 +1,53 @@
+namespace Actors.Tallying.Ticketing;
+
+/// <summary>Reads whether a ticket comes from a sign-up or a door, and records who cancelled it.</summary>
+public sealed class TicketOriginStore(Tables tables)
+{
+    /// <summary>
+    /// A SQL expression for the name of the reader that added a certificate, or one that it replaces. It is NULL for
+    /// other certificates. The query must have a table <c>a</c> with <c>certificate</c> and <c>campaign</c> columns.
+    /// </summary>
+    internal const string WalkInReaderNameSql = """
+        coalesce(
+          (SELECT w.reader_name FROM tally_walk_in w WHERE w.certificate = a.certificate AND w.campaign = a.campaign),
+          (SELECT w.reader_name FROM tally_replacement r CROSS JOIN tally_walk_in w
+            WHERE r.replacement = a.certificate AND w.certificate = r.certificate AND w.campaign = a.campaign LIMIT 1))
+        """;
+
+    /// <summary>Returns whether a sign-up created a ticket, even if it has been transferred since.</summary>
+    /// <param name="certificate">The ticket's current certificate.</param>
+    public ValueTask<bool> IsFromSignUpAsync(Guid certificate, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            """
+            SELECT 1 FROM tally_certificate c CROSS JOIN tally_sign_up s
+            WHERE c.certificate IN (
+              SELECT @certificate
+              UNION SELECT r.certificate FROM tally_replacement r WHERE r.replacement = @certificate)
+              AND s.campaign = c.campaign AND s.booking = c.booking LIMIT 1
+            """,
+            new { certificate },
+            cancellationToken
+        );
+
+    internal ValueTask<bool> IsSignUpBookingAsync(string campaign, Guid booking, CancellationToken cancellationToken) =>
+        tables.FindAsync<bool>(
+            "SELECT 1 FROM tally_sign_up WHERE campaign = @campaign AND booking = @booking",
+            new { campaign, booking },
+            cancellationToken
+        );
+
+    public async Task<bool> IsSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.FindAsync<int>(
+            "SELECT count(*) FROM tally_certificate WHERE certificate = @certificate AND is_self_cancelled",
+            new { certificate },
+            cancellationToken
+        ) > 0;
+
+    /// <summary>Records that it was the attendee, and not staff, who had a ticket revoked.</summary>
+    internal async Task MarkSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_certificate SET is_self_cancelled = TRUE WHERE certificate = @certificate",
+            new { certificate },
+            cancellationToken
+        );
+}
