@@ -1,6 +1,6 @@
 using Actors.Api.Samples;
 
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>An event whose doors have been open for two hours.</summary>
 internal sealed class TallyingSample(

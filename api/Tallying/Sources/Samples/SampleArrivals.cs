@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The check-ins that precede the creation of the sample event: a slow start, a rush and latecomers.</summary>
 internal static class SampleArrivals

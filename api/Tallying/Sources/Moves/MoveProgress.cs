@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The state of a campaign's latest move.</summary>
 /// <param name="IsRunning">Whether certificates or readers are still being moved.</param>

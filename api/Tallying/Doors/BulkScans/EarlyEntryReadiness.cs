@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Reports the tickets that the door would refuse because of an <see cref="EarlyEntry"/>.</summary>
 internal sealed class EarlyEntryReadiness(ReadinessStore store, AttendanceIndex index, PollCache cache)

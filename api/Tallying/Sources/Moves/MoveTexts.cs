@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Describes how a move changes the entry rules. Both rules list the same items in the same order.</summary>
 internal sealed class MoveTexts(EntryRules before, EntryRules after, Language language)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Changes an event's dates together with what depends on them, for the console and the HTTP API.</summary>
 internal sealed class EventMoveService(

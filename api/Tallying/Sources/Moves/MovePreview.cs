@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>What a move would change.</summary>
 /// <param name="Before">The event's current dates and times in words, or an empty string.</param>

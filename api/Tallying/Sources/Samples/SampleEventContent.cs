@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Creates the campaign, rules, readers and tickets of the sample event. Every step is idempotent.</summary>
 internal sealed class SampleEventContent(

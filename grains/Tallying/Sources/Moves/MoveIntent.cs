@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Doors;
+namespace Actors.Tallying.Sources;
 
 /// <summary>An unfinished move.</summary>
 /// <param name="AreRulesMoved">Whether the new dates are stored. A retry must then not overwrite later ones.</param>

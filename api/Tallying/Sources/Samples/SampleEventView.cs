@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The sample event, with links that let the user check a ticket in.</summary>
 /// <param name="ScannerUrl">The scanner that no simulated door uses.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>
 /// New dates, times or a new time zone, in the same form as when saving a campaign, and what moves with them. Omitted

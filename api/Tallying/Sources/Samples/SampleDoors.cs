@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Lets attendees enter and leave the sample event, through the same grains as real scans.</summary>
 /// <remarks>

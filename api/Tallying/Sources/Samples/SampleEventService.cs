@@ -1,6 +1,6 @@
 using Actors.Api.Samples;
 
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Finds the sample event, and keeps its doors running while staff watch it.</summary>
 internal sealed class SampleEventService(

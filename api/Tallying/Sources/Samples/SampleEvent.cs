@@ -1,6 +1,6 @@
 using Actors.Api.Samples;
 
-namespace Actors.Api.Tallying.Reports;
+namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The IDs of the sample event.</summary>
 internal sealed record SampleEvent(SampleSet Set)

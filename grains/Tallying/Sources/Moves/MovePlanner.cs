@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Doors;
+namespace Actors.Tallying.Sources;
 
 /// <summary>Finds the certificates and readers that move with an event. Previews and moves both use it.</summary>
 public sealed class MovePlanner(TicketTimesStore tickets, VisitStore visits, CampaignStore campaigns, TimeProvider time)
