@@ -49,16 +49,30 @@ FROM tally_message_mail m JOIN tally_message l ON l.id = m.message
   LEFT JOIN tally_certificate c ON c.certificate = m.certificate
 ORDER BY l.created_at;
 
--- Version 2.0.0 wrote to the buyer if the holder's address had a key other than "email". Such an email would now be
--- withheld as misaddressed, so one that is requested (0) or queued (1) is requested for the holder instead.
-UPDATE tally_outbox AS m
-SET address = c.holder_email, recipient = lower(c.holder_email), state = 0, error = NULL,
-  former_times = coalesce(m.sent_times, m.former_times), sent_times = NULL
+-- Version 2.0.0 wrote to the buyer if the holder's address had a key other than "email". If both have the same
+-- mailbox, the email stays as it is.
+UPDATE tally_outbox AS m SET address = c.holder_email
 FROM tally_certificate c
-WHERE c.certificate = m.certificate AND m.state IN (0, 1) AND m.address = c.buyer_email AND m.address <> c.holder_email
+WHERE c.certificate = m.certificate AND m.address = c.buyer_email AND m.recipient = lower(c.holder_email);
+
+-- Otherwise it would now be withheld as misaddressed. If it is requested (0) or still queued (1), it is recalled and
+-- requested for the holder. The buyer's other tickets in the same email are requested again.
+CREATE TABLE tally_redirected AS
+SELECT m.id, q.id AS mail, c.holder_email
+FROM tally_outbox m JOIN tally_certificate c ON c.certificate = m.certificate
+  LEFT JOIN mail q ON q.id = m.mail AND m.state = 1 AND q.state = 1
+WHERE (m.state = 0 OR q.id IS NOT NULL) AND m.address = c.buyer_email AND m.address <> c.holder_email
   AND (replace(c.metadata, '{"key":"email",', '') = c.metadata
     OR replace(c.metadata, '{"key":"email","value":""}', '') <> c.metadata);
 
+DELETE FROM mail WHERE id IN (SELECT r.mail FROM tally_redirected r);
+UPDATE tally_outbox SET state = 0, error = NULL WHERE state = 1 AND mail IN (SELECT r.mail FROM tally_redirected r);
+UPDATE tally_outbox AS m
+SET address = r.holder_email, recipient = lower(r.holder_email),
+  former_times = coalesce(m.sent_times, m.former_times), sent_times = NULL
+FROM tally_redirected r WHERE r.id = m.id;
+
+DROP TABLE tally_redirected;
 DROP TABLE tally_code_mail;
 DROP TABLE tally_message_mail;
 

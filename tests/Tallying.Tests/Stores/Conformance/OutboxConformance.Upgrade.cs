@@ -2,6 +2,12 @@ namespace Actors.Tallying.Tests.Stores;
 
 public abstract partial class OutboxConformance<THarness>
 {
+    private const string OverlookedAddressSql = """
+        UPDATE tally_certificate
+        SET metadata = '[{"key":"Email","value":"Ada@example.org"}]', holder_email = 'Ada@example.org'
+        WHERE data LIKE '%Ada%';
+        """;
+
     /// <summary>Puts the rows into the tables of version 2.0.0, so that the next start migrates them.</summary>
     private const string DowngradeSql = """
         CREATE TABLE tally_code_mail AS
@@ -73,16 +79,26 @@ public abstract partial class OutboxConformance<THarness>
     public async Task Upgrade_EmailForTheBuyerOfAHolderWhoseAddressWasOverlooked_GoesToTheHolder()
     {
         await SaveCertificateAsync("Ada", "", buyer: "buyer@example.org");
-        await QueueAllAsync();
+        await SaveCertificateAsync("Child", "", buyer: "buyer@example.org");
+        var queued = Assert.Single(await QueueAllAsync());
 
-        await UpgradeAsync(
-            """
-            UPDATE tally_certificate
-            SET metadata = '[{"key":"Email","value":"Ada@example.org"}]', holder_email = 'Ada@example.org';
-            """
-        );
+        await UpgradeAsync(OverlookedAddressSql);
 
-        Assert.Equal(["ada@example.org"], await QueueMessageAsync());
+        Assert.False(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
+        Assert.Equal(["ada@example.org", "buyer@example.org"], await QueueMessageAsync());
+    }
+
+    [Fact]
+    public async Task Upgrade_OverlookedAddressIsTheBuyersInAnotherCase_KeepsTheEmail()
+    {
+        await SaveCertificateAsync("Ada", "", buyer: "ada@example.org");
+        var queued = Assert.Single(await QueueAllAsync());
+
+        await UpgradeAsync(OverlookedAddressSql);
+        await Outbox.RecallWithdrawnAsync(Cancellation);
+
+        Assert.True(await Queue.IsQueuedAsync(GetQueueId(queued), Cancellation));
+        Assert.Empty(await Outbox.ListRequestedAsync(10, Cancellation));
     }
 
     /// <param name="prepareSql">Statements that write what only version 2.0.0 could have stored.</param>
