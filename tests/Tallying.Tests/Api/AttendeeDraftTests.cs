@@ -84,6 +84,40 @@ public sealed class AttendeeDraftTests
         Assert.Equal(("name=Bo", "seat=1|given_name=Bo"), Build(draft));
     }
 
+    [Theory]
+    [InlineData("name=Ann Le|guest_name=Bob Roy", "Ann Lee", "name=Ann Lee|guest_name=Bob Roy")]
+    [InlineData("name=Mary Ann|surname=Lee", "Mary Anne", "name=Mary Anne|surname=Lee")]
+    [InlineData("name=Élodie Roy|forename=Elodie", "Élodie Rey", "name=Élodie Rey")]
+    [InlineData("name=Bo Kern|surname=Lee|nom=Roy|full_name=Al Wu", "Cy", "name=Cy|full_name=Al Wu")]
+    public void Build_NameChanged_RemovesOnlyOldPartsAndPairsThatWouldJoinIt(string data, string name, string expected)
+    {
+        var draft = CreateDraft(data, "seat=1");
+
+        draft.FullName = name;
+
+        Assert.Equal((expected, "seat=1"), Build(draft));
+    }
+
+    [Fact]
+    public void Fields_NamesOutsideTheShownName_AreOffered()
+    {
+        var draft = CreateDraft("name=Mary Ann|forename=Mary|surname=Lee|guest_name=Bob Roy", "seat=1");
+
+        Assert.Equal(["surname", "guest_name"], draft.Fields.Where(entry => entry.IsData).Select(entry => entry.Key));
+    }
+
+    [Theory]
+    [InlineData("email")]
+    [InlineData("Courriel")]
+    public void Build_CorrectedAddressCleared_RemovesTheOlderOneToo(string key)
+    {
+        var draft = CreateDraft("name=Ada|email=wrong@example.org", $"{key}=ada@example.org|seat=1");
+
+        draft.Fields.Single(entry => !entry.IsData && entry.Key == key).Value = "";
+
+        Assert.Equal(("name=Ada", "seat=1"), Build(draft));
+    }
+
     private static AttendeeDraft CreateDraft(string data, string metadata) => new(CreateTicket(data, metadata));
 
     private static CertificateInfo CreateTicket(string data, string metadata) =>

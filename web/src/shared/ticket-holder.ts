@@ -17,12 +17,12 @@ export interface TicketHolder {
 export const holderKeys = {
   Name: 'name',
   FullName:
-    'nom complet, full name, display name, attendee name, holder name, participant name, guest name, ' +
+    'nom complet, full name, display name, attendee name, holder name, participant name, ' +
     'nom et prénom, prénom et nom, nom prénom, prénom nom',
   GivenName: 'given_name, first name, prénom, given names, prénoms, forename, vorname',
   Surname:
     "family_name, last name, surname, nom, nom d'usage, nom de famille, nom famille, nachname, familienname",
-  Label: 'attendee, participant, holder, titulaire, title, titre',
+  Label: 'attendee, participant, holder, titulaire, guest name, title, titre',
   Salutation: 'salutation, honorific, honorific prefix, prefix, civilité, anrede',
 };
 
@@ -87,11 +87,16 @@ const isSurname = (name: string, given: Entry, surname: Entry | undefined): bool
 
 /** Several words are a full name, because version 2.0.0 left the surname in a renamed ticket. */
 const isGivenName = (name: string, given: Entry | undefined, surname: Entry): boolean =>
-  given ? name === getValue(given) : !name.includes(' ') && !includes(name, getValue(surname));
+  given ? name === getValue(given) : isOneWord(name) && !includes(name, getValue(surname));
+
+/** In a script without spaces, any name can have several words. */
+const isOneWord = (name: string): boolean => name < '\u3040' && !name.includes(' ');
+
+const normaliseWords = (name: string): string =>
+  (name.match(/[^ ,]+/g) ?? []).map((word) => normalise(word) || word).join(' ');
 
 function includes(name: string, part: string): boolean {
-  if (name.length <= part.length) return name === part;
   // Names in scripts without spaces have no word boundaries to look for.
   if (name >= '\u3040' && name.includes(part)) return true;
-  return ` ${name.replace(/,/g, ' ')} `.toLowerCase().includes(` ${part} `.toLowerCase());
+  return ` ${normaliseWords(name)} `.includes(` ${normaliseWords(part)} `);
 }

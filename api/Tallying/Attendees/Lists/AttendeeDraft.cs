@@ -39,7 +39,7 @@ public sealed class AttendeeDraft
             .Where(key => key.Length <= CertificateLimits.MaxKeyLength && !HolderKeys.IsOwn(key.ToLowerInvariant()));
         var metadataKeys = ownKeys.Concat(missingKeys);
         var dataFields = _data
-            .Where(pair => !HasNameFields || !TicketHolder.IsName(pair))
+            .Where(pair => !HasNameFields || !TicketHolder.IsPartOfName(pair, _storedName.Full))
             .Select(pair => new DraftField(IsData: true, pair.Key, pair.Value));
         var metadataFields = metadataKeys.Select(key => new DraftField(
             IsData: false,
@@ -151,6 +151,12 @@ public sealed class AttendeeDraft
             (data, metadata) = TicketHolder.Write(data, metadata, PersonName.FromFull(FullName.Trim()));
         }
 
+        // Removing only the edited pair would uncover an older address under another key.
+        if (Fields.Any(ClearsAddress))
+        {
+            (data, metadata) = TicketHolder.Write(data, metadata, email: "");
+        }
+
         foreach (var changed in Fields.Where(candidate => candidate.Value != candidate.Stored))
         {
             if (changed.IsData)
@@ -165,6 +171,13 @@ public sealed class AttendeeDraft
 
         return (data, metadata);
     }
+
+    private bool ClearsAddress(DraftField edited) =>
+        !edited.IsData
+        && string.IsNullOrWhiteSpace(edited.Value)
+        && _storedEmail.Length > 0
+        && edited.Stored.Trim() == _storedEmail
+        && HolderKeys.GetField(new TextPair(edited.Key, edited.Stored)) is HolderField.Email;
 
     /// <summary>Joins the parts. A stored name that begins with its surname keeps that order.</summary>
     private string JoinName()

@@ -24,7 +24,7 @@ public static class HolderKeys
         (HolderField.Name, Name),
         (
             HolderField.FullName,
-            "nom complet, full name, display name, attendee name, holder name, participant name, guest name, "
+            "nom complet, full name, display name, attendee name, holder name, participant name, "
                 + "nom et prénom, prénom et nom, nom prénom, prénom nom"
         ),
         (HolderField.GivenName, $"{GivenName}, first name, prénom, given names, prénoms, forename, vorname"),
@@ -32,7 +32,7 @@ public static class HolderKeys
             HolderField.Surname,
             $"{Surname}, last name, surname, nom, nom d'usage, nom de famille, nom famille, nachname, familienname"
         ),
-        (HolderField.Label, "attendee, participant, holder, titulaire, title, titre"),
+        (HolderField.Label, "attendee, participant, holder, titulaire, guest name, title, titre"),
         (HolderField.Salutation, "salutation, honorific, honorific prefix, prefix, civilité, anrede"),
         (HolderField.LatinName, LatinName),
         (HolderField.Company, $"{Company}, company name, organisation, organization, société, entreprise, organisme"),

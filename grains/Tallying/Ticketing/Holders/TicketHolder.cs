@@ -60,8 +60,7 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
 
         if (name.Full != current.Name.Full)
         {
-            data = data.RemoveAll(pair => pair.Key != HolderKeys.Name && IsName(pair));
-            data = Holder.SetField(data, HolderKeys.Name, name.Full);
+            data = Rename(data, current.Name.Full, name.Full);
         }
 
         metadata = Holder.SetField(metadata, HolderKeys.GivenName, name.Given);
@@ -97,6 +96,9 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
                 or HolderField.GivenName
                 or HolderField.Surname;
 
+    /// <summary>Returns whether a pair holds this full name or a part of it.</summary>
+    public static bool IsPartOfName(TextPair pair, string full) => IsName(pair) && Includes(full, pair.Value.Trim());
+
     /// <summary>The address that gets a ticket: the holder's, otherwise the buyer's, otherwise empty.</summary>
     /// <remarks>In SQL, this is <see cref="CertificateRow.RecipientSql"/>.</remarks>
     public static string GetRecipient(string? email, Booking? booking) =>
@@ -112,6 +114,32 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
 
         return string.IsNullOrEmpty(buyerName) ? new MaskedUuid(certificate).ToString() : buyerName;
     }
+
+    /// <summary>
+    /// Removes only the parts of the old name and the pairs that would be read into the new one. Any other pair can be
+    /// another person's name, or the only copy of a surname.
+    /// </summary>
+    private static ImmutableArray<TextPair> Rename(ImmutableArray<TextPair> data, string old, string full)
+    {
+        data = Holder.SetField(RemoveParts(data, old), HolderKeys.Name, full);
+
+        // Removing a pair can uncover the next best one for its field.
+        for (var remaining = data.Length; remaining > 0; remaining--)
+        {
+            var read = ReadName(new BestPairs(data));
+            if (read is null || read.Full == full.Trim())
+            {
+                break;
+            }
+
+            data = RemoveParts(data, read.Full);
+        }
+
+        return data;
+    }
+
+    private static ImmutableArray<TextPair> RemoveParts(ImmutableArray<TextPair> data, string full) =>
+        data.RemoveAll(pair => pair.Key != HolderKeys.Name && IsPartOfName(pair, full));
 
     private static PersonName? ReadName(BestPairs data)
     {
@@ -142,9 +170,17 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
 
     /// <remarks>Several words are a full name, because version 2.0.0 left the surname in a renamed ticket.</remarks>
     private static bool IsGivenName(string name, string? given, string surname) =>
-        given is null ? !name.Contains(' ', StringComparison.Ordinal) && !Includes(name, surname) : name == given;
+        given is null ? IsOneWord(name) && !Includes(name, surname) : name == given;
 
-    private static bool Includes(string name, string part) => name == part || PersonName.HasPart(name, part);
+    /// <remarks>In a script without spaces, any name can have several words.</remarks>
+    private static bool IsOneWord(string name) => name[0] < '\u3040' && !name.Contains(' ', StringComparison.Ordinal);
+
+    private static bool Includes(string name, string part) =>
+        PersonName.HasPart(name, part)
+        || $" {NormaliseWords(name)} ".Contains($" {NormaliseWords(part)} ", StringComparison.Ordinal);
+
+    private static string NormaliseWords(string name) =>
+        string.Join(' ', name.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries).Select(NameKey.From));
 
     /// <summary>A ticket without a name goes by its title or else its first value, such as a number plate.</summary>
     private static string ReadLabel(BestPairs best, ImmutableArray<TextPair> data) =>
