@@ -121,6 +121,23 @@ public sealed class InterruptedImportTests(InterruptedImportTests.OutageApi api)
     }
 
     [Fact]
+    public async Task Import_OfUnchangedRowsDuringAnUndo_EndsThatUndo()
+    {
+        const string File = "Ticket #;Name\n1;Ada Veld";
+        using var campaign = await api.NewCampaignAsync();
+        await PostAsync(campaign, "import", File);
+        var journal = api.Services.GetRequiredService<ImportJournalStore>();
+        var first = (await journal.FindAsync(campaign.Slug, Cancellation))!.Id;
+        await journal.SetStateAsync(first, ImportState.Undoing, Cancellation);
+
+        var repeated = await PostAsync(campaign, "import", File);
+
+        Assert.Equal(1, (int?)repeated["counts"]!["unchanged"]);
+        await PostAsync(campaign, $"imports/{first}/undo", "", HttpStatusCode.Conflict);
+        Assert.Equal(1, await CountCertificatesAsync(campaign));
+    }
+
+    [Fact]
     public async Task Import_OfRepeatedRowsWhoseBaselinesWereNotSaved_CreatesNoFurtherTicket()
     {
         const string File = "Name;Email\nZoé Roy;zoe@example.org\nZoé Roy;zoe@example.org";

@@ -16,6 +16,8 @@ public sealed class BulkActionTests : IAsyncLifetime
 
     private ImportJournalStore Journal => _world.Cluster.Services.GetRequiredService<ImportJournalStore>();
 
+    private Tickets Tickets => _world.Cluster.Services.GetRequiredService<Tickets>();
+
     public async ValueTask InitializeAsync()
     {
         _world = await TallyWorld.StartAsync(options => options.ConfigureServices = _broken.AddTo);
@@ -79,6 +81,48 @@ public sealed class BulkActionTests : IAsyncLifetime
         var items = await AdvanceToEndAsync(action);
 
         Assert.Equal(new(_bad, BulkOutcome.Unchanged), items[0]);
+    }
+
+    [Fact]
+    public async Task Block_ResumedAfterStaffUnblockedTheTicket_RefusesIt()
+    {
+        var action = await StartAndStallAsync(BulkActionKind.Block);
+        _broken.Repair(_bad);
+        await Tickets.ChangeAsync(Slug, _bad, new(Blocked: true));
+        await Tickets.ChangeAsync(Slug, _bad, new(Blocked: false));
+
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(BulkItem.RefuseEdited(_bad), items[0]);
+        Assert.Equal(2, await CountChangedAsync(BulkActionKind.Block));
+    }
+
+    [Fact]
+    public async Task Revoke_ResumedAfterAReplacement_RevokesTheReplacement()
+    {
+        var action = await StartAndStallAsync(BulkActionKind.Revoke);
+        _broken.Repair(_bad);
+        var replacement = await Tickets.ReplaceAsync(Slug, _bad);
+
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(BulkOutcome.Done, items[0].Outcome);
+        Assert.True((await _world.GetCertificateGrain(replacement!.Value).GetAsync())!.Revoked);
+    }
+
+    [Theory]
+    [InlineData(BulkActionKind.Revoke)]
+    [InlineData(BulkActionKind.Delete)]
+    public async Task Withdrawal_ResumedAfterATransfer_RefusesTheTicket(BulkActionKind kind)
+    {
+        var action = await StartAndStallAsync(kind);
+        _broken.Repair(_bad);
+        var transfer = await Tickets.TransferAsync(Slug, _bad, new(Name: "Bo Kern"));
+
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(BulkItem.RefuseEdited(_bad), items[0]);
+        Assert.False((await _world.GetCertificateGrain(transfer.Certificate!.Id).GetAsync())!.Revoked);
     }
 
     [Fact]
@@ -165,10 +209,11 @@ public sealed class BulkActionTests : IAsyncLifetime
         var unknown = Enumerable.Range(0, BulkActionStore.BatchSize).Select(_ => Guid.NewGuid());
         Guid[] ids = [_bad, _tickets[1], .. unknown, _tickets[2]];
         var command = new BulkCommand(kind, Import: kind is BulkActionKind.UndoImport ? import : null);
+        long? revision = kind is BulkActionKind.Block ? UndoRules.FirstRevision : null;
         return await Store.AddAsync(
             Slug,
             command,
-            ids.Select(id => new BulkItem(id) { WasAdded = true }),
+            ids.Select(id => new BulkItem(id) { WasAdded = true, Revision = revision }),
             Cancellation
         );
     }

@@ -64,6 +64,21 @@ public sealed class UndoRulesTests
     }
 
     [Theory]
+    [InlineData(true, UndoOutcome.Edited)]
+    [InlineData(false, UndoOutcome.Unchanged)]
+    public void DecideChanged_ReplacedBeforeTheImportReachedIt_ListsARevokedReplacement(
+        bool isRevoked,
+        UndoOutcome expected
+    )
+    {
+        var found = new TicketUsage(s_former with { Revoked = true });
+        var now = found with { BeforeImport = TicketBeforeImport.Create(ImportAction.Revoke, found, found.Ticket) };
+        var replacement = new TicketUsage(s_former with { Id = Guid.NewGuid(), Revoked = isRevoked });
+
+        Assert.Equal(expected, UndoRules.DecideChanged(now, replacement, secondReplacement: null));
+    }
+
+    [Theory]
     [InlineData("jo@x", UndoOutcome.Reissued)]
     [InlineData("bo@x", UndoOutcome.Edited)]
     public void DecideChanged_NamelessTicketReplacedAgain_IsBackOnlyWithItsFormerBuyer(

@@ -13,7 +13,8 @@ internal sealed class ImportJournal(ImportJournalStore store, TicketUsageStore u
 
     /// <summary>
     /// Returns the import's ID. A resumed import keeps its ID, so that one undo covers the whole file. An import that
-    /// changes nothing is not recorded, so that sending a file twice does not prevent the undo.
+    /// changes nothing is not recorded, so that sending a file twice does not prevent the undo. During an unfinished
+    /// undo it is recorded, which stops that undo from removing the tickets that the file has just confirmed.
     /// </summary>
     public async Task<Guid> StartAsync(string slug, ImportPlan plan, bool? wasCheckedOffline)
     {
@@ -24,17 +25,16 @@ internal sealed class ImportJournal(ImportJournalStore store, TicketUsageStore u
                 plan.Rows.DistinctBy(row => row.Result.Source.Line).SelectMany(row => row.Result.Source.Cells)
             )
         );
-        if (
-            await store.FindAsync(slug, CancellationToken.None) is { State: ImportState.Applied } last
-            && last.ResumeKey == resumeKey
-        )
+        var last = await store.FindAsync(slug, CancellationToken.None);
+        if (last is { State: ImportState.Applied } && last.ResumeKey == resumeKey)
         {
             return last.Id;
         }
 
         var id = Guid.NewGuid();
         var changesTickets = plan.Rows.Exists(row => IsNew(row) || GetAction(row) is not ImportAction.Match);
-        if (changesTickets || plan.TypesToAdd.Length > 0 || wasCheckedOffline is not null)
+        var stopsUndo = last is { State: ImportState.Undoing };
+        if (changesTickets || stopsUndo || plan.TypesToAdd.Length > 0 || wasCheckedOffline is not null)
         {
             await store.StartAsync(
                 slug,

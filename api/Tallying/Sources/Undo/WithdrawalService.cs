@@ -102,6 +102,24 @@ internal sealed class WithdrawalService(
         }
     }
 
+    /// <summary>Skips replaced certificates now, so that the action can recognise a later replacement.</summary>
+    private async Task<List<BulkItem>> SelectAsync(IEnumerable<Guid> ids)
+    {
+        var items = new List<BulkItem>();
+        foreach (var batch in ids.Distinct().Chunk(BulkActionStore.BatchSize))
+        {
+            var replaced = await usages.ListWithReplacementAsync(batch, CancellationToken.None);
+            items.AddRange(
+                batch.Select(id => new BulkItem(
+                    id,
+                    replaced.Contains(id) ? BulkOutcome.Unchanged : BulkOutcome.Pending
+                ))
+            );
+        }
+
+        return items;
+    }
+
     private Task<(CampaignAccess Access, BulkAction Action)> StartAsync(
         Caller caller,
         string slug,
@@ -117,7 +135,7 @@ internal sealed class WithdrawalService(
             {
                 EnsureWithinLimit(ids.Count);
                 using var lease = await limiter.AcquireAsync(caller, rows: 0, CancellationToken.None);
-                var selection = ids.Distinct().Select(id => new BulkItem(id));
+                var selection = await SelectAsync(ids);
                 return (access, await client.StartAsync(slug, new(GetKind(action)), selection));
             },
             action: action is Withdrawal.Delete ? "DeleteTickets" : "RevokeTickets"

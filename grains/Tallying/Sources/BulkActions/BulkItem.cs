@@ -3,8 +3,14 @@ namespace Actors.Tallying.Sources;
 /// <summary>A selected ticket and its result. It has no name, because erasing an attendee does not reach it.</summary>
 public sealed record BulkItem(Guid Certificate, BulkOutcome Outcome = BulkOutcome.Pending)
 {
-    /// <summary>Why the ticket was refused, unless <see cref="Undo"/> says so.</summary>
+    /// <summary>Why the ticket was refused, unless <see cref="Undo"/> or <see cref="WasEdited"/> says so.</summary>
     public ScanAnswer? Refusal { get; init; }
+
+    /// <summary>For a pending edit, the ticket's revision when it was selected.</summary>
+    public long? Revision { get; init; }
+
+    /// <summary>Whether the ticket was refused because it was edited or replaced after its selection.</summary>
+    public bool? WasEdited { get; init; }
 
     /// <summary>For a revocation or deletion, whether the ticket had been used at a door.</summary>
     public bool? WasScanned { get; init; }
@@ -22,6 +28,8 @@ public sealed record BulkItem(Guid Certificate, BulkOutcome Outcome = BulkOutcom
 
     public static BulkItem Refuse(Guid certificate, ScanAnswer reason) =>
         new(certificate, BulkOutcome.Refused) { Refusal = reason };
+
+    public static BulkItem RefuseEdited(Guid certificate) => new(certificate, BulkOutcome.Refused) { WasEdited = true };
 
     /// <summary>Returns whether the result is known.</summary>
     public bool IsSettled() => Outcome is not (BulkOutcome.Pending or BulkOutcome.Failed);

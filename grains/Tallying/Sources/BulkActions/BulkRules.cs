@@ -25,15 +25,24 @@ public static class BulkRules
             BulkActionKind.Unblock => !ticket.Blocked,
             _ => throw new ArgumentOutOfRangeException(nameof(command)),
         };
-        return new(id, isUnchanged ? BulkOutcome.Unchanged : BulkOutcome.Pending);
+        if (isUnchanged)
+        {
+            return new(id, BulkOutcome.Unchanged);
+        }
+
+        var isScan = command.Kind is BulkActionKind.CheckIn or BulkActionKind.CheckOut;
+        return new(id) { Revision = isScan ? null : ticket.Revision };
     }
 
     /// <summary>Returns the result that revoking or deleting a ticket will have.</summary>
     public static BulkItem DecideWithdrawal(BulkActionKind kind, Guid id, TicketUsage? usage) =>
         usage is { IsReplaced: false, Ticket: var ticket }
         && (!ticket.Revoked || (kind is BulkActionKind.Delete && !ticket.Erased))
-            ? new(id, BulkOutcome.Done) { WasScanned = usage.Passages > 0, WasMailed = usage.WasSent }
+            ? DescribeWithdrawn(usage)
             : new(id, BulkOutcome.Unchanged);
+
+    public static BulkItem DescribeWithdrawn(TicketUsage usage) =>
+        new(usage.Ticket.Id, BulkOutcome.Done) { WasScanned = usage.Passages > 0, WasMailed = usage.WasSent };
 
     public static bool HasValidTicket(Attendee attendee) => attendee.Certificate is { Revoked: false, Erased: false };
 }

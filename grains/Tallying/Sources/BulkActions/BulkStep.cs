@@ -22,6 +22,8 @@ internal sealed partial class BulkStep(BulkItem[] items, bool followsDeferred, b
                 .Select(item => item.Certificate),
         ];
 
+    public BulkItem GetSelected(Guid id) => items.First(item => item.Certificate == id);
+
     public void Record(BulkItem result) => _results[result.Certificate] = result;
 
     /// <summary>Processes tickets in one call, which saves queries. If that fails, repeats it for each one.</summary>

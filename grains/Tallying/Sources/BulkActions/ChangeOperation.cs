@@ -11,7 +11,7 @@ internal sealed class ChangeOperation(
     public Task ApplyAsync(BulkAction action, BulkStep step, CancellationToken cancellationToken) =>
         step.RunEachAsync(
             step.ListPending(),
-            async id => step.Record(await ChangeAsync(action, id, cancellationToken)),
+            async id => step.Record(await ChangeAsync(action, step.GetSelected(id), cancellationToken)),
             cancellationToken
         );
 
@@ -23,8 +23,10 @@ internal sealed class ChangeOperation(
             _ => BulkItem.Refuse(id, answer ?? ScanAnswer.Unconfirmed),
         };
 
-    private async Task<BulkItem> ChangeAsync(BulkAction action, Guid id, CancellationToken cancellationToken)
+    private async Task<BulkItem> ChangeAsync(BulkAction action, BulkItem selected, CancellationToken cancellationToken)
     {
+        var id = selected.Certificate;
+
         // Read each ticket at its turn, because a scanner may have checked the attendee in meanwhile.
         var found = await attendees.FindAsync(action.Campaign, [id], cancellationToken);
         var attendee = found.Find(candidate => candidate.Certificate.Id == id);
@@ -33,6 +35,12 @@ internal sealed class ChangeOperation(
         if (attendee is null || item.IsSettled())
         {
             return item;
+        }
+
+        // An action that is resumed late must not overwrite an edit that was made since the request.
+        if (selected.Revision is not null && selected.Revision != item.Revision)
+        {
+            return BulkItem.RefuseEdited(id);
         }
 
         var change = command.Kind switch

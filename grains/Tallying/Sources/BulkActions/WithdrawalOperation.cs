@@ -17,24 +17,39 @@ internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usag
         var found = await usages.ReadAsync(action.Campaign, ids, cancellationToken);
         var plan = ids.ToDictionary(id => id, id => BulkRules.DecideWithdrawal(kind, id, found.GetValueOrDefault(id)));
         var affected = Array.FindAll(ids, id => plan[id].Outcome is BulkOutcome.Done);
-        foreach (var id in ids.Except(affected))
+
+        // These were replaced after the request, because the selection settles those that were replaced before.
+        var replacedSince = Array.FindAll(ids, id => found.GetValueOrDefault(id) is { IsReplaced: true });
+        foreach (var id in ids.Except(affected).Except(replacedSince))
         {
             step.Record(plan[id]);
         }
 
         if (kind is BulkActionKind.Delete)
         {
+            // A deletion cannot be taken back, so staff must select the new ticket themselves.
+            foreach (var id in replacedSince)
+            {
+                step.Record(BulkItem.RefuseEdited(id));
+            }
+
             await step.RunTogetherAsync(affected, DeleteAsync, cancellationToken);
         }
         else
         {
-            await step.RunEachAsync(affected, RevokeAsync, cancellationToken);
+            await step.RunEachAsync([.. affected, .. replacedSince], RevokeAsync, cancellationToken);
         }
 
         async Task RevokeAsync(Guid id)
         {
-            await tickets.RevokeAsync(action.Campaign, id);
-            step.Record(plan[id]);
+            var status = await tickets.RevokeAsync(action.Campaign, id, RevokeUnless.Transferred);
+            var result = status switch
+            {
+                RevokeStatus.Revoked => BulkRules.DescribeWithdrawn(found[id]),
+                RevokeStatus.Transferred => BulkItem.RefuseEdited(id),
+                _ => plan[id],
+            };
+            step.Record(result);
         }
 
         async Task DeleteAsync(Guid[] current)

@@ -49,6 +49,17 @@ public sealed class TicketUsageStore(Tables tables)
         return tables.SearchAsync<Guid>(list, search, sql.Parameters, cancellationToken);
     }
 
+    /// <summary>Returns those of the certificates that have been replaced or transferred.</summary>
+    public ValueTask<ImmutableArray<Guid>> ListWithReplacementAsync(
+        IEnumerable<Guid> ids,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<Guid>(
+            $"SELECT certificate FROM {WantedSql} CROSS JOIN tally_replacement WHERE certificate = wanted",
+            ToParameters(ids),
+            cancellationToken
+        );
+
     /// <summary>Returns the lost and transferred certificates that the given ones have replaced.</summary>
     public ValueTask<ImmutableArray<Guid>> ListReplacedAsync(
         IEnumerable<Guid> ids,

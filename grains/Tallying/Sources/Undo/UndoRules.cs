@@ -24,6 +24,16 @@ public static class UndoRules
             return now.Ticket is { Erased: true, Deleted: false } ? UndoOutcome.Erased : UndoOutcome.Unchanged;
         }
 
+        // The import or staff may have revoked the replacement, so staff must decide whether it comes back.
+        if (
+            before.Action is ImportAction.Revoke
+            && replacement?.Ticket is { Revoked: true, Erased: false }
+            && secondReplacement is null
+        )
+        {
+            return UndoOutcome.Edited;
+        }
+
         // A ticket that staff revoked just before the import reached it must not come back.
         if (before.Usage.Ticket.Revoked)
         {
@@ -34,11 +44,6 @@ public static class UndoRules
         {
             ImportAction.Update or ImportAction.Block => DecideUpdate(now, before),
             ImportAction.Revoke when now.Ticket.Revoked && replacement is null => UndoOutcome.Reissued,
-
-            // The import or staff may have revoked the replacement, so staff must decide whether it comes back.
-            ImportAction.Revoke
-                when replacement?.Ticket is { Revoked: true, Erased: false } && secondReplacement is null =>
-                UndoOutcome.Edited,
             ImportAction.Transfer when replacement is not null => DecideTransfer(
                 before,
                 replacement,
