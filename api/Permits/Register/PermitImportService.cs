@@ -32,6 +32,7 @@ internal sealed class PermitImportService(
             async () =>
             {
                 actions.Authorize(caller, PermitScopes.Read);
+                await EnsureNoUndoIsRunningAsync();
                 var questions = new QuestionList(table);
                 var plan = await PlanAsync(table, questions, CancellationToken.None);
                 questions.ThrowIfOpen();
@@ -116,6 +117,28 @@ internal sealed class PermitImportService(
             var detail = Translatable("Because of an outage, only some permits were processed. Repeat this action.");
             throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
         }
+    }
+
+    /// <summary>An unfinished undo would later delete permits that the import has reported as unchanged.</summary>
+    private async Task EnsureNoUndoIsRunningAsync()
+    {
+        var imports = await register.ListImportsAsync(CancellationToken.None);
+        var running = await FanOut.RunAndCountAsync(
+            imports,
+            FanOut.DefaultLimit,
+            IsUndoingAsync,
+            CancellationToken.None
+        );
+        if (running > 0)
+        {
+            throw new ProblemException(
+                Problem.Unavailable,
+                Translatable("An earlier import is still being undone. Import this file when that has finished.")
+            );
+        }
+
+        async Task<bool> IsUndoingAsync(PermitImportSummary import) =>
+            await grains.GetPermitUndoGrain(import.Id).GetProgressAsync() is not { Status: WorkStatus.Done };
     }
 
     private async Task<PlannedPermit[]> PlanAsync(

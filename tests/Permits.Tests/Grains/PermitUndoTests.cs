@@ -45,6 +45,34 @@ public sealed class PermitUndoTests
             cluster.Services.GetRequiredService<PermitRegister>().ListImportedKeysAsync(import, Cancellation);
     }
 
+    [Fact]
+    public async Task Import_WhileAnUndoIsInterrupted_IsRefusedUntilThatHasFinished()
+    {
+        const string Sheet =
+            "Permit number,Last name,DOB,Valid from,Expiry date\n720011,Veld,1990-01-31,2020-01-31,2098-01-31";
+        var outage = new DossierOutage();
+        await using var api = new PermitApi
+        {
+            ConfigureServices = services => services.AddSingleton<IIncomingGrainCallFilter>(outage),
+        };
+        using var first = await ImportAsync();
+        var undoPath = $"/api/permits/imports/{(await first.ReadJsonAsync())["id"]}/undo";
+        var grains = api.Services.GetRequiredService<IGrainFactory>();
+        outage.Dossier = grains.GetDossierGrain(ManualPermits.GetKey(720_011)).GetGrainId();
+        using var interrupted = await api.SendAsync(HttpMethod.Post, undoPath);
+
+        using var early = await ImportAsync();
+        outage.Dossier = null;
+        using var finished = await api.SendAsync(HttpMethod.Post, undoPath);
+        using var later = await ImportAsync();
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, early.StatusCode);
+        Assert.Equal(1, (int?)(await later.ReadJsonAsync())["counts"]!["new"]);
+
+        Task<HttpResponseMessage> ImportAsync() =>
+            api.SendAsync(HttpMethod.Post, "/api/permits/import?suggestions=true", Sheet, "text/csv");
+    }
+
     private sealed class DossierOutage : IIncomingGrainCallFilter
     {
         public GrainId? Dossier { get; set; }
