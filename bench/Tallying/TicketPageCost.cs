@@ -1,8 +1,8 @@
 namespace Actors.Bench.Tallying;
 
 /// <summary>
-/// Measures the CPU time of an attendee's ticket page. If <c>ACTORS_BASELINE</c> names the published programs of another
-/// commit, the two versions take turns.
+/// Measures the CPU time of an attendee's ticket page. If <c>ACTORS_BASELINE</c> names the published programs of
+/// another commit, the two versions take turns.
 /// </summary>
 internal sealed class TicketPageCost(string name, TallyBenchFixture fixture)
 {

@@ -125,7 +125,9 @@ public abstract partial class DurableWorkGrain<TIntent>(IPersistentState<TIntent
         await this.UnregisterReminderIfExistsAsync(ResumeReminder);
     }
 
-    /// <summary>Processes a step's items concurrently, and returns how many failed. They do not stop the rest.</summary>
+    /// <summary>
+    /// Processes a step's items concurrently, and returns how many failed. They do not stop the rest.
+    /// </summary>
     /// <remarks>If so many fail that an outage is likely, it throws, so that the step waits for the reminder.</remarks>
     protected async Task<int> ProcessItemsAsync<TItem>(
         IReadOnlyCollection<TItem> items,

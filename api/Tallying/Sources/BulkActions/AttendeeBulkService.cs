@@ -15,7 +15,9 @@ internal sealed class AttendeeBulkService(
 )
 {
     /// <summary>Returns the attendees who match a search and filters, on all pages.</summary>
-    /// <exception cref="ProblemException">More than <see cref="AttendeeSelection.MaxAttendees"/> attendees match.</exception>
+    /// <exception cref="ProblemException">
+    /// More than <see cref="AttendeeSelection.MaxAttendees"/> attendees match.
+    /// </exception>
     public async Task<IReadOnlyList<Guid>> ListMatchingAsync(
         Caller caller,
         string slug,

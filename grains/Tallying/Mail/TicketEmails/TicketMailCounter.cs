@@ -48,7 +48,8 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
         var groups = await tables.ListAsync<CountRow>(
             $"""
-            SELECT {OutboxSql.TicketMailState} AS state, {s_timesColumns}, count(*) AS count, count(c.barcodes) AS from_shop
+            SELECT {OutboxSql.TicketMailState} AS state, {s_timesColumns},
+              count(*) AS count, count(c.barcodes) AS from_shop
             {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
             """,
             new { campaign },

@@ -1,8 +1,8 @@
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>
-/// An operation that <see cref="TicketReplacementGrain"/> has started but not finished. It is stored so that the grain can
-/// resume it after a crash.
+/// An operation that <see cref="TicketReplacementGrain"/> has started but not finished. It is stored so that the grain
+/// can resume it after a crash.
 /// </summary>
 /// <param name="IsReplacement">
 /// True if the certificate must be revoked and replaced. False if only its passages have to be moved to its
