@@ -87,9 +87,17 @@ public static class ApiHost
     }
 
     /// <summary>Maps the pages, routes and hubs.</summary>
-    public static void MapActors(this WebApplication app)
+    public static void MapActors(this IEndpointRouteBuilder app)
     {
-        var modules = app.Services.GetRequiredService<IReadOnlyList<IApiModule>>();
+        var routes = new FixedEndpointDataSource(app);
+        MapEndpoints(routes);
+        app.DataSources.Add(routes);
+        routes.Preload();
+    }
+
+    private static void MapEndpoints(FixedEndpointDataSource app)
+    {
+        var modules = app.ServiceProvider.GetRequiredService<IReadOnlyList<IApiModule>>();
         app.MapGet("/", (HttpContext http, PublicStartPage page) => page.ShowAsync(http)).ExcludeFromDescription();
         app.MapPrivacyNotice();
         app.MapTrustEndpoints();

@@ -45,13 +45,13 @@ internal static class ConsoleExtensions
         services.AddLogging(logging => logging.AddFilter(typeof(XmlKeyManager).FullName, LogLevel.Error));
     }
 
-    public static void MapStaffConsole(this WebApplication app)
+    public static void MapStaffConsole(this IEndpointRouteBuilder app)
     {
         app.MapSignIn();
         app.MapAccountPages();
         app.MapProxyCheck();
         app.MapBackupDownload();
-        var modules = app.Services.GetRequiredService<ConsoleModules>();
+        var modules = app.ServiceProvider.GetRequiredService<ConsoleModules>();
         app.MapRazorComponents<App>()
             .AddAdditionalAssemblies(modules.AdditionalAssemblies)
             .AddInteractiveServerRenderMode(server =>

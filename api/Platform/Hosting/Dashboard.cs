@@ -13,7 +13,7 @@ internal static class Dashboard
     /// </summary>
     private static readonly PathString[] s_blockedPaths = [$"{Prefix}/GrainState", $"{Prefix}/Trace"];
 
-    public static void MapDashboard(this WebApplication app)
+    public static void MapDashboard(this IEndpointRouteBuilder app)
     {
         var dashboard = new Lazy<RequestDelegate>(() => Build(app));
         app.MapGet($"{Prefix}/{{**path}}", (RequestDelegate)(http => ServeAsync(http, dashboard)))
@@ -26,9 +26,9 @@ internal static class Dashboard
     /// Builds the dashboard's request pipeline. It is called on the first request, because building the pipeline at
     /// startup would cost 0.6 s and 60 MB.
     /// </summary>
-    private static RequestDelegate Build(IApplicationBuilder app)
+    private static RequestDelegate Build(IEndpointRouteBuilder app)
     {
-        var branch = app.New();
+        var branch = app.CreateApplicationBuilder();
         branch.UseRouting();
         branch.UseEndpoints(endpoints => endpoints.MapOrleansDashboard(Prefix).ExcludeFromDescription());
         return branch.Build();

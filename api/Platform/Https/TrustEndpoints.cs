@@ -3,9 +3,9 @@ namespace Actors.Api.Https;
 /// <summary>Serves the local CA certificate and its installation instructions. Requires <c>--https</c>.</summary>
 internal static class TrustEndpoints
 {
-    public static void MapTrustEndpoints(this WebApplication app)
+    public static void MapTrustEndpoints(this IEndpointRouteBuilder app)
     {
-        if (!app.Services.GetRequiredService<HttpsOptions>().Enabled)
+        if (!app.ServiceProvider.GetRequiredService<HttpsOptions>().Enabled)
         {
             return;
         }
