@@ -15,7 +15,7 @@ internal sealed class SignUpMailer(
     OrganisationProvider organisations,
     MailboxQuotaStore quota,
     HolderStore holders,
-    TicketMailStore tickets,
+    TicketMailStore ticketMails,
     TimeProvider time
 )
 {
@@ -78,7 +78,7 @@ internal sealed class SignUpMailer(
         CancellationToken cancellationToken
     )
     {
-        await tickets.RequestForNewTicketsAsync(
+        await ticketMails.RequestForNewTicketsAsync(
             recipient.Campaign,
             certificates,
             recipient.Language,
@@ -100,7 +100,7 @@ internal sealed class SignUpMailer(
         var padding = Task.Delay(s_lostTicketDuration, TimeProvider.System, cancellationToken);
         if (!found.IsEmpty && await quota.TryCountTicketsAsync(campaign, address, cancellationToken))
         {
-            await tickets.RequestAwaitedAsync(
+            await ticketMails.RequestAwaitedAsync(
                 campaign,
                 found,
                 [MailState.Sent, MailState.Failed],
