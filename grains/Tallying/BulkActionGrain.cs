@@ -1,10 +1,7 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IBulkActionGrain"/>
-/// <remarks>
-/// Each step processes one batch and stores its results. If a crash comes in between, the tickets that the step had
-/// changed count as unchanged when it is repeated.
-/// </remarks>
+/// <remarks>Each step processes one batch and stores its results.</remarks>
 [CampaignPlacement]
 [GrainType("bulkaction")]
 internal sealed class BulkActionGrain(
@@ -96,12 +93,18 @@ internal sealed class BulkActionGrain(
     )
     {
         var deferredEarlier = _cursor == 0 ? 0 : _deferred;
-        var step = new BulkStep(batch.Items, followsDeferred: deferredEarlier > 0, isLastAttempt, Logger);
+        var step = new BulkStep(
+            batch.Items,
+            followsDeferred: deferredEarlier > 0,
+            isLastAttempt,
+            items => store.SaveBatchAsync(action.Id, batch with { Items = items }, cancellationToken),
+            Logger
+        );
         await limiter.RunAsync(
             () => GetOperation(action).ApplyAsync(action, step, cancellationToken),
             cancellationToken
         );
-        await store.SaveBatchAsync(Id, batch with { Items = step.ListItems() }, cancellationToken);
+        await step.SaveAsync();
 
         var deferred = step.ListPending().Length;
         _deferred = deferredEarlier + deferred;

@@ -61,9 +61,33 @@ public sealed class BulkActionTests : IAsyncLifetime
         await Store.SaveBatchAsync(action.Id, batch with { Items = unsaved }, Cancellation);
 
         _broken.Repair(_bad);
-        await AdvanceToEndAsync(action);
+        var items = await AdvanceToEndAsync(action);
 
         Assert.Equal(3, (await _world.ReadScanLogAsync()).Count);
+        Assert.Equal(3, items.Count(item => item.Outcome is BulkOutcome.Done));
+    }
+
+    [Theory]
+    [InlineData(BulkActionKind.Block)]
+    [InlineData(BulkActionKind.Revoke)]
+    [InlineData(BulkActionKind.Delete)]
+    [InlineData(BulkActionKind.UndoImport)]
+    public async Task Action_WhoseUnansweredCallTookEffect_CountsTheTicketAsChanged(BulkActionKind kind)
+    {
+        var action = await StartAndStallAsync(kind);
+        _broken.Repair(_bad);
+        Task effect = kind switch
+        {
+            BulkActionKind.Block => Tickets.ChangeAsync(Slug, _bad, new(Blocked: true)),
+            BulkActionKind.Revoke => Tickets.RevokeAsync(Slug, _bad),
+            _ => Tickets.DeleteAsync(Slug, _bad, unusedRevision: null),
+        };
+        await effect;
+
+        var items = await AdvanceToEndAsync(action);
+
+        Assert.Equal(BulkOutcome.Done, items[0].Outcome);
+        Assert.Equal(items[1].Undo, items[0].Undo);
     }
 
     [Fact]

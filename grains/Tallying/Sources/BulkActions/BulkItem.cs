@@ -26,6 +26,9 @@ public sealed record BulkItem(Guid Certificate, BulkOutcome Outcome = BulkOutcom
 
     public UndoOutcome? Undo { get; init; }
 
+    /// <summary>For a pending ticket, the change that a step has begun and may have made.</summary>
+    public BegunChange? Begun { get; init; }
+
     public static BulkItem Refuse(Guid certificate, ScanAnswer reason) =>
         new(certificate, BulkOutcome.Refused) { Refusal = reason };
 
@@ -33,4 +36,21 @@ public sealed record BulkItem(Guid Certificate, BulkOutcome Outcome = BulkOutcom
 
     /// <summary>Returns whether the result is known.</summary>
     public bool IsSettled() => Outcome is not (BulkOutcome.Pending or BulkOutcome.Failed);
+}
+
+/// <summary>The details that a <see cref="BulkItem"/> gets once its change is confirmed.</summary>
+public sealed record BegunChange(bool? WasScanned, bool? WasMailed, Guid? Replacement, UndoOutcome? Undo)
+{
+    internal static BegunChange From(BulkItem planned) =>
+        new(planned.WasScanned, planned.WasMailed, planned.Replacement, planned.Undo);
+
+    internal BulkItem Confirm(BulkItem pending) =>
+        new(pending.Certificate, BulkOutcome.Done)
+        {
+            WasAdded = pending.WasAdded,
+            WasScanned = WasScanned,
+            WasMailed = WasMailed,
+            Replacement = Replacement,
+            Undo = Undo,
+        };
 }

@@ -5,7 +5,13 @@ namespace Actors.Tallying.Sources;
 /// <summary>Collects the results of one batch, and keeps a ticket that fails from affecting the others.</summary>
 /// <remarks>After an outage, a ticket stays pending. After any other error, a retry would fail again.</remarks>
 /// <param name="followsDeferred">Whether a ticket of an earlier batch is waiting for a retry.</param>
-internal sealed partial class BulkStep(BulkItem[] items, bool followsDeferred, bool isLastAttempt, ILogger logger)
+internal sealed partial class BulkStep(
+    BulkItem[] items,
+    bool followsDeferred,
+    bool isLastAttempt,
+    Func<BulkItem[], Task> save,
+    ILogger logger
+)
 {
     private readonly ConcurrentDictionary<Guid, BulkItem> _results = new();
 
@@ -24,7 +30,30 @@ internal sealed partial class BulkStep(BulkItem[] items, bool followsDeferred, b
 
     public BulkItem GetSelected(Guid id) => items.First(item => item.Certificate == id);
 
-    public void Record(BulkItem result) => _results[result.Certificate] = result;
+    /// <summary>Stores the changes that are about to be made, so that they still count after a crash.</summary>
+    public async Task BeginAsync(IEnumerable<BulkItem> planned)
+    {
+        var changes = planned.Where(item => item.Outcome is BulkOutcome.Done).ToList();
+        foreach (var change in changes)
+        {
+            _results[change.Certificate] = GetSelected(change.Certificate) with { Begun = BegunChange.From(change) };
+        }
+
+        if (changes.Count > 0)
+        {
+            await SaveAsync();
+        }
+    }
+
+    /// <remarks>If a begun change is no longer needed, the earlier attempt has made it.</remarks>
+    public void Record(BulkItem result)
+    {
+        var selected = GetSelected(result.Certificate);
+        _results[result.Certificate] =
+            result.Outcome is BulkOutcome.Unchanged && selected.Begun is { } begun ? begun.Confirm(selected) : result;
+    }
+
+    public Task SaveAsync() => save(ListItems());
 
     /// <summary>Processes tickets in one call, which saves queries. If that fails, repeats it for each one.</summary>
     public async Task RunTogetherAsync(Guid[] ids, Func<Guid[], Task> process, CancellationToken cancellationToken)

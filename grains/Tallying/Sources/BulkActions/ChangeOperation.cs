@@ -15,6 +15,9 @@ internal sealed class ChangeOperation(
             cancellationToken
         );
 
+    private static Guid GetEventId(BulkAction action, Guid id) =>
+        HashedUuid.Create(Encoding.UTF8.GetBytes($"{action.Id}:{id}"));
+
     private static BulkItem ToResult(Guid id, ScanAnswer? answer) =>
         answer switch
         {
@@ -32,6 +35,19 @@ internal sealed class ChangeOperation(
         var attendee = found.Find(candidate => candidate.Certificate.Id == id);
         var command = action.Command;
         var item = BulkRules.DecideChange(command, id, attendee, time.GetUtcNow());
+
+        // An earlier attempt may have made the change, and lost its result.
+        var eventId = GetEventId(action, id);
+        if (attendee?.Rows.FirstOrDefault(row => row.Scan.EventId == eventId) is { } earlier)
+        {
+            return ToResult(id, earlier.Scan.Answer);
+        }
+
+        if (selected.Revision is not null && item.Outcome is BulkOutcome.Unchanged)
+        {
+            return new(id, BulkOutcome.Done);
+        }
+
         if (attendee is null || item.IsSettled())
         {
             return item;
@@ -85,8 +101,7 @@ internal sealed class ChangeOperation(
 
         // Phones compare times in milliseconds, and must put the scans in the same order as the certificate grain.
         var now = DateTimeOffset.FromUnixTimeMilliseconds(time.GetUtcNow().ToUnixTimeMilliseconds());
-        var eventId = HashedUuid.Create(Encoding.UTF8.GetBytes($"{action.Id}:{id}"));
-        var scan = Scan.CreateForStaff(eventId, action.Campaign, type, now) with
+        var scan = Scan.CreateForStaff(GetEventId(action, id), action.Campaign, type, now) with
         {
             Zone = zone,
             Answer = ScanAnswer.Ask,

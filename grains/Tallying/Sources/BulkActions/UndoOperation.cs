@@ -81,6 +81,7 @@ internal sealed class UndoOperation(
             step.Record(new(neverSaved, BulkOutcome.Unchanged));
         }
 
+        await step.BeginAsync(planned.Select(undo => undo.ToItem()));
         await step.RunTogetherAsync([.. plan.Keys], ApplyPlanAsync, cancellationToken);
 
         async Task ApplyPlanAsync(Guid[] chosen)

@@ -25,6 +25,7 @@ internal sealed class WithdrawalOperation(Tickets tickets, TicketUsageStore usag
             step.Record(plan[id]);
         }
 
+        await step.BeginAsync(plan.Values);
         if (kind is BulkActionKind.Delete)
         {
             // A deletion cannot be taken back, so staff must select the new ticket themselves.
