@@ -118,6 +118,19 @@ public sealed class AttendeeDraftTests
         Assert.Equal(("name=Ada", "seat=1"), Build(draft));
     }
 
+    [Fact]
+    public void Fields_OtherTicketsUseOtherKeysForTheHolder_OffersEachValueOnce()
+    {
+        var ticket = CreateTicket("name=Tom|e_mail=tom@example.org", "seat=1");
+
+        var draft = new AttendeeDraft(ticket, ["E-Mail Address", "Courriel", "Organisation", "Last name", "diet"]);
+
+        Assert.Equal(
+            ["e_mail", "company", "reference", "latin_name", "seat", "diet"],
+            draft.Fields.Select(entry => entry.Key)
+        );
+    }
+
     private static AttendeeDraft CreateDraft(string data, string metadata) => new(CreateTicket(data, metadata));
 
     private static CertificateInfo CreateTicket(string data, string metadata) =>

@@ -36,7 +36,7 @@ public sealed class AttendeeDraft
         var ownKeys = ListUsualKeys(holder).Union(otherKeys).ToList();
         var missingKeys = (eventKeys ?? [])
             .Except([.. ownKeys, .. _data.Select(pair => pair.Key)], StringComparer.OrdinalIgnoreCase)
-            .Where(key => key.Length <= CertificateLimits.MaxKeyLength && !HolderKeys.IsOwn(key.ToLowerInvariant()));
+            .Where(key => key.Length <= CertificateLimits.MaxKeyLength && !HolderKeys.HasOwnEquivalent(key));
         var metadataKeys = ownKeys.Concat(missingKeys);
         var dataFields = _data
             .Where(pair => !HasNameFields || !TicketHolder.IsPartOfName(pair, _storedName.Full))

@@ -53,7 +53,11 @@ public static class HolderKeys
     private static readonly ConcurrentDictionary<string, (HolderField, int)> s_cache = new(StringComparer.Ordinal);
 
     /// <summary>Returns whether a key is one that Actors writes, in exactly that spelling.</summary>
-    public static bool IsOwn(string key) => key is Name or GivenName or Surname or LatinName or Company or Email;
+    private static bool IsOwn(string key) => key is Name or GivenName or Surname or LatinName or Company or Email;
+
+    /// <summary>Returns whether a key is one that Actors writes, or another word for it.</summary>
+    public static bool HasOwnEquivalent(string key) =>
+        Find(key).Field is not (HolderField.None or HolderField.Label or HolderField.Salutation);
 
     public static HolderField GetField(TextPair pair) => Match(pair).Field;
 
