@@ -44,6 +44,8 @@ public sealed class BulkProgressConsoleTests(ConsoleHost host)
 
         await using var reloaded = await host.OpenPageAsync("/console/campaigns/reload-undo/import/undo");
         await reloaded.RefreshUntilAsync(() => reloaded.ShowsText("In progress: 1 so far."));
+        await using var importPage = await host.OpenPageAsync("/console/campaigns/reload-undo/import");
+        await importPage.RefreshUntilAsync(() => importPage.ShowsText("The last import is being undone…"));
         await RepairAndRemindAsync("reload-undo", ada);
 
         await reloaded.RefreshUntilAsync(() => reloaded.ShowsText("The import is undone."));
