@@ -27,6 +27,12 @@ internal static class LastRelease
             """,
             CancellationToken.None
         );
+
+        // A ticket email has a PDF, whose fonts are built with the web pages.
+        await new Shell().RunAsync(
+            $"ln -sfn '{Repository.PathOf("api/wwwroot/fonts")}' '{programs}/Actors.Api/release/wwwroot/fonts'",
+            CancellationToken.None
+        );
         return programs;
     }
 }
