@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Api.Importing;
 
 /// <summary>What an inspection finds out about a sheet before it is read. Rows and columns count from 1.</summary>

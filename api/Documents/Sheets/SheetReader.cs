@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Actors.Importing;
 using Actors.Spreadsheets;
 using CsvHelper;
 using CsvHelper.Configuration;
@@ -13,9 +14,6 @@ namespace Actors.Api.Importing;
 public sealed partial class SheetReader(CancellationToken cancellationToken)
 {
     public const int MaxBytes = 32 << 20;
-    public const int MaxRows = 100_000;
-    public const int MaxHeaderLine = 30;
-    public const int MaxCellLength = 32_767;
     private const int MaxRowBytes = 4 << 20;
     private const int MaxColumns = 1_024;
     private const int MaxCells = 6_000_000;
@@ -26,7 +24,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
     private const double FirstRoundedNumber = 1e15;
 
     /// <summary>The highest row number allowed. A sheet with a value further down is rejected.</summary>
-    public const int MaxRowNumber = 2 * MaxRows;
+    public const int MaxRowNumber = 2 * SheetLimits.MaxRows;
 
     /// <summary>
     /// How often the bytes of an XLS file may be read. ExcelDataReader needs a few passes for an ordinary file, but one
@@ -270,8 +268,10 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
         EnsureWithinLimit(_totals.Characters <= MaxCharacters);
 
         // An oversized cell refuses only its row. It is cut off, so that the row can still be shown and exported.
-        var isOversized = Array.Exists(cells, cell => cell.Length > MaxCellLength);
-        var kept = isOversized ? Array.ConvertAll(cells, cell => ColumnText.Truncate(cell, MaxCellLength)) : cells;
+        var isOversized = Array.Exists(cells, cell => cell.Length > SheetLimits.MaxCellLength);
+        var kept = isOversized
+            ? Array.ConvertAll(cells, cell => ColumnText.Truncate(cell, SheetLimits.MaxCellLength))
+            : cells;
         ImmutableArray<string> texts = [.. kept.Select(NormalizeCellText)];
         if (texts.Any(text => text.Length > 0))
         {
@@ -293,7 +293,7 @@ public sealed partial class SheetReader(CancellationToken cancellationToken)
             _totals.Lines <= 2 * Workbook.MaxRows
                 && _totals.Cells <= MaxCells
                 && texts.Length <= MaxColumns
-                && rows.Count <= MaxRows + MaxHeaderLine
+                && rows.Count <= SheetLimits.MaxRows + SheetLimits.MaxHeaderLine
         );
     }
 

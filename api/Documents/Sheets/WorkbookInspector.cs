@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using System.Xml;
+using Actors.Importing;
 
 namespace Actors.Api.Importing;
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Actors.Importing;
 
 namespace Actors.Api.Importing;
 

@@ -1,5 +1,5 @@
-using Actors.Api.Importing;
 using Actors.Api.StaffConsole.Permits;
+using Actors.Importing;
 
 namespace Actors.Api.Permits;
 

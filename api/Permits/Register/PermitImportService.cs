@@ -1,4 +1,5 @@
 using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.Permits;
 
@@ -35,7 +36,7 @@ internal sealed class PermitImportService(
                 await EnsureNoUndoIsRunningAsync();
                 var questions = new QuestionList(table);
                 var plan = await PlanAsync(table, questions, CancellationToken.None);
-                questions.ThrowIfOpen();
+                questions.Questions.ThrowIfOpen();
 
                 var id = Guid.NewGuid();
                 var size = plan.Count(permit => IsChange(permit.Row));

@@ -1,5 +1,5 @@
-using Actors.Api.Importing;
 using Actors.Api.StaffConsole.Permits;
+using Actors.Importing;
 using Actors.Spreadsheets;
 using SpreadCheetah;
 using SpreadCheetah.Styling;

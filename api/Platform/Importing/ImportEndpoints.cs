@@ -1,4 +1,5 @@
 using System.Buffers;
+using Actors.Importing;
 using Actors.Spreadsheets;
 using Microsoft.AspNetCore.Mvc;
 
@@ -23,17 +24,26 @@ public static class ImportEndpoints
     {
         ProblemException.ThrowIfInvalid(query);
         var content = await RequestBodies.ReadAsync(http, ImportFile.MaxBytes, body => body.ToArray());
-        var table = ImportTable.FromBestSheet(
-            await ImportFile.ReadAsync(
-                QueueCaller.ForRequest(http),
-                content,
-                RequestBodies.GetCharset(http),
-                http.RequestAborted
-            ),
-            fields,
-            query.Sheet,
-            query.HeaderLine
+        var sheets = await ImportFile.ReadAsync(
+            QueueCaller.ForRequest(http),
+            content,
+            RequestBodies.GetCharset(http),
+            http.RequestAborted
         );
+        var isSheetKnown = query.Sheet is null || Array.Exists(sheets, sheet => sheet.Name == query.Sheet);
+        var isHeaderLineValid = query.HeaderLine is null or (>= 0 and <= SheetLimits.MaxHeaderLine);
+        if (!isSheetKnown || !isHeaderLineValid)
+        {
+            throw ProblemException.ForField(
+                isHeaderLineValid ? "sheet" : "headerLine",
+                Translatable(
+                    "'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {max}.",
+                    SheetLimits.MaxHeaderLine
+                )
+            );
+        }
+
+        var table = ImportTable.FromBestSheet(sheets, fields, query.Sheet, query.HeaderLine);
 
         // Without a header, the columns are only guessed. Do not mix those guesses with the caller's own mapping.
         var isMappedByCaller = table.HeaderLine == 0 && !string.IsNullOrEmpty(query.Columns);

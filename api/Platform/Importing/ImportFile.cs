@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Api.Importing;
 
 /// <summary>Reads uploaded files with <see cref="SheetReader"/>, a few at a time, and reports errors as problems.</summary>

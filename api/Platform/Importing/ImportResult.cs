@@ -1,3 +1,4 @@
+using Actors.Importing;
 using Actors.Spreadsheets;
 using SpreadCheetah.Worksheets;
 

@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Api.Importing;
 
 /// <summary>A question that a file raises. The file cannot be imported while a question has no answer.</summary>

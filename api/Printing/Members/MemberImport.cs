@@ -1,4 +1,5 @@
 using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.Printing;
 
@@ -51,7 +52,7 @@ internal sealed class MemberImport(
     {
         var questions = new QuestionList(table);
         var plan = await PlanAsync(table, questions, CancellationToken.None);
-        questions.ThrowIfOpen();
+        questions.Questions.ThrowIfOpen();
         await memberService.PutMembersAsync(caller, plan.Members, CancellationToken.None);
         await nameCopies.UpdateAsync(plan.Updates, CancellationToken.None);
         if (plan.Limits.Count > 0)

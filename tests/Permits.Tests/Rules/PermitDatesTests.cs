@@ -1,5 +1,5 @@
-using Actors.Api.Importing;
 using Actors.Api.Permits;
+using Actors.Importing;
 
 namespace Actors.Permits.Tests.Rules;
 

@@ -1,4 +1,4 @@
-using Actors.Api.Importing;
+using Actors.Importing;
 using ClosedXML.Excel;
 using static Actors.ApiKit.ImportReports;
 

@@ -1,4 +1,4 @@
-using Actors.Api.Importing;
+using Actors.Importing;
 using static Actors.Tallying.Tests.Rules.Schedules;
 
 namespace Actors.Tallying.Tests.Rules;

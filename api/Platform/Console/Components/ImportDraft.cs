@@ -1,4 +1,5 @@
 using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.StaffConsole.Components;
 

@@ -1,4 +1,5 @@
 using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.Tallying.Sources;
 
@@ -76,7 +77,7 @@ internal sealed class PeopleImport(
                 );
                 await access.RequireAsync(Needs.Exists | Needs.Editable);
                 var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
-                plan.Questions.ThrowIfOpen();
+                plan.Questions.Questions.ThrowIfOpen();
 
                 var isOffline = await guessable.IsCheckedOfflineAsync(slug);
                 var changesSetting = table.OfflineGuessableBarcodes == !isOffline;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.Tallying.Sources;
 

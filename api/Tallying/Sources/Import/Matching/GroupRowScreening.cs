@@ -1,4 +1,4 @@
-using Actors.Api.Importing;
+using Actors.Importing;
 
 namespace Actors.Api.Tallying.Sources;
 

@@ -1,4 +1,4 @@
-using Actors.Api.Importing;
+using Actors.Importing;
 using Match = (Actors.Api.Tallying.Sources.PersonRow Row, Actors.Tallying.Ticketing.Holder Ticket);
 
 namespace Actors.Api.Tallying.Sources;

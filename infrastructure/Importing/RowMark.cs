@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A sign that the author of a file did not mean a row to be imported.</summary>
 public enum RowMark

@@ -1,14 +1,8 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Collects the questions of one import, and looks up their answers.</summary>
 public sealed class QuestionList(ImportTable table)
 {
-    public static readonly Problem Open = new(
-        "questions_open",
-        400,
-        Translatable("Answer all questions before you import. Nothing has been saved.")
-    );
-
     /// <summary>The number of rows of one question that can be decided one by one.</summary>
     private const int MaxRowQuestions = 30;
 
@@ -56,33 +50,5 @@ public sealed class QuestionList(ImportTable table)
         }
 
         return answers;
-    }
-
-    /// <exception cref="ProblemException">A question has no answer.</exception>
-    public void ThrowIfOpen()
-    {
-        var open = _questions.FindAll(question => question.Answer is null);
-        if (open.Count == 0)
-        {
-            return;
-        }
-
-        var first = open[0];
-        var detail = Translatable(
-            "The file raises questions, so nothing has been saved. The first is: {question} ({topic}). Answer it "
-                + "with '{parameter}' followed by one of: {choices}. 'preview=true' lists all questions, and "
-                + "'suggestions=true' accepts the suggested answers.",
-            first.Text,
-            first.Topic,
-            first.Parameter,
-            string.Join(", ", first.Choices.Select(choice => choice.Value))
-        );
-        var parameter = first.Id is ImportQuestion.SheetId or ImportQuestion.HeaderLineId ? first.Id : "answers";
-        throw new ProblemException(
-            Open,
-            detail,
-            ("errors", new Dictionary<string, LocalizableText[]> { [parameter] = [detail] }),
-            ("questions", open.ConvertAll(question => question.Id))
-        );
     }
 }

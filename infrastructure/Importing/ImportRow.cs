@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A row of the file and its import outcome.</summary>
 /// <param name="Details">A summary of the row for display, such as the email address and ticket number.</param>

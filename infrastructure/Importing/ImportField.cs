@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>An attendee or member field, such as the email address, that can be imported from a column.</summary>
 /// <param name="Name">The field's name in the API.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Asks the questions that every import shares, and decides from the answers which rows are valid.</summary>
 public sealed class RowScreening
@@ -63,17 +63,6 @@ public sealed class RowScreening
                 .Where(column => column.IsLikely || ++unlikelyCount <= MaxStatusColumns)
                 .Take((2 * MaxStatusColumns) + 1),
         ];
-        if (_statusColumns.Count(column => column.IsLikely) > MaxStatusColumns)
-        {
-            throw new ProblemException(
-                ImportFile.TooLarge,
-                Translatable(
-                    "More than {max} columns could hold a status. Remove the columns that you do not need.",
-                    MaxStatusColumns
-                )
-            );
-        }
-
         _statusColumns.ForEach(column => column.Ask(questions, choices, show));
     }
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>The data rows of a sheet and the settings for importing them. Columns are numbered from 1.</summary>
 /// <param name="HeaderLine">The number of the header row, or 0 if there is none.</param>
@@ -14,7 +14,6 @@ public sealed partial record ImportTable(
     ImmutableDictionary<ImportField, int> Columns
 )
 {
-    internal const int MaxHeaderLine = SheetReader.MaxHeaderLine;
     private const int MinPartlyShownSecretLength = 12;
     private const int ShownSecretCharacters = 3;
 
@@ -40,16 +39,16 @@ public sealed partial record ImportTable(
     public bool AcceptsSuggestions { get; init; }
 
     /// <summary>The names of the file's sheets, if it has several and the user has not chosen one.</summary>
-    internal ImmutableArray<string> UnchosenSheets { get; init; } = [];
+    public ImmutableArray<string> UnchosenSheets { get; init; } = [];
 
     /// <summary>Whether this sheet has more known columns than any other.</summary>
-    internal bool IsClearlyBestSheet { get; init; }
+    public bool IsClearlyBestSheet { get; init; }
 
     /// <summary>The row that may or may not be the header, or null if that is clear or the user has decided.</summary>
-    internal SheetRow? PossibleHeader { get; init; }
+    public SheetRow? PossibleHeader { get; init; }
 
     /// <summary>The number of rows above the header that are not empty. They are not imported.</summary>
-    internal int TitleRowCount { get; init; }
+    public int TitleRowCount { get; init; }
 
     /// <summary>Whether the rows were exported from here. A column is then no status for its shape alone.</summary>
     public bool IsOwnExport { get; init; }
@@ -61,7 +60,7 @@ public sealed partial record ImportTable(
     public bool? OfflineGuessableBarcodes { get; init; }
 
     /// <summary>The column of the field that is a secret, or 0 if there is none.</summary>
-    internal int SecretColumn => Columns.FirstOrDefault(column => column.Key.IsSecret).Value;
+    public int SecretColumn => Columns.FirstOrDefault(column => column.Key.IsSecret).Value;
 
     private int MappedCount => Columns.Values.Count(column => column > 0);
 
@@ -69,7 +68,7 @@ public sealed partial record ImportTable(
     /// A date from the file that ends with the year, such as 03/04/2026, or null if there is none or if the file shows
     /// the order. To read such dates, <see cref="Dates"/> must say whether the day or the month comes first.
     /// </summary>
-    internal string? AmbiguousDateExample =>
+    public string? AmbiguousDateExample =>
         WithDetectedDateOrder().Dates == Dates ? YearLastDates.FirstOrDefault()?.Value : null;
 
     private IEnumerable<Match> YearLastDates =>
@@ -81,7 +80,7 @@ public sealed partial record ImportTable(
             .Where(date => date.Success);
 
     /// <summary>Takes an unknown order from dates such as 30/06/2027, unless they contradict each other.</summary>
-    internal ImportTable WithDetectedDateOrder()
+    public ImportTable WithDetectedDateOrder()
     {
         return (Dates, HasDayIn("first"), HasDayIn("second")) switch
         {
@@ -100,31 +99,19 @@ public sealed partial record ImportTable(
     /// Creates a table from one sheet of a file. By default, it chooses the sheet and header row that contain the most
     /// known column names.
     /// </summary>
-    /// <exception cref="ProblemException">The sheet does not exist, or the header row is out of range.</exception>
-    internal static ImportTable FromBestSheet(
+    /// <param name="sheet">The name of one of the sheets, or null.</param>
+    public static ImportTable FromBestSheet(
         Sheet[] sheets,
         IReadOnlyList<ImportField> fields,
         string? sheet = null,
         int? headerLine = null
     )
     {
-        var isHeaderLineValid = headerLine is null or (>= 0 and <= MaxHeaderLine);
         var tables = sheets
-            .Where(candidate => (sheet is null || candidate.Name == sheet) && isHeaderLineValid)
+            .Where(candidate => sheet is null || candidate.Name == sheet)
             .Select(candidate => Create(candidate, fields, headerLine))
             .OrderByDescending(table => (table.HeaderLine > 0, table.MappedCount))
             .ToList();
-        if (tables.Count == 0)
-        {
-            throw ProblemException.ForField(
-                isHeaderLineValid ? "sheet" : "headerLine",
-                Translatable(
-                    "'sheet' must name a sheet in the file, and 'headerLine' must be between 0 and {max}.",
-                    MaxHeaderLine
-                )
-            );
-        }
-
         if (sheet is not null || tables.Count == 1)
         {
             return tables[0];
@@ -165,7 +152,7 @@ public sealed partial record ImportTable(
         field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
 
     /// <summary>Returns a column's header or, if the file has no headers, its first value.</summary>
-    internal string DescribeColumn(int column)
+    public string DescribeColumn(int column)
     {
         if (HeaderLine > 0 || Rows is not [var first, ..])
         {
@@ -190,7 +177,7 @@ public sealed partial record ImportTable(
     {
         if (row.HasOversizedCell)
         {
-            return new("too_long", Translatable("A value is longer than {max} characters.", SheetReader.MaxCellLength));
+            return new("too_long", Translatable("A value is longer than {max} characters.", SheetLimits.MaxCellLength));
         }
 
         if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))

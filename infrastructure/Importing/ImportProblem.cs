@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>An error or warning for a row, with advice on how to fix it.</summary>
 /// <param name="Code">The machine-readable error code.</param>

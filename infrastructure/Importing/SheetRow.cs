@@ -1,15 +1,15 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A non-empty row of an imported file.</summary>
 /// <param name="Line">The row number that a spreadsheet shows, starting at 1.</param>
 public sealed record SheetRow(int Line, ImmutableArray<string> Cells)
 {
     /// <summary>The cells before white space was collapsed, or null if equal.</summary>
-    internal string[]? ExactCells { get; init; }
+    public string[]? ExactCells { get; init; }
 
     public RowMark Mark { get; init; }
 
-    /// <summary>Whether a cell was cut off at <see cref="SheetReader.MaxCellLength"/>.</summary>
+    /// <summary>Whether a cell was cut off at <see cref="SheetLimits.MaxCellLength"/>.</summary>
     public bool HasOversizedCell { get; init; }
 
     public int FilledCount => Cells.Length - Cells.AsSpan().Count("");

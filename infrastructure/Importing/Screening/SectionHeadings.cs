@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>
 /// The headings that divide a list into sections, such as "Waiting list". A heading acts as the status of the rows

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Whether a row is to be admitted. If its columns disagree, the highest value applies.</summary>
 public enum RowStatus

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>
 /// Suggests what the headers and values of status columns mean. The lists need not be complete: a suggestion is always

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A possible answer to an <see cref="ImportQuestion"/>.</summary>
 /// <param name="Value">The answer as it is written in the API.</param>

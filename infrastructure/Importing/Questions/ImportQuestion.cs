@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Something about a file that the user decides, because a guess could admit or lose attendees.</summary>
 /// <param name="Id">An ID that is the same for a later file with the same columns and values.</param>
@@ -12,8 +12,8 @@ public sealed record ImportQuestion(
     IReadOnlyList<ImportChoice> Choices
 )
 {
-    internal const string SheetId = "sheet";
-    internal const string HeaderLineId = "headerLine";
+    public const string SheetId = "sheet";
+    public const string HeaderLineId = "headerLine";
 
     /// <summary>The likely answer, or null. It counts only if <see cref="ImportTable.AcceptsSuggestions"/>.</summary>
     public string? Suggestion { get; init; }
@@ -28,5 +28,5 @@ public sealed record ImportQuestion(
     public string? Value { get; init; }
 
     /// <summary>The query parameter that answers the question, up to the place of the answer.</summary>
-    internal string Parameter => Id is SheetId or HeaderLineId ? $"{Id}=" : $"answers={Id}:";
+    public string Parameter => Id is SheetId or HeaderLineId ? $"{Id}=" : $"answers={Id}:";
 }

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Finds the header row of a sheet and, in a sheet without one, the columns of names and addresses.</summary>
 internal static class HeaderFinder
@@ -10,7 +10,7 @@ internal static class HeaderFinder
     /// <param name="countKnown">Counts the known column names in a row.</param>
     public static (int Line, SheetRow? InDoubt) Find(Sheet sheet, Func<SheetRow, int> countKnown)
     {
-        var rows = sheet.Rows.TakeWhile(row => row.Line <= ImportTable.MaxHeaderLine).ToList();
+        var rows = sheet.Rows.TakeWhile(row => row.Line <= SheetLimits.MaxHeaderLine).ToList();
         if (rows.Count == 0)
         {
             return (0, null);

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Finds totals, footers and headings in any language, by how they differ from the other rows.</summary>
 internal static class OddRowFinder

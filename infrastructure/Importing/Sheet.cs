@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A sheet of a workbook, or a whole CSV file.</summary>
 public sealed record Sheet(string Name, IReadOnlyList<SheetRow> Rows)

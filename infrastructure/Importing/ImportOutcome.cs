@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>The outcome of importing a row.</summary>
 public enum ImportOutcome

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A stored record that the user should review after an import.</summary>
 /// <param name="Details">A summary for display, such as the email address.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>The answers to the question of what a status value means.</summary>
 public sealed record StatusChoices(IReadOnlyList<ImportChoice> All)

@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>The order of day and month in dates that do not begin with the year.</summary>
 public enum DateOrder

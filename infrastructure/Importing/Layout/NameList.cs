@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>Recognises a list of names such as "Curie, Marie", whose commas were taken for CSV delimiters.</summary>
 internal static class NameList
@@ -7,7 +7,7 @@ internal static class NameList
     /// <param name="isHeader">Returns whether a row has a known column name.</param>
     public static Sheet Rejoin(Sheet sheet, Func<SheetRow, bool> isHeader)
     {
-        var divided = sheet.Rows.Where(row => row.Cells.Length > 1).Take(ImportTable.MaxHeaderLine).ToList();
+        var divided = sheet.Rows.Where(row => row.Cells.Length > 1).Take(SheetLimits.MaxHeaderLine).ToList();
         if (!Mostly(IsName) || divided.Exists(row => isHeader(row)))
         {
             return sheet;

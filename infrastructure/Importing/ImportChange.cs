@@ -1,4 +1,4 @@
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A value that an import replaces. No value is an empty string.</summary>
 public sealed record ImportChange(LocalizableText Field, string Old, string New);

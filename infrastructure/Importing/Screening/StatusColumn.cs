@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Actors.Api.Importing;
+namespace Actors.Importing;
 
 /// <summary>A column that may say which rows are valid. It is found by its header or by its values.</summary>
 internal sealed partial class StatusColumn
