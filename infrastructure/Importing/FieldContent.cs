@@ -1,6 +1,6 @@
 namespace Actors.Importing;
 
-/// <summary>The kind of value in a field, by which its column is found in a file without a header.</summary>
+/// <summary>The kind of value in a field, by which its column is found if no header names it.</summary>
 public enum FieldContent
 {
     Other,

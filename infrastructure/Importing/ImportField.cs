@@ -27,6 +27,9 @@ public sealed record ImportField(string Name, LocalizableText Label, string Head
     /// <summary>Whether a row that has this field needs no name.</summary>
     public bool ReplacesName { get; init; }
 
+    /// <summary>Whether a file with this field is likely to be the export of a ticket shop.</summary>
+    public bool IsFromShop { get; init; }
+
     public FieldContent Content { get; init; }
 
     public bool IsPartOfName => Content is FieldContent.Name or FieldContent.GivenName or FieldContent.Surname;

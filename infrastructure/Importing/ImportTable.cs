@@ -30,6 +30,12 @@ public sealed partial record ImportTable(
     /// <summary>The <see cref="Columns"/> before the user changed any.</summary>
     public ImmutableDictionary<ImportField, int> DetectedColumns { get; } = Columns;
 
+    /// <summary>The columns as their headers alone name them, without what the values suggest.</summary>
+    public ImmutableDictionary<ImportField, int> RecognisedColumns { get; private init; } = Columns;
+
+    /// <summary>The rows that the user leaves out, or null.</summary>
+    public RowFilter? LeftOut { get; init; }
+
     public DateOrder Dates { get; init; }
 
     /// <summary>The user's answers, by <see cref="ImportQuestion.Id"/>.</summary>
@@ -50,7 +56,7 @@ public sealed partial record ImportTable(
     /// <summary>The number of rows above the header that are not empty. They are not imported.</summary>
     public int TitleRowCount { get; init; }
 
-    /// <summary>Whether the rows were exported from here. A column is then no status for its shape alone.</summary>
+    /// <summary>Whether the rows were exported from here. They are then not screened as a shop's.</summary>
     public bool IsOwnExport { get; init; }
 
     /// <summary>Whether to revoke the certificates of cancelled tickets instead of blocking them.</summary>
@@ -61,6 +67,8 @@ public sealed partial record ImportTable(
 
     /// <summary>The column of the field that is a secret, or 0 if there is none.</summary>
     public int SecretColumn => Columns.FirstOrDefault(column => column.Key.IsSecret).Value;
+
+    private int KnownHeaderCount => RecognisedColumns.Values.Count(column => column > 0);
 
     private int MappedCount => Columns.Values.Count(column => column > 0);
 
@@ -110,7 +118,7 @@ public sealed partial record ImportTable(
         var tables = sheets
             .Where(candidate => sheet is null || candidate.Name == sheet)
             .Select(candidate => Create(candidate, fields, headerLine))
-            .OrderByDescending(table => (table.HeaderLine > 0, table.MappedCount))
+            .OrderByDescending(table => (table.KnownHeaderCount, table.MappedCount))
             .ToList();
         if (sheet is not null || tables.Count == 1)
         {
@@ -120,7 +128,7 @@ public sealed partial record ImportTable(
         return tables[0] with
         {
             UnchosenSheets = [.. sheets.Select(candidate => candidate.Name)],
-            IsClearlyBestSheet = tables[0].MappedCount > tables[1].MappedCount,
+            IsClearlyBestSheet = tables[0].KnownHeaderCount > tables[1].KnownHeaderCount,
         };
     }
 
@@ -260,21 +268,17 @@ public sealed partial record ImportTable(
         var filled = names.Select(
             (name, index) => rows.Count == 0 || rows.Exists(row => row[index + 1].Length > 0) ? name : ""
         );
-        var columns = MapFieldsToColumns(filled, fields);
-        if (headerLine == 0)
-        {
-            var found = HeaderFinder.FindColumns(rows, names.Length);
-            columns = fields.ToImmutableDictionary(field => field, field => found.GetValueOrDefault(field.Content));
-        }
+        var recognised = MapFieldsToColumns(filled, fields);
 
         return new ImportTable(
             sheet.Name,
             headerLine,
             [.. names.Select((name, index) => name.Length > 0 ? ColumnText.Truncate(name) : GetColumnName(index + 1))],
             rows,
-            columns
+            new ColumnFinder(names, rows, recognised).Complete()
         )
         {
+            RecognisedColumns = recognised,
             PossibleHeader = possibleHeader,
             TitleRowCount = sheet.Rows.Count(row => row.Line < headerLine),
         };

@@ -1,6 +1,6 @@
 namespace Actors.Importing;
 
-/// <summary>A sign that the author of a file did not mean a row to be imported.</summary>
+/// <summary>A sign that a row is not meant to be imported.</summary>
 public enum RowMark
 {
     None,
@@ -13,4 +13,7 @@ public enum RowMark
 
     /// <summary>The row is a total, a title or a repetition of the header.</summary>
     Summary,
+
+    /// <summary>The row matches <see cref="ImportTable.LeftOut"/>.</summary>
+    LeftOut,
 }

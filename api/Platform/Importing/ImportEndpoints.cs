@@ -45,13 +45,15 @@ public static class ImportEndpoints
 
         var table = ImportTable.FromBestSheet(sheets, fields, query.Sheet, query.HeaderLine);
 
-        // Without a header, the columns are only guessed. Do not mix those guesses with the caller's own mapping.
-        var isMappedByCaller = table.HeaderLine == 0 && !string.IsNullOrEmpty(query.Columns);
-        var detected = isMappedByCaller ? fields.ToImmutableDictionary(field => field, _ => 0) : table.Columns;
+        // Columns that no header names are only guessed. Do not mix those guesses with the caller's own mapping.
+        var mapped = Split(query.Columns).Select(ParseMapping).ToList();
+        var replacesGuesses = mapped.Exists(pair => table.HeaderLine == 0 || pair.Key.IsPartOfName);
+        var detected = replacesGuesses ? table.RecognisedColumns : table.Columns;
         var configured = table with
         {
-            Columns = detected.SetItems(Split(query.Columns).Select(ParseMapping)),
+            Columns = detected.SetItems(mapped),
             MetadataColumns = [.. Split(query.Keep).Select(text => ParseColumn("keep", text))],
+            LeftOut = string.IsNullOrEmpty(query.LeaveOut) ? null : ParseFilter(query.LeaveOut),
             Dates = Enum.TryParse<DateOrder>(query.Dates, ignoreCase: true, out var order) ? order : DateOrder.Unknown,
             Answers = table.Answers.SetItems(Split(query.Answers).Select(ParseAnswer)),
             AcceptsSuggestions = query.Suggestions is true,
@@ -88,6 +90,14 @@ public static class ImportEndpoints
             return KeyValuePair.Create(field, parts[1] == "0" ? 0 : ParseColumn("columns", parts[1]));
         }
 
+        RowFilter ParseFilter(string filter) =>
+            filter.Split(':', 2) is [var column, var values]
+                ? new(ParseColumn("leaveOut", column), [.. values.Split('|')])
+                : throw ProblemException.ForField(
+                    "leaveOut",
+                    Translatable("'leaveOut' must be a column number, a colon, and values that are separated by '|'.")
+                );
+
         int ParseColumn(string parameter, string text)
         {
             if (!int.TryParse(text, out var column) || column < 1 || column > table.Headers.Length)
@@ -95,7 +105,8 @@ public static class ImportEndpoints
                 throw ProblemException.ForField(
                     parameter,
                     Translatable(
-                        "Column numbers in 'columns' and 'keep' must be between 1 and {max}.",
+                        "Column numbers in '{parameter}' must be between 1 and {max}.",
+                        parameter,
                         table.Headers.Length
                     )
                 );

@@ -21,6 +21,12 @@ public sealed class ImportQuery
     public string? Keep { get; set; }
 
     /// <summary>
+    /// Leaves out the rows that have one of some values in a column. For example, <c>4:Bus 2|Bus 3</c> names two values
+    /// of column 4, and <c>4:</c> its empty cells.
+    /// </summary>
+    public string? LeaveOut { get; set; }
+
+    /// <summary>
     /// How to read dates such as 03/04/2026: <c>dayFirst</c> or <c>monthFirst</c>. If omitted, they are accepted
     /// only if a date such as 30/06/2026 shows the order.
     /// </summary>
@@ -29,7 +35,8 @@ public sealed class ImportQuery
 
     /// <summary>
     /// The answers to the questions that the preview lists, as <c>id:answer</c> pairs, such as
-    /// <c>hidden:skip,column-7:ignore</c>. Answers to questions that the file does not raise are ignored.
+    /// <c>hidden:skip,column-7:ignore</c>. <c>column-7:use</c> makes any column a status. Other answers to questions
+    /// that the file does not raise are ignored.
     /// </summary>
     public string? Answers { get; set; }
 

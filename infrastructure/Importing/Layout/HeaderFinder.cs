@@ -1,10 +1,16 @@
+using static Actors.Importing.CellKinds;
+
 namespace Actors.Importing;
 
-/// <summary>Finds the header row of a sheet and, in a sheet without one, the columns of names and addresses.</summary>
+/// <summary>Finds the header row of a sheet, by its known names or by how it differs from the rows below.</summary>
 internal static class HeaderFinder
 {
     private const int SampleRows = 50;
     private const int MaxTitleCells = 2;
+    private const int MinRowsForPattern = 4;
+
+    /// <summary>One cell that differs from its column can be an odd value, such as "none" among addresses.</summary>
+    private const int MinSignsOfHeader = 2;
 
     /// <summary>Returns the number of the header row, or 0, and the row to ask about if that is a guess.</summary>
     /// <param name="countKnown">Counts the known column names in a row.</param>
@@ -28,6 +34,13 @@ internal static class HeaderFinder
         var width = rows.Max(row => row.FilledCount);
         var first = rows.Except(titles).FirstOrDefault(row => row.FilledCount * 2 > width) ?? rows[0];
 
+        var below = sheet.Rows.Where(row => row.Line > first.Line).Take(SampleRows).ToList();
+        var signs = first.Cells.Select((cell, index) => Compare(cell, below.Select(row => row[index + 1]))).Sum();
+        if (signs >= MinSignsOfHeader && !first.HasEmail)
+        {
+            return (first.Line, null);
+        }
+
         // A number suggests data, unless it is a year in a title or a header, whose cells differ from those below.
         var differsFromNext =
             rows.Find(row => row.Line > first.Line) is { } next
@@ -42,36 +55,33 @@ internal static class HeaderFinder
         return (0, isData ? null : first);
     }
 
-    /// <summary>Returns the columns that hold email addresses and names, judging by their values alone.</summary>
-    public static Dictionary<FieldContent, int> FindColumns(IReadOnlyList<SheetRow> rows, int columnCount)
+    /// <summary>Returns 1 if a cell stands out from those below as a label does, -1 if it fits in, or else 0.</summary>
+    private static int Compare(string cell, IEnumerable<string> column)
     {
-        var sample = rows.Take(SampleRows).ToList();
-        var columns = Enumerable.Range(1, columnCount).ToList();
-        var name = columns.Find(column => Mostly(column, IsText));
-        var found = new Dictionary<FieldContent, int>
+        var values = column.Where(value => value.Length > 0).ToList();
+        if (cell.Length == 0 || values.Count < MinRowsForPattern)
         {
-            [FieldContent.Email] = columns.Find(column => Mostly(column, IsEmail)),
-        };
-
-        // Single words followed by more text are given names and surnames, unless that text repeats like a status.
-        var isSplit =
-            name > 0
-            && Mostly(name, cell => !cell.Contains(' ', StringComparison.Ordinal))
-            && Mostly(name + 1, cell => IsText(cell) && StatusWords.ReadValue(cell) is null)
-            && sample.DistinctBy(row => row[name + 1]).Count() * 2 > sample.Count;
-        if (isSplit)
-        {
-            found[FieldContent.GivenName] = name;
-            found[FieldContent.Surname] = name + 1;
-        }
-        else
-        {
-            found[FieldContent.Name] = name;
+            return 0;
         }
 
-        return found;
+        if (NearlyAll(IsFullName))
+        {
+            return IsFullName(cell) ? -1 : 1;
+        }
 
-        bool Mostly(int column, Func<string, bool> test) => sample.Count(row => test(row[column])) * 2 > sample.Count;
+        if (NearlyAll(value => !IsText(value)))
+        {
+            return cell.Any(char.IsDigit) ? -1 : 1;
+        }
+
+        if (values.Distinct(StringComparer.Ordinal).Count() * 2 > values.Count)
+        {
+            return 0;
+        }
+
+        return values.Contains(cell, StringComparer.Ordinal) ? -1 : 1;
+
+        bool NearlyAll(Func<string, bool> test) => values.Count(test) * 5 >= values.Count * 4;
     }
 
     /// <summary>Returns whether a row is as short as "Organisation: | ACME", and most rows below are longer.</summary>
@@ -84,10 +94,4 @@ internal static class HeaderFinder
 
     private static bool IsAboveOtherKind(string cell, string below) =>
         (cell.Length > 0 && IsEmail(below)) || (IsText(cell) && IsNumber(below));
-
-    private static bool IsNumber(string cell) => long.TryParse(cell, out _);
-
-    private static bool IsEmail(string cell) => cell.Contains('@', StringComparison.Ordinal);
-
-    public static bool IsText(string cell) => cell.Any(char.IsLetter) && !cell.Any(char.IsDigit) && !IsEmail(cell);
 }

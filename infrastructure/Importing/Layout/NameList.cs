@@ -27,7 +27,7 @@ internal static class NameList
     }
 
     private static bool IsName(SheetRow row) =>
-        row.Cells.Length == 2 && row.Cells.All(HeaderFinder.IsText) && StatusWords.ReadValue(row[2]) is null;
+        row.Cells.Length == 2 && row.Cells.All(CellKinds.IsText) && StatusWords.ReadValue(row[2]) is null;
 
     private static SheetRow Join(SheetRow row) =>
         row.HasEmail

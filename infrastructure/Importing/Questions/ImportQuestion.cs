@@ -24,6 +24,13 @@ public sealed record ImportQuestion(
     /// <summary>The number of the column that the question is about, or null.</summary>
     public int? Column { get; init; }
 
+    /// <summary>Whether the answer is about the meaning of columns or values, and not about particular rows.</summary>
+    public bool HoldsForNextFile
+    {
+        get => field || Column is not null;
+        init;
+    }
+
     /// <summary>The cell value that the question is about, or null.</summary>
     public string? Value { get; init; }
 

@@ -5,7 +5,6 @@ public sealed class RowScreening
 {
     private const string Import = "import";
     private const string Skip = "skip";
-    private const int MaxStatusColumns = 40;
     private const int MaxExamples = 3;
 
     private static readonly string[] s_totalWords = Array.ConvertAll(
@@ -27,7 +26,7 @@ public sealed class RowScreening
     private readonly QuestionList _questions;
     private readonly Func<SheetRow, string, string> _show;
     private readonly Dictionary<int, (RowStatus Status, RowMark Mark)> _excludedLines = [];
-    private readonly List<StatusColumn> _statusColumns;
+    private readonly StatusScreening _statuses;
     private readonly SectionHeadings _sections;
 
     /// <param name="show">Returns the text that may be shown for a cell of a row, which must not be a secret.</param>
@@ -50,34 +49,34 @@ public sealed class RowScreening
             _excludedLines[line] = (status is RowStatus.Undecided ? status : RowStatus.Skipped, RowMark.Summary);
         }
 
+        foreach (var row in table.Rows.Where(row => table.LeftOut?.Matches(row) is true))
+        {
+            _excludedLines.TryAdd(row.Line, (RowStatus.Skipped, RowMark.LeftOut));
+        }
+
         AskAboutMarkedRows();
         var remainingRows = table.Rows.Where(row => !IsSkipped(row) && !headings.ContainsKey(row.Line));
         var remaining = table with { Rows = [.. remainingRows] };
-
-        // Unlikely columns have their own limit, so that a shop's wide export is not refused because of them.
-        var unlikelyCount = 0;
-        _statusColumns =
-        [
-            .. StatusColumn
-                .Find(remaining)
-                .Where(column => column.IsLikely || ++unlikelyCount <= MaxStatusColumns)
-                .Take((2 * MaxStatusColumns) + 1),
-        ];
-        _statusColumns.ForEach(column => column.Ask(questions, choices, show));
+        _statuses = new StatusScreening(remaining, questions, choices, show);
     }
 
     public RowStatus GetStatus(SheetRow row) =>
         _excludedLines.TryGetValue(row.Line, out var excluded)
             ? excluded.Status
-            : _statusColumns.Select(column => column.GetStatus(row)).Append(_sections.GetStatus(row)).Max();
+            : (RowStatus)Math.Max((int)_statuses.GetStatus(row), (int)_sections.GetStatus(row));
 
-    /// <summary>Returns why a row is hidden, struck through or a total, or null for any other row.</summary>
+    /// <summary>Returns a warning for a valid row with a lone value such as "cancelled", or null.</summary>
+    public ImportProblem? FindWarning(SheetRow row) =>
+        GetStatus(row) is RowStatus.Valid ? _statuses.FindWarning(row) : null;
+
+    /// <summary>Returns why a row is skipped, or null for any other row.</summary>
     public ImportProblem? FindReason(SheetRow row) =>
         _excludedLines.GetValueOrDefault(row.Line).Mark switch
         {
             RowMark.Hidden => new ImportProblem("row_hidden", Translatable("The row is hidden in the file.")),
             RowMark.Struck => new ImportProblem("row_struck", Translatable("The row is struck through in the file.")),
             RowMark.Summary => new ImportProblem("row_summary", Translatable("The row looks like a total or a title.")),
+            RowMark.LeftOut => new ImportProblem("row_left_out", Translatable("You chose to leave this row out.")),
             _ => null,
         };
 

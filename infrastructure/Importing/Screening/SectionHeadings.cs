@@ -56,7 +56,7 @@ internal sealed class SectionHeadings
                 quote(first.Row)
             );
 
-            // The surname "Cancellara" also begins like a status, so the words alone do not justify a suggestion.
+            // A name can also be a status word, so the words alone do not justify a suggestion.
             var suggestion = first.IsSetApart ? StatusWords.ReadValue(first.Text) : null;
             AskMeaning(QuestionList.CreateId("section", same.Key), text, [.. same], suggestion);
         }

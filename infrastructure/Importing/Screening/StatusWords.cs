@@ -8,6 +8,9 @@ namespace Actors.Importing;
 /// </summary>
 public static partial class StatusWords
 {
+    /// <summary>The letters that gender and number can add to a word, as in "annulées".</summary>
+    private const int MaxEndingLength = 2;
+
     private static readonly string[] s_yes = ToKeys("yes, y, oui, ja, sí, sim, tak, да, true, vrai, wahr, 1, x");
     private static readonly string[] s_no = ToKeys("no, n, non, nein, nee, nej, nie, não, нет, false, faux, falsch");
     private static readonly string[] s_negations = ToKeys("not, no, non, pas, sans, nicht, kein, keine, ohne");
@@ -24,9 +27,10 @@ public static partial class StatusWords
     );
 
     private static readonly string[] s_cancelledPrefixes = ToKeys(
-        "cancel, refunded, expire, deleted, not attending, void, declined, rejected, withdrawn, revoked, "
-            + "ticket revoked, annul, remboursé, supprimé, refusé, révoqué, billet révoqué, "
-            + "storn, erstattet, zurückerstattet, abgelaufen, gelöscht, abgelehnt, abgemeldet"
+        "cancel, cancelled, cancellation, refunded, expire, deleted, not attending, void, declined, rejected, "
+            + "withdrawn, revoked, ticket revoked, annulé, annulation, remboursé, remboursement, supprimé, refusé, "
+            + "révoqué, billet révoqué, désisté, désistement, storno, storniert, stornierung, annulliert, erstattet, "
+            + "zurückerstattet, abgelaufen, gelöscht, abgelehnt, abgemeldet, abgesagt, cancelad, cancellat, annullat"
     );
 
     private static readonly string[] s_onHoldPrefixes = ToKeys(
@@ -38,61 +42,25 @@ public static partial class StatusWords
     private static readonly string[] s_partialWords = ToKeys("partial, partie, teilweise");
     private static readonly string[] s_statusHeaders = ToKeys("status, statut, статус");
 
-    private static readonly string[] s_placeHeaders = ToKeys(
-        "city, town, hometown, village, municipality, locality, location, suburb, borough, district, county, region, "
-            + "province, country, residence, birthplace, ville, commune, localité, lieu, domicile, quartier, canton, "
-            + "pays, stadt, ort, wohnort, standort, geburtsort, gemeinde, bundesland, land, ciudad, localidad, "
-            + "municipio, población, provincia, país, città, comune, località, cidade, plaats, woonplaats, gemeente, "
-            + "stad, kommune, kommun, poststed, kaupunki, paikkakunta, miasto, miejscowość, město, obec, város, город"
-    );
+    /// <summary>These are statuses in a status column, but have other meanings elsewhere.</summary>
+    private static readonly string[] s_ambiguousWords = ToKeys("void, checked in, inside, left, expected");
 
-    private static readonly string[] s_descriptiveHeaders = ToKeys(
-        "name, nom, prénom, vorname, имя, отчество, title, titre, titel, civilité, anrede, gender, sexe, job, "
-            + "fonction, language, langue, locale, currency, devise, diet, "
-            + "dietary, meal, repas, size, taille, seat, place, workshop, atelier, quantity, quantité, total, price, "
-            + "prix, preis, amount, montant, checked, attention, created, updated, problem, problème, "
-            + "apellido, tussenvoegsel, company, organisation, organization, entreprise, société, firma, type, "
-            + "category, catégorie, kategorie, department, département, abteilung, school, école, schule, university, "
-            + "université, team, équipe, club, verein, profession, occupation, beruf, nationality, nationalité"
-    );
+    /// <summary>Returns whether a header announces a status, as "Order status" and "Cancelled on" do.</summary>
+    public static bool IsStatusHeader(string header) =>
+        GetWords(header)
+            .Exists(word => word.EndsWith("STATUS", StringComparison.Ordinal) || s_statusHeaders.Contains(word))
+        || ReadHeader(header) > RowStatus.Valid;
 
-    /// <summary>Words that do not change what a descriptive header is about, as in "Dietary needs".</summary>
-    private static readonly string[] s_qualifiers = ToKeys(
-        "of, de, du, d, des, la, l, attendee, participant, adhérent, member, buyer, acheteur, payeur, invoice, "
-            + "address, order, commande, ticket, billet, product, event, first, last, middle, given, family, full, "
-            + "famille, primer, segundo, paterno, materno, needs, requirements, preference, preferred, choice, choix, "
-            + "t, shirt, in, out, automatically, requires, special, date, code, home, your, votre, or, ou, di, "
-            + "birth, naissance, origin, origine, residencia, residenza, billing, facturation, postal, plz"
-    );
+    /// <summary>Returns whether a text is a status wherever it stands.</summary>
+    public static bool IsEvidence(string text) =>
+        !text.Contains('@', StringComparison.Ordinal)
+        && ReadValue(text) is not null
+        && !s_ambiguousWords.Contains(NameKey.From(text));
 
-    /// <summary>Words in the headers of yes/no columns that are about the day of the event.</summary>
-    private static readonly string[] s_doorHeaders = ToKeys("checked, attention, problem, problème");
+    public static bool IsNo(string value) => s_no.Contains(NameKey.From(value));
 
-    /// <summary>Returns whether a header announces a status, as "Order status", "Paid" and "Cancelled on" do.</summary>
-    public static bool IsStatusHeader(string header)
-    {
-        var words = GetWords(header);
-        return words.Exists(word => word.EndsWith("STATUS", StringComparison.Ordinal))
-            || words.Intersect(s_statusHeaders).Any()
-            || ReadHeader(header) is not null;
-    }
-
-    /// <summary>Returns whether a header describes the attendee or the order, as "Country" and "Price" do.</summary>
-    public static bool IsDescriptiveHeader(string header) => GetWords(header).Exists(IsDescriptiveWord);
-
-    /// <summary>Returns whether a header announces places, which can be named Stornoway or Void.</summary>
-    public static bool IsPlaceHeader(string header) =>
-        IsOnlyDescriptiveHeader(header) && GetWords(header).Intersect(s_placeHeaders).Any();
-
-    /// <summary>Returns whether a header has only familiar words, unlike "Workshop outcome".</summary>
-    public static bool IsOnlyDescriptiveHeader(string header) =>
-        IsDescriptiveHeader(header) && GetWords(header).Except(s_qualifiers).All(IsDescriptiveWord);
-
-    /// <summary>Returns whether a column holds only yes and no, and has a "no" that may refuse a ticket.</summary>
-    public static bool MayRefuseByNo(string header, IReadOnlyList<string> values) =>
-        values.Select(NameKey.From).All(key => s_yes.Contains(key) || s_no.Contains(key))
-        && values.Select(NameKey.From).Intersect(s_no).Any()
-        && !GetWords(header).Intersect(s_doorHeaders).Any();
+    /// <summary>Returns the status that a word of a header names, or null.</summary>
+    public static RowStatus? ReadHeader(string header) => GetWords(header).Append(header).Select(ReadValue).Max();
 
     /// <summary>Returns the likely meaning of a value under a header, or null if it is not known.</summary>
     public static RowStatus? Suggest(string header, string value)
@@ -140,7 +108,7 @@ public static partial class StatusWords
             return RowStatus.Valid;
         }
 
-        if (StartsWithAny(key, s_cancelledPrefixes))
+        if (BeginsWithAny(value, key, s_cancelledPrefixes))
         {
             if (!Array.Exists(s_partialWords, word => key.Contains(word, StringComparison.Ordinal)))
             {
@@ -151,16 +119,7 @@ public static partial class StatusWords
             return GetWords(value).Count <= 2 ? RowStatus.Valid : null;
         }
 
-        return StartsWithAny(key, s_onHoldPrefixes) ? RowStatus.OnHold : null;
-    }
-
-    private static bool IsDescriptiveWord(string word) =>
-        s_descriptiveHeaders.Contains(word) || s_placeHeaders.Contains(word);
-
-    private static RowStatus? ReadHeader(string header)
-    {
-        var status = GetWords(header).Append(header).Select(ReadValue).Max();
-        return status is RowStatus.Valid && IsDescriptiveHeader(header) ? null : status;
+        return BeginsWithAny(value, key, s_onHoldPrefixes) ? RowStatus.OnHold : null;
     }
 
     private static RowStatus? ReadPretixLetter(string value) =>
@@ -172,14 +131,24 @@ public static partial class StatusWords
             _ => null,
         };
 
-    private static List<string> GetWords(string text) =>
+    internal static List<string> GetWords(string text) =>
         [.. WordRegex().Matches(text).Select(word => NameKey.From(word.Value))];
 
-    private static bool StartsWithAny(string key, string[] prefixes) =>
-        Array.Exists(prefixes, prefix => key.StartsWith(prefix, StringComparison.Ordinal));
+    internal static string[] ToKeys(string words) => Array.ConvertAll(words.Split(','), NameKey.From);
 
-    private static string[] ToKeys(string words) => Array.ConvertAll(words.Split(','), NameKey.From);
+    /// <summary>Matches whole words, so that Stornoway and Cancellara are not cancellations.</summary>
+    private static bool BeginsWithAny(string value, string key, string[] prefixes)
+    {
+        return Array.Exists(prefixes, prefix => key.StartsWith(prefix, StringComparison.Ordinal) && EndsWord(prefix));
 
-    [GeneratedRegex(@"[\p{L}\p{M}]+", RegexOptions.NonBacktracking)]
+        bool EndsWord(string prefix)
+        {
+            var end = GetWords(value)
+                .Aggregate(0, (length, word) => length < prefix.Length ? length + word.Length : length);
+            return end - prefix.Length <= MaxEndingLength;
+        }
+    }
+
+    [GeneratedRegex(@"\p{L}\p{Lu}*[\p{Ll}\p{Lo}\p{M}]*", RegexOptions.NonBacktracking)]
     private static partial Regex WordRegex();
 }

@@ -40,31 +40,4 @@ public sealed partial class ImportTests
 
         Assert.Equal("2 unchanged", await ImportAsync(Rows));
     }
-
-    [Theory]
-    [InlineData("Town", "Leeds,York,Leeds,York,Stornoway", null)]
-    [InlineData("Commune de résidence", "Void,Void,Void,Nancy,Metz", null)]
-    [InlineData("Wohnort", "Bonn,Bonn,Bonn,Bonn,Bonn", null)]
-    [InlineData("Job title", "Clerk,Clerk,Pending,Nurse,Nurse", null)]
-    [InlineData("Dietary needs", ",,no,,", null)]
-    [InlineData("Fee", "25.00,25.00,free,25.00,25.00", null)]
-    [InlineData("Betalt", "1,0,n/a,1,1", "column-2")]
-    public async Task Preview_TownsOrOneOddValue_DoNotChangeWhatAColumnIs(string header, string cells, string? asked)
-    {
-        var rows = cells.Split(',').Select((cell, index) => $"Guest {index};{cell};guest{index}@example.org");
-
-        var questions = await ListOpenQuestionsAsync(string.Join('\n', rows.Prepend($"Name;{header};Email")), "");
-
-        Assert.Equal(asked, (string?)questions.SingleOrDefault()?["id"]);
-    }
-
-    [Fact]
-    public async Task Import_OneCancellationAmongNotes_AsksOnlyAboutThatRow()
-    {
-        const string Rows = "Name;Notes\nAda;Row 1\nBob;cancelled\nCy;Arrives at 9\nDi;Has 2 dogs";
-
-        var question = Assert.Single(await ListOpenQuestionsAsync(Rows, ""));
-
-        Assert.Equal("3 new, 1 cancelled", await ImportAsync(Rows, $"answers={question["id"]}:invalid"));
-    }
 }

@@ -68,21 +68,12 @@ public sealed partial class ImportTests
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "file_unreadable");
     }
 
-    [Theory]
-    [InlineData("Tila", "Vahvistettu", "Peruttu")]
-    [InlineData("Betalt", "1", "0")]
-    [InlineData("Peruutettu", "", "2026-03-01")]
-    public async Task Import_StatusInAnUnknownLanguage_IsFoundByItsShape(string header, string good, string bad)
-    {
-        var file = $"Name;{header}\nAda;{good}\nBob;{bad}\nCy;{good}";
-        Assert.Equal("column-2", (string?)Assert.Single(await ListOpenQuestionsAsync(file, ""))["id"]);
-
-        var values = await ListOpenQuestionsAsync(file, "answers=column-2:use");
-
-        Assert.Equal([$"{good} 2", $"{bad} 1"], values.Select(value => $"{value["value"]} {value["count"]}"));
-        var answers = $"answers=column-2:use,{values[0]["id"]}:valid,{values[1]["id"]}:invalid";
-        Assert.Equal("2 new, 1 cancelled", await ImportAsync(file, answers));
-    }
+    [Fact]
+    public async Task Import_WithValuesToLeaveOut_SkipsTheirRows() =>
+        Assert.Equal(
+            "1 new, 2 skipped, line 3 row_left_out, line 4 row_left_out",
+            await ImportAsync("Name;Bus\nAda;1\nBob;2\nCy;", "leaveOut=2:2|")
+        );
 
     [Theory]
     [InlineData("Vorname;Name\nAnna;Müller", "Anna|Müller|Anna Müller")]
@@ -103,17 +94,8 @@ public sealed partial class ImportTests
     }
 
     [Theory]
-    [InlineData("Name;Betaald\nAda;Nee\nBob;Nee", "column-2", null)]
-    [InlineData("Name;Montant réglé\nAda;Oui\nBob;Non", "column-2", null)]
-    [InlineData("Name;Betalt\nAda;-1\nBob;0", "column-2", null)]
-    [InlineData("Name;Stan\nAda;Anulowane\nBob;Anulowane", "column-2", "ignore")]
-    [InlineData("Name;Stan\nAda;1 - Potwierdzony\nBob;2 - Anulowany\nCy;1 - Potwierdzony", "column-2", "ignore")]
-    [InlineData("Name;Kod\nAda;10\nBob;90\nCy;10\nDi;10", "column-2", "ignore")]
-    [InlineData("Name;Maksettu\nAda;2026-01-02\nBob;\nCy;2026-01-03", "column-2", "ignore")]
     [InlineData("Name\nAda\nBob\nTotal participants", "totals", null)]
     [InlineData("Name\nAda\nBob\n2 Personen", "totals", null)]
-    [InlineData("Name;Décision du jury\nAda;Retenu\nBob;Écarté", "column-2", null)]
-    [InlineData("Name;Workshop outcome\nAda;Selected\nBob;Reserve\nCy;Selected", "column-2", null)]
     [InlineData("Organisation;ACME\nAda King;a@example.org;7\nBob Li;b@example.org;8", "headerLine", null)]
     [InlineData("Name;Vorname\nSum;Ada\nLi;Bo", "totals", null)]
     [InlineData("Name;Email\nAda;a@example.org\nNAME;E-Mail\nBob;b@example.org", "totals", "skip")]
@@ -149,9 +131,9 @@ public sealed partial class ImportTests
     {
         const string Rows = "Name\nAda\n\nWaiting list\nBob\n\nCy\nDi\nStaff:\nCancellara\nEd\nFay\nGus";
         var ids = (await ListOpenQuestionsAsync(Rows, "")).ConvertAll(question => (string?)question["id"]);
-        Assert.Equal(4, ids.Count);
+        Assert.Equal(3, ids.Count);
 
-        await ImportAsync(Rows, $"answers={ids[0]}:onHold,{ids[1]}:row,{ids[2]}:valid,{ids[3]}:row");
+        await ImportAsync(Rows, $"answers={ids[0]}:onHold,{ids[1]}:row,{ids[2]}:valid");
 
         var names = (await ListAttendeesAsync()).Select(holder => holder.Name);
         Assert.Equal(["Ada", "Cancellara", "Ed", "Fay", "Gus"], names);

@@ -25,6 +25,42 @@ public sealed class ImportTableTests
         Assert.Equal(order is DateOrder.Unknown ? one : null, table.AmbiguousDateExample);
     }
 
+    [Theory]
+    [InlineData("Nom;Prénom|Hervin;Tom", "lastName:1 firstName:2")]
+    [InlineData("Nombre;Apellidos|Ana;García López", "firstName:1 lastName:2")]
+    [InlineData("Name;First name|Ada King;Ada", "name:1 firstName:2")]
+    [InlineData("Nom;Prénoms|Hervin;Tom", "lastName:1 firstName:2")]
+    [InlineData("Nom de l’enfant;Prénom de l’enfant|Hervin;Tom", "lastName:1 firstName:2")]
+    [InlineData("Name;First aid|Ada;trained", "name:1")]
+    [InlineData("Card number;Household|1000;Hugo Lormel", "name:2")]
+    [InlineData("Instrument;Player|Bass trombone;Ada King|Horn;Bo Li", "name:2")]
+    [InlineData("Pupil name;Parent first name;Parent surname|Ada King;Bo;King", "name:1")]
+    [InlineData("Who;Contact|Ada King;a@example.org", "name:1 email:2")]
+    [InlineData("Barcode;Block|A7K2;North Stand", "barcode:1")]
+    public void NameColumns_BelowAConfirmedHeader_AreFoundByHeadersAndValues(string file, string expected)
+    {
+        var columns = Parse(file, headerLine: 1).Columns.Where(pair => pair.Value > 0).OrderBy(pair => pair.Value);
+
+        Assert.Equal(expected, string.Join(' ', columns.Select(pair => $"{pair.Key.Name}:{pair.Value}")));
+    }
+
+    [Theory]
+    [InlineData("Pupil;Class", 1, false)]
+    [InlineData("Ed Fox;teacher", 0, true)]
+    [InlineData("Madonna;5A", 0, true)]
+    public void FirstRow_WithoutKnownNames_IsTheHeaderIfSeveralCellsStandOut(string first, int line, bool isAsked)
+    {
+        var table = Parse($"{first}|Ada King;5A|Bo Li;5B|Cy Roy;5A|Di Orr;5B", headerLine: null);
+
+        Assert.Equal((line, isAsked), (table.HeaderLine, table.PossibleHeader is not null));
+    }
+
+    private static ImportTable Parse(string file, int? headerLine)
+    {
+        var rows = file.Split('|').Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]));
+        return ImportTable.FromBestSheet([new Sheet("Sheet", [.. rows])], AttendeeFields.All, headerLine: headerLine);
+    }
+
     private static ImportTable Read(string header, params string[] cells)
     {
         var rows = cells.Select((cell, index) => new SheetRow(index + 2, ["Ada", cell]));

@@ -121,6 +121,7 @@ internal static class AttendeeFields
     {
         ReplacesName = true,
         SharesColumn = true,
+        IsFromShop = true,
     };
 
     public static readonly ImportField TicketNumber = new(
@@ -142,6 +143,7 @@ internal static class AttendeeFields
     )
     {
         IsSecret = true,
+        IsFromShop = true,
     };
 
     public static readonly ImportField Type = new(

@@ -1,0 +1,138 @@
+using static Actors.Importing.CellKinds;
+
+namespace Actors.Importing;
+
+/// <summary>Finds the names and addresses that the headers do not give away, by the values below them.</summary>
+/// <remarks>The same rules apply with and without a header row, so that confirming the header loses no column.</remarks>
+/// <param name="headers">The headers, which are empty if the file has none.</param>
+/// <param name="recognised">The columns whose whole header is known. They are never used for another field.</param>
+internal sealed class ColumnFinder(
+    ImmutableArray<string> headers,
+    IReadOnlyList<SheetRow> rows,
+    ImmutableDictionary<ImportField, int> recognised
+)
+{
+    private const int SampleRows = 50;
+
+    private readonly List<SheetRow> _sample = [.. rows.Take(SampleRows)];
+    private readonly List<int> _free = [.. Enumerable.Range(1, headers.Length).Except(recognised.Values)];
+
+    /// <summary>Returns the column of every field, or 0 where there is none.</summary>
+    public ImmutableDictionary<ImportField, int> Complete()
+    {
+        var names = FindNames();
+        var email =
+            _free.Count == headers.Length ? _free.Find(column => Mostly(column, IsEmail)) : Get(FieldContent.Email);
+        return recognised.ToImmutableDictionary(
+            pair => pair.Key,
+            pair =>
+                pair.Key.Content switch
+                {
+                    FieldContent.Name => names.Full,
+                    FieldContent.GivenName => names.Given,
+                    FieldContent.Surname => names.Surname,
+                    FieldContent.Email => email,
+                    _ => pair.Value,
+                }
+        );
+    }
+
+    private static bool IsSingleWord(string cell) => IsText(cell) && !cell.Contains(' ', StringComparison.Ordinal);
+
+    private NameLayout FindNames()
+    {
+        var known = new NameLayout(Get(FieldContent.Name), Get(FieldContent.GivenName), Get(FieldContent.Surname));
+        var needsNames = !recognised.Any(pair => pair.Value > 0 && (pair.Key.IsSecret || pair.Key.ReplacesName));
+        return known switch
+        {
+            (0, 0, 0) when needsNames => FindByValues(),
+
+            // "Nom" is the surname beside "Prénom", and "Nombre" is the given name beside "Apellidos".
+            (> 0, > 0, 0) when Complements(known.Full, known.Given) => new(0, known.Given, known.Full),
+            (> 0, 0, > 0) when Complements(known.Full, known.Surname) => new(0, known.Full, known.Surname),
+            (> 0, 0, 0) when Mostly(known.Full, IsSingleWord) => FindLabelledPair(known.Full) ?? known,
+            (0, > 0, 0) => FindLabelledPair(known.Given) ?? known,
+            (0, 0, > 0) => FindLabelledPair(known.Surname) ?? known,
+            _ => known,
+        };
+    }
+
+    /// <summary>Returns the leftmost names, because a list names the pupil before the parent.</summary>
+    private NameLayout FindByValues()
+    {
+        var texts = _free.FindAll(column => Mostly(column, IsText));
+        var varied = texts.FindAll(column => _sample.DistinctBy(row => row[column]).Count() * 2 > _sample.Count);
+        var fullNames = varied.FindAll(column => Mostly(column, IsFullName));
+        foreach (var column in texts)
+        {
+            if (FindLabelledPair(column) is { } pair)
+            {
+                return pair;
+            }
+
+            if (fullNames.Contains(column))
+            {
+                return new(column, 0, 0);
+            }
+
+            if (
+                IsPartOfName(column)
+                && IsPartOfName(column + 1)
+                && (headers[column].Length == 0 || fullNames.Count == 0)
+            )
+            {
+                return new(0, column, column + 1);
+            }
+        }
+
+        return new(varied.FirstOrDefault(texts.FirstOrDefault()), 0, 0);
+
+        bool IsPartOfName(int column) =>
+            varied.Contains(column)
+            && Mostly(column, cell => IsSingleWord(cell) && StatusWords.ReadValue(cell) is null);
+    }
+
+    /// <summary>Pairs a column with its neighbour, as in "Nom de l’enfant" and "Prénom de l’enfant".</summary>
+    private NameLayout? FindLabelledPair(int column)
+    {
+        int[] neighbours = [column + 1, column - 1];
+        return neighbours
+            .Where(other => _free.Contains(other) && Mostly(other, IsText))
+            .SelectMany(other => (NameLayout[])[new(0, column, other), new(0, other, column)])
+            .FirstOrDefault(pair =>
+                Mentions(pair.Given, FieldContent.GivenName)
+                && !Mentions(pair.Surname, FieldContent.GivenName)
+                && (
+                    Mentions(pair.Surname, FieldContent.Surname)
+                    || (Mentions(pair.Surname, FieldContent.Name) && Mostly(pair.Surname, IsSingleWord))
+                )
+            );
+    }
+
+    /// <summary>Returns whether a column's header contains a known one. "First" alone also begins "First aid".</summary>
+    private bool Mentions(int column, FieldContent content)
+    {
+        var header = NameKey.From(headers[column - 1]);
+        return recognised
+            .Keys.Where(field => field.Content == content)
+            .SelectMany(field => field.GetKnownHeaders().Select(NameKey.From))
+            .Any(key => key is not ("FIRST" or "LAST") && header.Contains(key, StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns whether a column holds the rest of the names, and not the full ones.</summary>
+    private bool Complements(int column, int part)
+    {
+        var filled = _sample.FindAll(row => row[column].Length > 0 && row[part].Length > 0);
+        return filled.Count(row =>
+                !NameKey.From(row[column]).Contains(NameKey.From(row[part]), StringComparison.Ordinal)
+            ) * 2
+            > filled.Count;
+    }
+
+    private int Get(FieldContent content) => recognised.FirstOrDefault(pair => pair.Key.Content == content).Value;
+
+    private bool Mostly(int column, Func<string, bool> test) =>
+        _sample.Count(row => test(row[column])) * 2 > _sample.Count;
+
+    private sealed record NameLayout(int Full, int Given, int Surname);
+}

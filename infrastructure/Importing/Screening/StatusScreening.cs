@@ -1,0 +1,165 @@
+namespace Actors.Importing;
+
+/// <summary>Decides which columns to ask about as a status. A question needs evidence (ADR 60).</summary>
+/// <remarks>
+/// The evidence is the column's header, or several known statuses in it. Having few values is none, and neither is one
+/// odd value. Only a shop's export must be expected to hide cancelled orders behind words that no list knows, so it
+/// gets one more question, for all its doubtful columns together.
+/// </remarks>
+internal sealed class StatusScreening
+{
+    /// <summary>Bounds the number of questions. Further columns join the shared question.</summary>
+    private const int MaxStatusColumns = 40;
+    private const int MaxExamples = 3;
+
+    private readonly QuestionList _questions;
+    private readonly StatusChoices _choices;
+    private readonly Func<SheetRow, string, string> _show;
+    private readonly List<StatusColumn> _columns = [];
+    private readonly Dictionary<int, ImportProblem> _warningsByLine = [];
+
+    /// <param name="show">Returns the text that may be shown for a cell of a row.</param>
+    public StatusScreening(
+        ImportTable table,
+        QuestionList questions,
+        StatusChoices choices,
+        Func<SheetRow, string, string> show
+    )
+    {
+        _questions = questions;
+        _choices = choices;
+        _show = show;
+        var isShopExport = ShopExports.IsOne(table);
+        var others = new List<ColumnValues>();
+        var doubtful = new List<ColumnValues>();
+        foreach (var values in ReadCandidates(table))
+        {
+            var isStatus = IsStatus(table, values, isShopExport);
+            if (isStatus && _columns.Count < MaxStatusColumns)
+            {
+                Add(values).AskAboutAllValues();
+                continue;
+            }
+
+            others.Add(values);
+            if (isStatus || (isShopExport && values.HasFewValues && !ShopExports.IsStandardHeader(values.Header)))
+            {
+                doubtful.Add(values);
+            }
+        }
+
+        var chosen = AskWhichAreStatuses(doubtful);
+        foreach (var values in others.Except(chosen))
+        {
+            var hasEvidence = isShopExport ? values.Refusals.Count > 0 : values.HasSeveralStatuses;
+            if (hasEvidence && _columns.Count < MaxStatusColumns)
+            {
+                Add(values).AskAboutRefusals();
+            }
+            else
+            {
+                values.Refusals.ForEach(value => Warn(values.Header, value));
+            }
+        }
+    }
+
+    public RowStatus GetStatus(SheetRow row) =>
+        _columns.Count == 0 ? RowStatus.Valid : _columns.Max(column => column.GetStatus(row));
+
+    public ImportProblem? FindWarning(SheetRow row) => _warningsByLine.GetValueOrDefault(row.Line);
+
+    /// <summary>Returns the columns that have values, and are not stored as a field.</summary>
+    private static IEnumerable<ColumnValues> ReadCandidates(ImportTable table) =>
+        Enumerable
+            .Range(1, table.Headers.Length)
+            .Except(table.Columns.Where(pair => !pair.Key.IsStatus).Select(pair => pair.Value))
+            .Select(column => new ColumnValues(table, column))
+            .Where(values => values.Filled.Count > 0);
+
+    private static bool IsStatus(ImportTable table, ColumnValues values, bool isShopExport)
+    {
+        var isChosen =
+            table.Columns.ContainsValue(values.Column)
+            || table.Answers.ContainsKey(StatusColumn.GetQuestionId(values.Column));
+
+        // In a shop's export, "Order paid" is about the ticket. In a club's list, "Subs paid" is not.
+        var confirmsRows = isShopExport
+            ? StatusWords.ReadHeader(values.Header) is not null && !ShopExports.IsStandardHeader(values.Header)
+            : StatusWords.IsEvidence(values.Header);
+        return isChosen
+            || StatusWords.IsStatusHeader(values.Header)
+            || (confirmsRows && !values.HasFigureInEveryRow)
+            || values.ConsistsOfStatuses;
+    }
+
+    /// <summary>Asks one question for all columns. After a column is chosen, the user may choose another.</summary>
+    private List<ColumnValues> AskWhichAreStatuses(List<ColumnValues> doubtful)
+    {
+        var chosen = new List<ColumnValues>();
+        while (doubtful.Except(chosen).ToList() is [_, ..] remaining)
+        {
+            var question = CreateSharedQuestion(remaining);
+            var answer = _questions.Ask(question with { Answer = chosen.Count > 0 ? StatusChoices.NotAStatus : null });
+            if (remaining.Find(values => $"{values.Column}" == answer) is not { } status)
+            {
+                break;
+            }
+
+            chosen.Add(status);
+            Add(status).AskAboutAllValues();
+        }
+
+        return chosen;
+    }
+
+    private ImportQuestion CreateSharedQuestion(List<ColumnValues> columns)
+    {
+        // The first cancellation turns a constant column into one that splits the rows. That changes the ID, so that
+        // an answer for an earlier export does not cover it.
+        var shape = string.Join(',', columns.Select(values => $"{values.Column}:{values.Splits}"));
+        var text = Translatable(
+            "Does one of these columns mark orders as cancelled, unpaid or waiting? {columns}",
+            string.Join(" · ", columns.Take(MaxStatusColumns).Select(Describe))
+        );
+        ImportChoice[] answers =
+        [
+            new(StatusChoices.NotAStatus, Translatable("No, none of them")),
+            .. columns.Select(values => new ImportChoice(
+                $"{values.Column}",
+                Translatable("Yes, “{name}”", values.Header)
+            )),
+        ];
+        var mayRefuse = columns.Exists(values => values.Splits || StatusWords.IsNo(values.Filled[0].Text));
+        var topic = Translatable("Columns that were not recognised");
+        return new(QuestionList.CreateId("columns", shape), topic, text, columns[0].RowCount, answers)
+        {
+            Suggestion = mayRefuse ? null : StatusChoices.NotAStatus,
+            HoldsForNextFile = true,
+        };
+    }
+
+    private string Describe(ColumnValues values)
+    {
+        var examples = string.Join(", ", values.Filled.Take(MaxExamples).Select(Show));
+        return values.Filled.Count > MaxExamples ? $"{values.Header} ({examples}, …)" : $"{values.Header} ({examples})";
+    }
+
+    private void Warn(string header, CellValue value) =>
+        _warningsByLine[value.FirstRow.Line] = new(
+            "status_ignored",
+            Translatable(
+                "“{name}” says “{value}”, but the row is imported unless you leave it out.",
+                header,
+                Show(value)
+            )
+        );
+
+    private StatusColumn Add(ColumnValues values)
+    {
+        var column = new StatusColumn(values, _questions, _choices, Show);
+        _columns.Add(column);
+        return column;
+    }
+
+    private string Show(CellValue value) => ColumnText.Truncate(_show(value.FirstRow, value.Text));
+}
