@@ -49,7 +49,14 @@ internal static class PermitImportEndpoints
         PermitImportService imports,
         [AsParameters] PageQuery query,
         CancellationToken cancellationToken
-    ) => (await imports.ListImportsAsync(caller, cancellationToken)).Page(query);
+    )
+    {
+        var undoable = await imports.ListImportsAsync(caller, cancellationToken);
+        return undoable
+            .Select(import => new PermitImportSummary(import.Id, import.ImportedAt, import.Count, import.KeptCount))
+            .ToList()
+            .Page(query);
+    }
 
     private static async Task<UndonePermitImport> UndoAsync(
         Caller caller,
@@ -64,3 +71,8 @@ internal static class PermitImportEndpoints
 /// <summary>The result of undoing an import of permits.</summary>
 /// <param name="Count">The number of permits that were deleted or restored. It is 0 if the request is repeated.</param>
 internal sealed record UndonePermitImport(int Count);
+
+/// <summary>An import of permits that can be undone.</summary>
+/// <param name="Count">The number of permits whose current values come from the import.</param>
+/// <param name="KeptCount">The number of its other permits. They have changed since, so an undo leaves them.</param>
+internal sealed record PermitImportSummary(Guid Id, DateTimeOffset ImportedAt, long Count, long KeptCount);

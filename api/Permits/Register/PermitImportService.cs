@@ -33,7 +33,8 @@ internal sealed class PermitImportService(
             async () =>
             {
                 actions.Authorize(caller, PermitScopes.Read);
-                await EnsureNoUndoIsRunningAsync();
+                var earlier = await register.ListImportsAsync(CancellationToken.None);
+                await RunningUndos.EnsureNoneAsync(earlier, grains.GetPermitUndoGrain);
                 var questions = new QuestionList(table);
                 var plan = await PlanAsync(table, questions, CancellationToken.None);
                 questions.Questions.ThrowIfOpen();
@@ -50,7 +51,7 @@ internal sealed class PermitImportService(
             static result => $"{result.Rows.Count(IsChange)} saved, {result.RejectedRows.Count} refused"
         );
 
-    public async Task<IReadOnlyList<PermitImportSummary>> ListImportsAsync(
+    public async Task<IReadOnlyList<UndoableImport>> ListImportsAsync(
         Caller caller,
         CancellationToken cancellationToken
     )
@@ -90,8 +91,7 @@ internal sealed class PermitImportService(
     public async Task<WorkProgress?> FindUndoProgressAsync(Caller caller, Guid id)
     {
         actions.Authorize(caller, PermitScopes.Write);
-        var progress = await grains.GetPermitUndoGrain(id).GetProgressAsync();
-        return progress.Status is WorkStatus.Done ? null : progress;
+        return await grains.GetPermitUndoGrain(id).FindProgressAsync();
     }
 
     private static bool IsChange(ImportRow row) => row.Outcome is ImportOutcome.New or ImportOutcome.Updated;
@@ -118,28 +118,6 @@ internal sealed class PermitImportService(
             var detail = Translatable("Because of an outage, only some permits were processed. Repeat this action.");
             throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
         }
-    }
-
-    /// <summary>An unfinished undo would later delete permits that the import has reported as unchanged.</summary>
-    private async Task EnsureNoUndoIsRunningAsync()
-    {
-        var imports = await register.ListImportsAsync(CancellationToken.None);
-        var running = await FanOut.RunAndCountAsync(
-            imports,
-            FanOut.DefaultLimit,
-            IsUndoingAsync,
-            CancellationToken.None
-        );
-        if (running > 0)
-        {
-            throw new ProblemException(
-                Problem.Unavailable,
-                Translatable("An earlier import is still being undone. Import this file when that has finished.")
-            );
-        }
-
-        async Task<bool> IsUndoingAsync(PermitImportSummary import) =>
-            await grains.GetPermitUndoGrain(import.Id).GetProgressAsync() is not { Status: WorkStatus.Done };
     }
 
     private async Task<PlannedPermit[]> PlanAsync(

@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Permits;
 
 /// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
@@ -126,7 +128,7 @@ public sealed class PermitRegister(Tables tables)
     }
 
     /// <summary>Returns the latest 1,000 imports that can be undone, newest first.</summary>
-    public ValueTask<ImmutableArray<PermitImportSummary>> ListImportsAsync(CancellationToken cancellationToken) =>
+    public ValueTask<ImmutableArray<UndoableImport>> ListImportsAsync(CancellationToken cancellationToken) =>
         tables.ListAsync(
             """
             SELECT i.import_id, i.started_at, i.amount, c.record FROM (
@@ -176,7 +178,7 @@ public sealed class PermitRegister(Tables tables)
 
     private sealed record ImportCountRow(string ImportId, DateTimeOffset StartedAt, long Amount, byte[] Record)
     {
-        public PermitImportSummary ToSummary()
+        public UndoableImport ToSummary()
         {
             var size = DossierCodec.DecodeOrNull<DossierStore.Document>(Record)?.Imports?[^1].Size ?? 0;
             return new(Guid.Parse(ImportId), StartedAt, Amount, Math.Max(size - Amount, 0));

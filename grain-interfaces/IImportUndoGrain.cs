@@ -1,11 +1,11 @@
-namespace Actors.Permits;
+namespace Actors;
 
-/// <summary>Undoes an import of permits. The key is the import's ID.</summary>
-[Alias("actors.permits.undo")]
-public interface IPermitUndoGrain : IGrainWithStringKey
+/// <summary>Undoes an import of permits or members. Each has its own grain type, keyed by the import's ID.</summary>
+[Alias("actors.import-undo")]
+public interface IImportUndoGrain : IGrainWithStringKey
 {
     /// <summary>Starts the undo in the background, or retries it now. It finishes even after a crash.</summary>
-    /// <param name="total">The number of the import's permits, for the progress.</param>
+    /// <param name="total">The number of the import's records, for the progress.</param>
     [Alias("start"), Idempotent]
     Task StartAsync(int total);
 

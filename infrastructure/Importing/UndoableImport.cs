@@ -1,0 +1,6 @@
+namespace Actors.Importing;
+
+/// <summary>An import that can be undone.</summary>
+/// <param name="Count">The number of records that an undo would delete or restore.</param>
+/// <param name="KeptCount">The number of its other records. They have changed since, so an undo leaves them.</param>
+public sealed record UndoableImport(Guid Id, DateTimeOffset ImportedAt, long Count, long KeptCount);
