@@ -34,7 +34,7 @@ public sealed class PrintingApiModule : IApiModule
         services.AddSingleton<PdfCheckerPool>();
         services.AddSingleton<PinLimiter>();
         services.AddSingleton<MemberLookup>();
-        services.AddSingleton<MemberImport>();
+        services.AddSingleton<MemberImportService>();
         services.AddSingleton<GuestFiles>();
         services.AddSingleton<GuestPrintingService>();
         services.AddSingleton<RecentPins>();

@@ -73,7 +73,8 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton<FileExpiryStore>()
             .AddSingleton<PrintFileList>()
             .AddSingleton<MemberNameCopies>()
-            .AddSingleton<UnusedMembers>()
+            .AddSingleton<MemberChangeWriter>()
+            .AddSingleton<MemberImportStore>()
             .AddSingleton<QuotaStore>()
             .AddSingleton<GuestStore>()
             .AddSingleton<PrinterStore>()
@@ -105,6 +106,7 @@ public sealed class PrintingGrainModule : IGrainModule
             .AddSingleton(PrintRetention.Files)
             .AddSingleton(PrintRetention.History)
             .AddSingleton(PrintRetention.Members)
+            .AddSingleton(PrintRetention.Imports)
             .AddSingleton(PrintRetention.Printers)
             .AddSingleton(PrintRetention.MailCodes)
             .AddSingleton(PrintRetention.Mailbox);

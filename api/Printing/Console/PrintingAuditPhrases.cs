@@ -23,6 +23,7 @@ internal static class PrintingAuditPhrases
         new(Translatable("Set the general print limit"), "SetGeneralLimit", "PUT /api/print/member-limit"),
         new(Translatable("Previewed an import"), "POST /api/print/members/import/refused.xlsx"),
         new(Translatable("Imported members"), "PutMembers", "POST /print/is_union_member", "POST /api/print/members/*"),
+        new(Translatable("Undid an import of members"), "UndoMemberImport", "POST /api/print/member-imports/*/undo"),
         new(
             Translatable("Removed a member"),
             "RemoveMember",

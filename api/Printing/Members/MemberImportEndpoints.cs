@@ -1,4 +1,5 @@
 using Actors.Api.Importing;
+using Actors.Importing;
 using Actors.Spreadsheets;
 
 namespace Actors.Api.Printing;
@@ -8,13 +9,14 @@ internal static class MemberImportEndpoints
 {
     public static void MapMemberImport(this IEndpointRouteBuilder api)
     {
-        var members = api.MapGroup("/members")
+        var members = api.MapGroup("")
             .RequireScope(PrintScopes.UserCreate)
             .RequireScope(PrintScopes.UserUpdate)
             .RequireScope(PrintScopes.UserDelete);
         members
-            .MapPost("import", ImportMembersAsync)
+            .MapPost("/members/import", ImportMembersAsync)
             .AcceptsImportFile()
+            .ProducesProblem(StatusCodes.Status409Conflict)
             .WithName("importMembers")
             .WithSummary("Imports print members from the CSV, XLSX or XLS file in the body.")
             .WithDescription(
@@ -22,42 +24,75 @@ internal static class MemberImportEndpoints
                     + "A different surname raises a question. The answers `leftOut:block` and `absent:block` set the "
                     + "limit of former members to 0, and `blocked:unblock` removes it for imported members. "
                     + "`unused:remove` deletes the absent members who have no files, prints or personal printers. "
+                    + "Rows are saved in batches. After an interruption, send the same file again. "
                     + "With `preview=true`, nothing is stored."
             );
         members
-            .MapPost("import/refused.xlsx", ExportRefusedAsync)
+            .MapPost("/members/import/refused.xlsx", ExportRefusedAsync)
             .AcceptsImportFile()
             .ProducesFile(Workbook.ContentType)
             .WithName("exportRefusedMembers")
             .WithSummary("Returns the rows that an import of the file would refuse, as a workbook. Nothing is stored.");
+        members
+            .MapGet("/member-imports", ListAsync)
+            .WithName("listMemberImports")
+            .WithSummary("Lists the imports of members that can be undone, newest first.");
+        members
+            .MapPost("/member-imports/{importId}/undo", UndoAsync)
+            .WithName("undoMemberImport")
+            .WithSummary("Removes the members that an import added, and restores those that it changed or removed.")
+            .WithDescription(
+                "Members who were changed since are kept, and so are added members who have files, prints or "
+                    + "personal printers. An interrupted undo finishes by itself."
+            );
     }
+
+    private static async Task<ListPage<UndoableImport>> ListAsync(
+        Caller caller,
+        MemberImportService members,
+        [AsParameters] PageQuery query,
+        CancellationToken cancellationToken
+    ) => (await members.ListImportsAsync(caller, cancellationToken)).Page(query);
+
+    private static async Task<UndoneMemberImport> UndoAsync(
+        Caller caller,
+        MemberImportService members,
+        string importId
+    ) =>
+        Guid.TryParse(importId, out var id)
+            ? new(await members.UndoMemberImportAsync(caller, id))
+            : throw new ProblemException(Problem.NotFound);
 
     private static async Task<ImportResponse> ImportMembersAsync(
         HttpContext http,
         Caller caller,
-        MemberImport members,
+        MemberImportService members,
         [AsParameters] ImportQuery query,
         bool preview = false
     )
     {
-        var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
+        var table = await ImportEndpoints.ReadTableAsync(http, query, MemberColumns.All);
         var result = preview
             ? await members.PreviewAsync(caller, table, http.RequestAborted)
-            : await members.ImportAsync(caller, table);
+            : await members.ImportAsync(caller, table, progress: null);
         return ImportEndpoints.CreateResponse(http, result);
     }
 
     private static async Task<IResult> ExportRefusedAsync(
         HttpContext http,
         Caller caller,
-        MemberImport members,
+        MemberImportService members,
         [AsParameters] ImportQuery query
     )
     {
-        var table = await ImportEndpoints.ReadTableAsync(http, query, MemberImport.Fields);
+        var table = await ImportEndpoints.ReadTableAsync(http, query, MemberColumns.All);
         return await ImportEndpoints.ExportRefusedAsync(
             http,
             await members.PreviewAsync(caller, table, http.RequestAborted)
         );
     }
 }
+
+/// <summary>The result of undoing an import of members.</summary>
+/// <param name="Count">The number of members that were removed or restored. It is 0 if the request is repeated.</param>
+internal sealed record UndoneMemberImport(int Count);

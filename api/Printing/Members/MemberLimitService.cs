@@ -1,6 +1,6 @@
 namespace Actors.Api.Printing;
 
-/// <summary>Authorizes and audits the sheet limits that apply to many members at once.</summary>
+/// <summary>Authorizes and audits the sheet limit of the members who have none of their own.</summary>
 internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions, IOptions<PrintingOptions> options)
 {
     public async Task<MemberLimit> GetGeneralLimitAsync(Caller caller, CancellationToken cancellationToken)
@@ -19,14 +19,4 @@ internal sealed class MemberLimitService(QuotaStore quotas, StaffActions actions
             return true;
         });
     }
-
-    public Task SetMemberLimitsAsync(
-        Caller caller,
-        IReadOnlyDictionary<long, int?> limits,
-        CancellationToken cancellationToken
-    ) => actions.RunAsync(caller, PrintScopes.UserUpdate, $"{limits.Count} members", async () =>
-        {
-            await quotas.SetLimitsAsync(limits, cancellationToken);
-            return true;
-        });
 }

@@ -79,7 +79,7 @@ internal sealed class MemberService(
                     throw CreateNumberTakenException();
                 }
 
-                await nameCopies.UpdateAsync([(old, member)], CancellationToken.None);
+                await nameCopies.UpdateAsync(old, member, CancellationToken.None);
             },
             cancellationToken
         );

@@ -257,12 +257,21 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     /// <summary>
     /// Removes a member from the list, and returns false if there is none. The caller must request the erasure.
     /// </summary>
+    /// <remarks>
+    /// The member also leaves the journal of imports, so that no undo brings them back, even under an earlier ID. Whole
+    /// units are deleted, because their other changes contain the member's student number.
+    /// </remarks>
     public async ValueTask<bool> DeleteAsync(long id, CancellationToken cancellationToken)
     {
         var deleted = await tables.WriteAsync<long>(
             $"""
             {tables.AdvisoryLockSql(ReplaceLockId)} INSERT INTO print_deleted_member
               (id, surname, union_number, student_number) {SelectSql} WHERE id = @id ON CONFLICT (id) DO NOTHING;
+            DELETE FROM print_import_change WHERE (import_id, unit) IN (
+              SELECT import_id, unit FROM print_import_change WHERE member = @id);
+            DELETE FROM print_import_change WHERE (import_id, unit) IN (
+              SELECT import_id, unit FROM print_deleted_member JOIN print_import_change ON old_surname = surname
+              WHERE id = @id AND new_surname IS NULL AND (old_union = union_number OR old_student = student_number));
             DELETE FROM print_member WHERE id = @id RETURNING id
             """,
             new { id },
@@ -377,7 +386,7 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
         }
     }
 
-    private static string GetSearchKey(NewMember member)
+    internal static string GetSearchKey(NewMember member)
     {
         var surname = NameKey.From(member.Surname);
         var unionNumber = NameKey.From(member.UnionNumber ?? "");
@@ -404,6 +413,6 @@ public sealed class MemberDirectory(Tables tables, TimeProvider time)
     /// Returns the SQL equivalent of <see cref="NormalizeNumber"/>. It must be identical to the expression in the
     /// indexes on <c>print_member</c>, or the database does not use them.
     /// </summary>
-    private static string NormalizeNumberSql(string column) =>
+    internal static string NormalizeNumberSql(string column) =>
         $"ltrim(replace(replace({column}, ' ', ''), '-', ''), '0')";
 }

@@ -4,19 +4,26 @@ namespace Actors.Printing;
 /// <remarks>print-api's route does not use this class, because it can give a member's ID to another person.</remarks>
 public sealed class MemberNameCopies(Tables tables)
 {
-    public async Task UpdateAsync(
-        IEnumerable<(PrintOwner Old, NewMember New)> changes,
-        CancellationToken cancellationToken
-    )
+    public async Task UpdateAsync(PrintOwner old, NewMember member, CancellationToken cancellationToken)
     {
-        foreach (var batch in changes.DistinctBy(change => change.Old.Id).Chunk(500))
-        {
-            await UpdateBatchAsync(batch.ToDictionary(change => change.Old.Id), cancellationToken);
-        }
+        var (files, printers) = await PrepareAsync(new() { [old.Id] = (old.Surname, member) }, cancellationToken);
+        await tables.WriteAsync(GetUpdateSql("TRUE"), new { files, printers }, cancellationToken);
     }
 
-    private async Task UpdateBatchAsync(
-        Dictionary<long, (PrintOwner Old, NewMember New)> changes,
+    /// <summary>Returns the statements that store the result of <see cref="PrepareAsync"/>.</summary>
+    internal string GetUpdateSql(string condition) =>
+        $"""
+            UPDATE print_file SET owner = item.owner, search_key = item.search_key
+            FROM {tables.JsonRowsSql("@files", "id uuid, owner text, search_key text")}
+            WHERE print_file.id = item.id AND {condition};
+            UPDATE print_printer SET surname = item.surname
+            FROM {tables.JsonRowsSql("@printers", "id text, surname text")}
+            WHERE print_printer.id = item.id AND {condition}
+            """;
+
+    /// <summary>Returns the SQL parameters <c>@files</c> and <c>@printers</c> for changes by member ID.</summary>
+    internal async Task<(string Files, string Printers)> PrepareAsync(
+        Dictionary<long, (string OldSurname, NewMember New)> changes,
         CancellationToken cancellationToken
     )
     {
@@ -48,18 +55,9 @@ public sealed class MemberNameCopies(Tables tables)
 
         // A printer with another surname belongs to an earlier holder of the number, and must stay unusable.
         var renamedPrinters = printers
-            .Where(printer => NameKey.AreSame(printer.Surname, changes[printer.Member].Old.Surname))
+            .Where(printer => NameKey.AreSame(printer.Surname, changes[printer.Member].OldSurname))
             .Select(printer => new { printer.Id, changes[printer.Member].New.Surname });
-        await tables.WriteAsync(
-            $"""
-            UPDATE print_file SET owner = item.owner, search_key = item.search_key
-            FROM {tables.JsonRowsSql("@files", "id uuid, owner text, search_key text")} WHERE print_file.id = item.id;
-            UPDATE print_printer SET surname = item.surname
-            FROM {tables.JsonRowsSql("@printers", "id text, surname text")} WHERE print_printer.id = item.id
-            """,
-            new { files = ColumnTypes.ToJson(renamedFiles), printers = ColumnTypes.ToJson(renamedPrinters) },
-            cancellationToken
-        );
+        return (ColumnTypes.ToJson(renamedFiles), ColumnTypes.ToJson(renamedPrinters));
     }
 
     private sealed record FileRow(Guid Id, long Member, string Name);

@@ -51,24 +51,27 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             cancellationToken
         );
 
-    /// <summary>Returns the IDs of the members whose own limit is 0.</summary>
-    public ValueTask<ImmutableArray<long>> ListBlockedAsync(CancellationToken cancellationToken) =>
-        tables.ListAsync<long>("SELECT member FROM print_limit WHERE sheets = 0", new { }, cancellationToken);
-
-    /// <summary>Sets individual limits by member ID. Null restores the general limit.</summary>
-    public async Task SetLimitsAsync(IReadOnlyDictionary<long, int?> limits, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"""
-            INSERT INTO print_limit (member, sheets)
-            SELECT id, sheets FROM {tables.JsonRowsSql("@rows", "id bigint, sheets integer")} WHERE true
-            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
-            """,
-            new { rows = ColumnTypes.ToJson(limits.Select(limit => new { Id = limit.Key, Sheets = limit.Value })) },
+    /// <summary>Returns the individual limits, by member ID.</summary>
+    internal async Task<Dictionary<long, int>> ListLimitsAsync(CancellationToken cancellationToken)
+    {
+        var rows = await tables.ListAsync<LimitRow>(
+            "SELECT member, sheets FROM print_limit WHERE sheets IS NOT NULL",
+            parameters: null,
             cancellationToken
         );
+        return rows.ToDictionary(row => row.Member, row => row.Sheets);
+    }
 
-    internal Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
-        SetLimitsAsync(new Dictionary<long, int?> { [member] = sheets }, cancellationToken);
+    /// <summary>Sets an individual limit. Null restores the general limit.</summary>
+    internal async Task SetLimitAsync(long member, int? sheets, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            """
+            INSERT INTO print_limit (member, sheets) VALUES (@member, @sheets)
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets
+            """,
+            new { member, sheets },
+            cancellationToken
+        );
 
     /// <summary>
     /// Adds sheets to a member's quota for the current month. Repeating a call with the same ID has no effect.
@@ -115,4 +118,6 @@ public sealed class QuotaStore(Tables tables, TimeProvider time)
             new { id, member },
             cancellationToken
         );
+
+    private sealed record LimitRow(long Member, int Sheets);
 }

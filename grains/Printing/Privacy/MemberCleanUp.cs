@@ -11,6 +11,7 @@ internal sealed class MemberCleanUp(
     MailCodeStore codes,
     PrintLog printLog,
     QuotaStore quotas,
+    MemberImportStore imports,
     RetentionPeriods retention
 )
 {
@@ -22,6 +23,7 @@ internal sealed class MemberCleanUp(
                 () => ApplyAsync(PrintRetention.History, printLog.AnonymiseOldAsync),
                 () => ApplyAsync(PrintRetention.History, quotas.DeleteOldGrantsAsync),
                 () => ApplyAsync(PrintRetention.MailCodes, codes.DeleteOldAsync),
+                () => ApplyAsync(PrintRetention.Imports, imports.DeleteOldAsync),
                 () => ApplyAsync(PrintRetention.Printers, EraseUnusedPrintersAsync),
                 () => ApplyAsync(PrintRetention.Members, formerMembers.EraseInactiveMembersAsync),
                 () => ApplyAsync(PrintRetention.Members, (_, token) => formerMembers.EraseFormerMembersAsync(token)),

@@ -30,6 +30,7 @@ internal sealed class MemberDataHandler(
         candidates.AddRange(await members.FindBySurnameKeysAsync(search.SurnameKeys, SearchLimit, cancellationToken));
         candidates.AddRange((await members.SearchAsync(bySubstring, cancellationToken)).Items);
         candidates.AddRange(await files.ListFormerOwnersAsync(cancellationToken));
+        candidates.AddRange(await data.ListReplacedIdentitiesAsync(cancellationToken));
         candidates.AddRange(await auditNames.ListAsync(cancellationToken));
         var matches = candidates.Where(search.Matches).ToList();
         if (await printers.FindByEmailAddressAsync(query.Text.ToLowerInvariant(), cancellationToken) is { } printer)
@@ -124,6 +125,10 @@ internal sealed class MemberDataHandler(
         }
 
         identities.AddRange(ownFiles.Select(file => file.Owner!));
+        var imported = await data.ListImportedValuesAsync(member, cancellationToken);
+        identities.AddRange(
+            imported.Select(row => new PrintOwner(member, row.Surname, row.UnionNumber, row.StudentNumber))
+        );
         identities.AddRange((await auditNames.ListAsync(cancellationToken)).Where(named => named.Id == member));
         return [.. identities.Distinct()];
     }

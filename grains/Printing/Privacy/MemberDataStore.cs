@@ -6,6 +6,15 @@ namespace Actors.Printing;
 /// <remarks>Each list is sorted newest first, and has up to one more row than an export holds.</remarks>
 internal sealed class MemberDataStore(Tables tables)
 {
+    /// <summary>The values before and after each change in the journal of imports.</summary>
+    private const string ImportedValuesSql = """
+        (SELECT import_id, member, old_surname AS surname, old_union AS union_number, old_student AS student_number,
+          old_limit AS sheets
+        FROM print_import_change WHERE old_surname IS NOT NULL
+        UNION ALL SELECT import_id, member, new_surname, new_union, new_student, new_limit
+        FROM print_import_change WHERE new_surname IS NOT NULL) AS imported
+        """;
+
     /// <summary>Returns a deleted member whose erasure is not finished, or null.</summary>
     public ValueTask<PrintOwner?> FindDeletedAsync(long id, CancellationToken cancellationToken) =>
         tables.FindAsync<PrintOwner>(
@@ -26,6 +35,31 @@ internal sealed class MemberDataStore(Tables tables)
               AND NOT EXISTS (SELECT 1 FROM print_deleted_member WHERE id = known.member)
             """,
             parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns the surnames and numbers that are in the journal of imports, but not in the list.</summary>
+    public ValueTask<ImmutableArray<PrintOwner>> ListReplacedIdentitiesAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<PrintOwner>(
+            $"""
+            SELECT member AS id, surname, union_number, student_number FROM {ImportedValuesSql}
+            EXCEPT SELECT id, surname, union_number, student_number FROM print_member
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    public ValueTask<ImmutableArray<ImportedRow>> ListImportedValuesAsync(
+        long member,
+        CancellationToken cancellationToken
+    ) =>
+        ListAsync<ImportedRow>(
+            $"""
+            SELECT started_at, surname, union_number, student_number, sheets
+            FROM {ImportedValuesSql} LEFT JOIN print_import ON print_import.id = import_id
+            WHERE member = @member ORDER BY place DESC, surname
+            """,
+            member,
             cancellationToken
         );
 
@@ -149,6 +183,14 @@ internal sealed class MemberDataStore(Tables tables)
 
     private ValueTask<ImmutableArray<T>> ListAsync<T>(string sql, long member, CancellationToken cancellationToken) =>
         tables.ListAsync<T>($"{sql} LIMIT {PersonalDataSection.MaxItems + 1}", new { member }, cancellationToken);
+
+    public sealed record ImportedRow(
+        DateTimeOffset? StartedAt,
+        string Surname,
+        string? UnionNumber,
+        string? StudentNumber,
+        int? Sheets
+    );
 
     public sealed record GrantRow(DateTimeOffset At, int Sheets);
 

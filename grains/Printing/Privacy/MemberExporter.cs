@@ -21,6 +21,7 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
         var jobs = await data.ListPrinterJobsAsync(member, cancellationToken);
         var codes = await data.ListMailCodesAsync(member, cancellationToken);
         var addresses = await data.ListIpAddressesAsync(member, cancellationToken);
+        var imported = await data.ListImportedValuesAsync(member, cancellationToken);
         PrintOwner?[] profiles = identity is null && limit is null ? [] : [identity];
         return
         [
@@ -32,6 +33,7 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
             CreateSection("printers", Translatable("Personal printers"), printers, DescribePrinter),
             CreateSection("printerJobs", Translatable("Documents sent to personal printers"), jobs, DescribeJob),
             CreateSection("mailCodes", Translatable("Confirmation codes for printing by email"), codes, DescribeCode),
+            CreateSection("imports", Translatable("Values kept for undoing an import"), imported, DescribeImported),
         ];
     }
 
@@ -55,6 +57,15 @@ internal sealed class MemberExporter(MemberDataStore data, OrganisationProvider 
             new("studentNumber", Translatable("Student number"), member?.StudentNumber),
             new("monthlySheets", Translatable("Sheets a month"), limit),
             new("usedAt", Translatable("Last used"), lastUse),
+        ];
+
+    private PersonalDataField[] DescribeImported(MemberDataStore.ImportedRow row) =>
+        [
+            new("at", Translatable("When"), row.StartedAt),
+            new("surname", Translatable("Surname"), row.Surname),
+            new("unionNumber", organisation.Current.MemberNumberText, row.UnionNumber),
+            new("studentNumber", Translatable("Student number"), row.StudentNumber),
+            new("monthlySheets", Translatable("Sheets a month"), row.Sheets),
         ];
 
     private static PersonalDataField[] DescribeGrant(MemberDataStore.GrantRow grant) =>

@@ -49,6 +49,17 @@ public static class PrintRetention
             Minimum = TimeSpan.FromDays(30),
         };
 
+    public static RetentionRule Imports { get; } =
+        new(
+            "print-imports",
+            Translatable("Imports of print members"),
+            Translatable(
+                "An import can be undone for this long. Its record of the members that it added, changed or "
+                    + "removed is then deleted."
+            ),
+            TimeSpan.FromDays(7)
+        );
+
     public static RetentionRule Printers { get; } =
         new(
             "print-printers",

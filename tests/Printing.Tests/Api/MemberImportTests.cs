@@ -116,6 +116,25 @@ public sealed class MemberImportTests(PrintApi shared)
         }
     }
 
+    [Fact]
+    public async Task UndoImport_Repeated_RemovesItsMembersOnce()
+    {
+        using var imported = await ImportAsync("Aubry;#1;\nBlanc;#2;");
+        var id = (string?)(await imported.ReadJsonAsync())["id"];
+        using var list = await shared.AdminClient.GetAsync("/api/print/member-imports".ToUri(), Cancellation);
+        Assert.Equal(id, (string?)(await list.ReadJsonAsync())["items"]![0]!["id"]);
+
+        foreach (var expected in (int[])[2, 0])
+        {
+            var path = $"/api/print/member-imports/{id}/undo";
+            using var undone = await shared.AdminClient.PostAsync(path.ToUri(), content: null, Cancellation);
+            Assert.Equal(expected, (int?)(await undone.ReadJsonAsync())["count"]);
+        }
+
+        using var again = await ImportAsync("Aubry;#1;\nBlanc;#2;");
+        Assert.Equal("2 new", await ReadImportSummaryAsync(again));
+    }
+
     private async Task<HttpResponseMessage> ImportAsync(string rows, string query = "")
     {
         using var file = new StringContent(

@@ -42,7 +42,7 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSet()
+    public async Task MemberImport_OfACyrillicFile_AsksForTheCharacterSetAndCanBeUndone()
     {
         await using var page = await host.OpenPageAsync("/console/print/members/import", "fr");
         await page.ChooseFileAsync(
@@ -57,6 +57,10 @@ public sealed class PrintingConsoleTests(ConsoleHost host)
 
         page.ShouldShow("L’import est terminé.");
         Assert.True((bool)await host.GetAsync("/print/is_union_member?surname=Чайковский&number=7730001&v=1"));
+
+        await page.RefreshAsync();
+        await page.ClickAndConfirmAsync("Annuler l’import", "ne pourront plus imprimer");
+        Assert.Empty(await host.ListItemsAsync("/api/print/members?search=7730001"));
     }
 
     [Fact]

@@ -19,10 +19,14 @@ internal sealed partial class MarkerScenario
         {
             surname,
             unionNumber = number,
-            studentNumber = person.Mark("student"),
+            studentNumber = person.Mark("formerstudent"),
         };
         var id = (long)(await PostAsync("/api/print/members", member))["id"]!;
         person.MemberId = id;
+        using var list = new StringContent(
+            $"surname,union_number,student_number\n{surname},{number},{person.Mark("student")}"
+        );
+        await PostAsync("/api/print/members/import", list);
         await PutAsync($"/api/print/members/by-id/{id}/limit", new { monthlySheets = 10 });
         await PostAsync($"/api/print/members/by-id/{id}/grants", new { sheets = 5 });
 

@@ -9,6 +9,8 @@ internal sealed class PrintingPersonalData : ModulePersonalData
     public override StorageDeclaration[] Tables =>
         [
             new("print_member", Deleted, "Surname and numbers"),
+            new("print_import_change", Deleted, "Surname, numbers and limit before and after an import"),
+            new("print_import", NotPersonal, "Time and size of an import"),
             new("print_file", Deleted, "File name, PIN and owner"),
             new("print_chunk", Deleted, "Documents") { IsUsedOnlyOnPostgres = true },
             new("print_kept", Deleted, "Member ID and IP address of an upload"),
@@ -37,6 +39,7 @@ internal sealed class PrintingPersonalData : ModulePersonalData
             new("terminal", Blanked, "File names and member IDs of queued jobs"),
             new("print-submission", NotPlanted, "The same, only while a job is being queued"),
             new("pairing", NotPlanted, "The staff member who confirmed a kiosk, for ten minutes"),
+            new("member-undo-intent", NotPersonal, "The size of an import that is being undone"),
             new("qr-token", NotPersonal, "A terminal's ID"),
         ];
 }

@@ -24,6 +24,8 @@ internal sealed class PrintingFacts : ModuleFacts
             anyone                    DELETE /api/print/files/{pin}/job
             print.user.update         GET    /api/print/guests
             print.user.update         PUT    /api/print/guests
+            print.user.create+print.user.update+print.user.delete GET /api/print/member-imports
+            print.user.create+print.user.update+print.user.delete POST /api/print/member-imports/{importId}/undo
             print.user.update         GET    /api/print/member-limit
             print.user.update         PUT    /api/print/member-limit
             print.user.update         GET    /api/print/members
@@ -127,6 +129,6 @@ internal sealed class PrintingFacts : ModuleFacts
             print_badge print_chunk print_content print_deleted_member print_fact print_file print_file_expiry
             print_general_limit print_grant print_guest_file print_kept print_mail_code print_printer_job
             print_terminal print_terminal_printer state:pairing state:print-quota state:print-submission
-            state:qr-token
+            state:qr-token print_import print_import_change state:member-undo-intent
             """;
 }

@@ -18,29 +18,6 @@ public abstract class MemberDirectoryConformance<THarness> : StorageConformance<
     }
 
     [Fact]
-    public async Task DeleteUnused_KeepsMembersWithAFileOrAPrint_AndTheirLimits()
-    {
-        var unused = Storage.GetService<UnusedMembers>();
-        var quotas = Storage.GetService<QuotaStore>();
-        var now = Storage.Clock.GetUtcNow();
-        await Members.AddOrReplaceAsync(
-            [new("AUBRY", "1", null), new("BLANC", "2", null), new("CARON", "3", null), new("DURAND", "4", null)],
-            Cancellation
-        );
-        var ids = (await unused.ListAsync(Cancellation)).Order().ToList();
-        await quotas.SetLimitsAsync(ids.ToDictionary(id => id, _ => (int?)0), Cancellation);
-        await Storage.GetService<FileExpiryStore>().AddNewAsync("AB12CD", now.AddDays(1), ids[1], Cancellation);
-        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), ids[2], "hall", now, Sheets: 3);
-        await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
-
-        Assert.Equal(1, await unused.DeleteAsync(ids.Take(3), Cancellation));
-
-        Assert.Equal(ids.Skip(1), (await Members.ListAllAsync(Cancellation)).Select(member => member.Id));
-        Assert.Equal(ids.Skip(1), (await quotas.ListBlockedAsync(Cancellation)).Order());
-        Assert.Equal(ids[3], Assert.Single(await unused.ListAsync(Cancellation)));
-    }
-
-    [Fact]
     public async Task Search_FindsAddedAndImportedMembers()
     {
         await Members.AddAsync(new("LEFÈVRE", "10 150", null), Cancellation);

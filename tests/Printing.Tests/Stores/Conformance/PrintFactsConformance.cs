@@ -86,12 +86,13 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
     {
         var quotas = Storage.GetService<QuotaStore>();
         var options = new PrintingOptions { MonthlySheets = 5 };
-        await quotas.SetLimitsAsync(new Dictionary<long, int?> { [1] = 0, [2] = null }, Cancellation);
+        await quotas.SetLimitAsync(1, 0, Cancellation);
+        await quotas.SetLimitAsync(2, sheets: null, Cancellation);
         await quotas.SetGeneralLimitAsync(10, Cancellation);
 
         var usage = await quotas.ListMonthlyUsageAsync([1, 2, 3], TimeZoneInfo.Utc, Cancellation);
         Assert.Equal([0, 10, 10], usage.Select(month => month.GetLimit(options)));
-        Assert.Equal(1, Assert.Single(await quotas.ListBlockedAsync(Cancellation)));
+        Assert.Equal(KeyValuePair.Create(1L, 0), Assert.Single(await quotas.ListLimitsAsync(Cancellation)));
         Assert.Equal(10, await quotas.ReadGeneralLimitAsync(Cancellation));
 
         await quotas.SetGeneralLimitAsync(null, Cancellation);
@@ -121,7 +122,7 @@ public abstract class PrintFactsConformance<THarness> : StorageConformance<THarn
         await Storage.GetService<FileExpiryStore>().AddNewAsync(file.Pin, expiry, owner.Id, Cancellation);
         await list.UpsertAsync(file, s_noon, Cancellation);
 
-        await Storage.GetService<MemberNameCopies>().UpdateAsync([(owner, new("BIHAN", "10099", null))], Cancellation);
+        await Storage.GetService<MemberNameCopies>().UpdateAsync(owner, new("BIHAN", "10099", null), Cancellation);
 
         var found = await list.SearchAsync(new("bihan acte"), stage: null, Cancellation);
         Assert.Equal("BIHAN …99", Assert.Single(found.Items).Owner);

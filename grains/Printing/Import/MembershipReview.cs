@@ -1,15 +1,15 @@
 using Actors.Importing;
 
-namespace Actors.Api.Printing;
+namespace Actors.Printing;
 
 /// <summary>
 /// Asks whether an import blocks the members who have left, and unblocks those who are back. Blocking sets the member's
-/// limit to 0, so it erases nothing. It also offers to remove unused members who are not in the file, so that
-/// importing the right list takes back a wrong one. Without an answer, nothing changes.
+/// limit to 0, so it erases nothing. It also offers to remove unused members who are not in the file.
+/// Without an answer, nothing changes.
 /// </summary>
 /// <param name="blocked">The IDs of the members whose limit is 0 before the import.</param>
-/// <param name="unused">The IDs of the <see cref="UnusedMembers"/>.</param>
-internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked, HashSet<long> unused)
+/// <param name="unused">The IDs of the members who have no files, prints or personal printers.</param>
+internal sealed class MembershipReview(QuestionList questions, HashSet<long> blocked, IReadOnlySet<long> unused)
 {
     private const string UnusedId = "unused";
     private const int MaxNames = 20;

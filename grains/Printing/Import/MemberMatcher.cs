@@ -1,6 +1,6 @@
 using Actors.Importing;
 
-namespace Actors.Api.Printing;
+namespace Actors.Printing;
 
 /// <summary>
 /// Finds the existing members whom the rows of an import replace. A row inherits that member's files and history, so it

@@ -1,0 +1,119 @@
+using Actors.Api.Importing;
+using Actors.Importing;
+
+namespace Actors.Api.Printing;
+
+/// <summary>Previews, runs and undoes imports of members from spreadsheets.</summary>
+internal sealed class MemberImportService(IGrainFactory grains, MemberImportStore imports, StaffActions actions)
+{
+    /// <summary>Returns what an import would do. Nothing is stored.</summary>
+    public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
+    {
+        // The preview shows the stored names and numbers of the members that the file changes or omits.
+        await actions.Authorize(caller, PrintScopes.UserUpdate).RecordReadAsync();
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(cancellationToken));
+        return new ImportResult(table, plan.Rows) { Questions = plan.Questions };
+    }
+
+    /// <summary>Stores the valid rows in batches. The import continues if the caller disconnects.</summary>
+    public async Task<ImportResult> ImportAsync(Caller caller, ImportTable table, IProgress<int>? progress)
+    {
+        Authorize(caller);
+        await RunningUndos.EnsureNoneAsync(await imports.ListAsync(CancellationToken.None), grains.GetMemberUndoGrain);
+        var plan = MemberImportPlanner.Plan(table, await imports.LoadKnownAsync(CancellationToken.None));
+        plan.Questions.ThrowIfOpen();
+
+        // Changing limits and removing members have audit events of their own, which share the import's outcome.
+        var listed = plan.ListedIds.Count + plan.Changes.Count(change => change.Old is null);
+        var limited = plan.Changes.Count(change => change.New is not null && change.OldLimit != change.NewLimit);
+        var removed = plan.Changes.Count(change => change is { New: null, IsMerge: false });
+        var save = WithAudit("PutMembers", listed, () => SaveAsync(plan, progress));
+        save = limited > 0 ? WithAudit("SetMemberLimits", limited, save) : save;
+        save = removed > 0 ? WithAudit("RemoveUnusedMembers", removed, save) : save;
+        return new ImportResult(table, plan.Rows) { Id = await save(), Questions = plan.Questions };
+
+        Func<Task<Guid?>> WithAudit(string action, int count, Func<Task<Guid?>> operation) =>
+            () =>
+                actions.RunAsync(caller, PrintScopes.UserCreate, $"{count} members", operation, describe: null, action);
+    }
+
+    public async Task<UnfinishedMemberImport?> FindUnfinishedAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        Authorize(caller);
+        return await imports.FindUnfinishedAsync(cancellationToken);
+    }
+
+    public async Task<IReadOnlyList<UndoableImport>> ListImportsAsync(
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        Authorize(caller);
+        return await imports.ListAsync(cancellationToken);
+    }
+
+    /// <summary>Undoes an import, and returns the number of members that were removed or restored.</summary>
+    /// <remarks>The undo finishes even after a crash. A member whom staff edit meanwhile is counted too.</remarks>
+    public async Task<int> UndoMemberImportAsync(Caller caller, Guid id, IProgress<WorkProgress>? progress = null)
+    {
+        var grain = grains.GetMemberUndoGrain(id);
+        var total = await actions.RunAsync(caller, PrintScopes.UserDelete, $"{id}", async () =>
+        {
+            Authorize(caller);
+            var units = await imports.ListUndoableUnitsAsync(id, CancellationToken.None);
+            if (!units.IsEmpty)
+            {
+                await grain.StartAsync(units.Length);
+            }
+
+            return units.Length;
+        });
+        if (total > 0)
+        {
+            await WorkPolling.WaitUntilDoneAsync(grain.GetProgressAsync, progress);
+        }
+
+        return total;
+    }
+
+    /// <summary>Returns the progress of an import's undo, or null if none is running.</summary>
+    public async Task<WorkProgress?> FindUndoProgressAsync(Caller caller, Guid id)
+    {
+        Authorize(caller);
+        return await grains.GetMemberUndoGrain(id).FindProgressAsync();
+    }
+
+    private void Authorize(Caller caller)
+    {
+        actions.Authorize(caller, PrintScopes.UserCreate);
+        actions.Authorize(caller, PrintScopes.UserUpdate);
+        actions.Authorize(caller, PrintScopes.UserDelete);
+    }
+
+    /// <returns>The ID with which the import can be undone, or null if it changed nothing.</returns>
+    private async Task<Guid?> SaveAsync(MemberImportPlan plan, IProgress<int>? progress)
+    {
+        var id = Guid.NewGuid();
+        try
+        {
+            if (await imports.SaveAsync(id, plan, ReportAsRows, CancellationToken.None))
+            {
+                return plan.Changes.Count > 0 ? id : null;
+            }
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var detail = Translatable("An outage interrupted the import. Import the same file again to continue.");
+            throw new ProblemException(Problem.Unavailable, detail) { Cause = exception };
+        }
+
+        throw new ProblemException(
+            Problem.Conflict,
+            Translatable(
+                "The import stopped because the list of members changed. Import the same file again to continue."
+            )
+        );
+
+        void ReportAsRows(int saved) => progress?.Report((int)((long)plan.Rows.Count * saved / plan.Changes.Count));
+    }
+}

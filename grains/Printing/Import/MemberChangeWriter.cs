@@ -1,0 +1,144 @@
+namespace Actors.Printing;
+
+/// <summary>Writes a batch of changes to the members and to the journal, in one transaction.</summary>
+/// <remarks>If the list no longer is as the changes expect, a write changes no member and returns false.</remarks>
+public sealed class MemberChangeWriter(Tables tables, MemberNameCopies nameCopies, TimeProvider time)
+{
+    /// <summary>True if this transaction has passed the check. Every statement after the check includes it.</summary>
+    private const string IsCheckedSql = "EXISTS (SELECT 1 FROM print_import WHERE id = @importId AND etag = @etag)";
+
+    private string ItemsSql =>
+        tables.JsonRowsSql(
+            "@rows",
+            "unit integer, member bigint, is_merge boolean, new_key text, "
+                + "old_surname text, old_union text, old_student text, old_limit integer, "
+                + "new_surname text, new_union text, new_student text, new_limit integer"
+        );
+
+    /// <remarks>A member who comes back needs a journal row, because an erasure may have just deleted it.</remarks>
+    private string HasConflictSql =>
+        $"""
+            EXISTS (SELECT 1 FROM {ItemsSql} WHERE NOT {MemberImportSql.IsStored("old")}
+              OR (item.new_surname IS NULL AND NOT item.is_merge AND NOT {MemberImportSql.IsUnused("item.member")})
+              OR (item.old_surname IS NULL AND item.member IS NOT NULL
+                AND NOT EXISTS (SELECT 1 FROM print_import_change WHERE member = item.member)))
+            OR EXISTS (
+              SELECT id FROM print_member WHERE union_number IN (SELECT new_union FROM {ItemsSql})
+              UNION SELECT id FROM print_member WHERE student_number IN (SELECT new_student FROM {ItemsSql})
+              EXCEPT SELECT member FROM {ItemsSql})
+            """;
+
+    /// <remarks>Student numbers are released first, because their unique index is checked after each row.</remarks>
+    private string ApplySql =>
+        $"""
+            DELETE FROM print_member
+            WHERE id IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
+            UPDATE print_member SET student_number = NULL
+            WHERE id IN (SELECT member FROM {ItemsSql} WHERE old_student IS DISTINCT FROM new_student)
+              AND {IsCheckedSql};
+            INSERT INTO print_member (id, surname, union_number, student_number, search_key, used_at)
+            SELECT member, new_surname, new_union, new_student, new_key, @now FROM {ItemsSql}
+            WHERE member IS NOT NULL AND new_surname IS NOT NULL AND {IsCheckedSql}
+            ON CONFLICT (id) DO UPDATE SET surname = excluded.surname, union_number = excluded.union_number,
+              student_number = excluded.student_number, search_key = excluded.search_key;
+            INSERT INTO print_member (surname, union_number, student_number, search_key, used_at)
+            SELECT new_surname, new_union, new_student, new_key, @now FROM {ItemsSql}
+            WHERE member IS NULL AND {IsCheckedSql};
+            INSERT INTO print_limit (member, sheets)
+            SELECT member, new_limit FROM {ItemsSql} WHERE old_limit IS DISTINCT FROM new_limit AND {IsCheckedSql}
+            ON CONFLICT (member) DO UPDATE SET sheets = excluded.sheets;
+            DELETE FROM print_limit
+            WHERE member IN (SELECT member FROM {ItemsSql} WHERE new_surname IS NULL) AND {IsCheckedSql};
+            {nameCopies.GetUpdateSql(IsCheckedSql)}
+            """;
+
+    /// <param name="remaining">The number of the import's changes that follow this batch.</param>
+    internal Task<bool> SaveAsync(
+        Guid importId,
+        IReadOnlyList<MemberChange> changes,
+        int remaining,
+        CancellationToken cancellationToken
+    )
+    {
+        var journalSql = $"""
+            INSERT INTO print_import_change (import_id, unit, member, {MemberChangeRow.ValueColumns})
+            SELECT @importId, unit, coalesce(member,
+                (SELECT id FROM print_member WHERE union_number = item.new_union),
+                (SELECT id FROM print_member WHERE student_number = item.new_student)),
+              {MemberChangeRow.ValueColumns}
+            FROM {ItemsSql} WHERE {IsCheckedSql}
+            """;
+        return WriteAsync(importId, changes, journalSql, saved: changes.Count, remaining, cancellationToken);
+    }
+
+    /// <param name="changes">The inverted changes of complete units.</param>
+    internal Task<bool> UndoAsync(
+        Guid importId,
+        IReadOnlyList<MemberChange> changes,
+        CancellationToken cancellationToken
+    )
+    {
+        var journalSql = $"""
+            DELETE FROM print_import_change
+            WHERE import_id = @importId AND unit IN (SELECT unit FROM {ItemsSql}) AND {IsCheckedSql}
+            """;
+        return WriteAsync(importId, changes, journalSql, saved: -changes.Count, remaining: 0, cancellationToken);
+    }
+
+    private static string ToJson(IEnumerable<MemberChange> changes) =>
+        ColumnTypes.ToJson(
+            changes.Select(change => new
+            {
+                change.Unit,
+                change.Member,
+                change.IsMerge,
+                OldSurname = change.Old?.Surname,
+                OldUnion = change.Old?.UnionNumber,
+                OldStudent = change.Old?.StudentNumber,
+                change.OldLimit,
+                NewSurname = change.New?.Surname,
+                NewUnion = change.New?.UnionNumber,
+                NewStudent = change.New?.StudentNumber,
+                change.NewLimit,
+                NewKey = change.New is null ? null : MemberDirectory.GetSearchKey(change.New),
+            })
+        );
+
+    private async Task<bool> WriteAsync(
+        Guid importId,
+        IReadOnlyList<MemberChange> changes,
+        string journalSql,
+        int saved,
+        int remaining,
+        CancellationToken cancellationToken
+    )
+    {
+        var renamed = changes
+            .Where(change => change is { Old: not null, New: not null } && change.Old != change.New)
+            .ToDictionary(change => change.Member!.Value, change => (change.Old!.Surname, change.New!));
+        var (files, printers) = await nameCopies.PrepareAsync(renamed, cancellationToken);
+        var written = await tables.WriteAsync<int>(
+            $"""
+            {tables.AdvisoryLockSql(MemberDirectory.ReplaceLockId)}
+            UPDATE print_import SET etag = @etag, saved = saved + @saved, remaining = @remaining
+            WHERE id = @importId AND NOT ({HasConflictSql});
+            {ApplySql};
+            {journalSql};
+            SELECT 1 WHERE {IsCheckedSql}
+            """,
+            new
+            {
+                importId,
+                etag = Guid.NewGuid(),
+                saved,
+                remaining,
+                rows = ToJson(changes),
+                files,
+                printers,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
+        return !written.IsEmpty;
+    }
+}

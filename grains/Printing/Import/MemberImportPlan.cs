@@ -1,0 +1,17 @@
+using Actors.Importing;
+
+namespace Actors.Printing;
+
+/// <summary>What an import of members will do.</summary>
+/// <param name="Changes">The changes, ordered by unit.</param>
+/// <param name="ListedIds">The stored members who are in the file, which counts as activity for retention.</param>
+public sealed record MemberImportPlan(
+    IReadOnlyList<ImportRow> Rows,
+    IReadOnlyList<ImportQuestion> Questions,
+    IReadOnlyList<MemberChange> Changes,
+    IReadOnlyList<long> ListedIds
+)
+{
+    /// <summary>Returns whether the question's answer removes its members.</summary>
+    public static bool IsRemoval(ImportQuestion question) => MembershipReview.IsRemoval(question);
+}

@@ -1,0 +1,52 @@
+namespace Actors.Printing;
+
+/// <summary>The conditions that imports and their undo share. They expect a change under the alias <c>item</c>.</summary>
+internal static class MemberImportSql
+{
+    /// <summary>
+    /// Selects the units of the journal that can be undone, with their sizes. A unit is kept if one of its members was
+    /// changed since, was added and is now in use, or had a number that now belongs to someone else.
+    /// </summary>
+    public static string SelectUndoableUnits(string filter) =>
+        $"""
+            SELECT import_id, unit, count(*) AS amount FROM print_import_change item
+            WHERE {filter} AND import_id IN (SELECT id FROM print_import)
+            GROUP BY import_id, unit
+            HAVING min(CASE WHEN {IsStored("new")}
+              AND (item.old_surname IS NOT NULL OR ({IsUnused("item.member")}
+                AND NOT EXISTS (SELECT 1 FROM print_grant WHERE member = item.member)))
+              AND {IsOldNumberFree("union")} AND {IsOldNumberFree("student")} THEN 1 ELSE 0 END) = 1
+            """;
+
+    /// <summary>No grain holds data about an unused member, so removing one needs no erasure job.</summary>
+    public static string IsUnused(string id) =>
+        $"""
+            (NOT EXISTS (SELECT 1 FROM print_file_expiry WHERE member = {id})
+              AND NOT EXISTS (SELECT 1 FROM print_fact WHERE member = {id})
+              AND NOT EXISTS (SELECT 1 FROM print_printer WHERE member = {id}))
+            """;
+
+    /// <summary>Whether the list of members agrees with one side of the change.</summary>
+    /// <param name="side"><c>old</c> or <c>new</c>.</param>
+    public static string IsStored(string side) =>
+        $"""
+            (CASE WHEN item.{side}_surname IS NULL THEN NOT EXISTS (SELECT 1 FROM print_member WHERE id = item.member)
+            ELSE EXISTS (SELECT 1 FROM print_member own LEFT JOIN print_limit quota ON quota.member = own.id
+              WHERE own.id = item.member AND own.surname = item.{side}_surname
+                AND own.union_number IS NOT DISTINCT FROM item.{side}_union
+                AND own.student_number IS NOT DISTINCT FROM item.{side}_student
+                AND quota.sheets IS NOT DISTINCT FROM item.{side}_limit) END)
+            """;
+
+    private static string IsOldNumberFree(string kind)
+    {
+        var held = MemberDirectory.NormalizeNumberSql($"holder.{kind}_number");
+        var wanted = MemberDirectory.NormalizeNumberSql($"item.old_{kind}");
+        return $"""
+            (item.old_{kind} IS NULL OR item.old_{kind} = item.new_{kind} OR NOT EXISTS (
+              SELECT 1 FROM print_member holder WHERE {held} = {wanted} AND NOT EXISTS (
+                SELECT 1 FROM print_import_change partner
+                WHERE partner.import_id = item.import_id AND partner.unit = item.unit AND partner.member = holder.id)))
+            """;
+    }
+}

@@ -1,0 +1,175 @@
+using Actors.Importing;
+
+namespace Actors.Printing;
+
+/// <summary>Saves imports of members in batches, and undoes them from their journal (ADR 116).</summary>
+public sealed class MemberImportStore(
+    Tables tables,
+    MemberDirectory members,
+    QuotaStore quotas,
+    MemberChangeWriter writer,
+    TimeProvider time
+)
+{
+    internal const int BatchSize = 500;
+
+    private const int MaxListed = 1_000;
+    private const int MaxUndoAttempts = 3;
+
+    public async Task<KnownMembers> LoadKnownAsync(CancellationToken cancellationToken)
+    {
+        var unused = await tables.ListAsync<long>(
+            $"SELECT id FROM print_member WHERE {MemberImportSql.IsUnused("print_member.id")}",
+            parameters: null,
+            cancellationToken
+        );
+        return new KnownMembers(
+            await members.ListAllAsync(cancellationToken),
+            await quotas.ListLimitsAsync(cancellationToken),
+            unused.ToHashSet()
+        );
+    }
+
+    /// <summary>Saves a plan. After an interruption, a new plan for the same file contains the rest.</summary>
+    /// <param name="onSaved">Receives the number of changes saved so far, after each batch.</param>
+    /// <returns>False if it stopped at a batch whose members have changed since the plan was made.</returns>
+    public async Task<bool> SaveAsync(
+        Guid id,
+        MemberImportPlan plan,
+        Action<int> onSaved,
+        CancellationToken cancellationToken
+    )
+    {
+        var total = plan.Changes.Count;
+        await tables.WriteAsync(
+            "INSERT INTO print_import (id, started_at, saved, remaining) VALUES (@id, @now, 0, @total)",
+            new
+            {
+                id,
+                now = time.GetUtcNow(),
+                total,
+            },
+            cancellationToken
+        );
+        await MarkAsActiveAsync(plan.ListedIds, cancellationToken);
+
+        var saved = 0;
+        foreach (var batch in MemberChangeUnits.Batch(plan.Changes, BatchSize))
+        {
+            saved += batch.Count;
+            if (!await writer.SaveAsync(id, batch, remaining: total - saved, cancellationToken))
+            {
+                return false;
+            }
+
+            onSaved(saved);
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns the latest import, unless it has finished or was undone.</summary>
+    public ValueTask<UnfinishedMemberImport?> FindUnfinishedAsync(CancellationToken cancellationToken) =>
+        tables.FindAsync<UnfinishedMemberImport>(
+            """
+            SELECT started_at, saved, saved + remaining AS total FROM print_import
+            WHERE place = (SELECT max(place) FROM print_import) AND remaining > 0
+            """,
+            parameters: null,
+            cancellationToken
+        );
+
+    /// <summary>Returns the latest 1,000 imports of which something can be undone, newest first.</summary>
+    public ValueTask<ImmutableArray<UndoableImport>> ListAsync(CancellationToken cancellationToken) =>
+        tables.ListAsync<UndoableImport>(
+            $"""
+            SELECT id, started_at AS imported_at, total AS count, saved - total AS kept_count
+            FROM print_import JOIN (
+              SELECT import_id, CAST(sum(amount) AS bigint) AS total
+              FROM ({MemberImportSql.SelectUndoableUnits("TRUE")}) AS units GROUP BY import_id
+            ) AS undoable ON undoable.import_id = print_import.id
+            ORDER BY place DESC LIMIT @MaxListed
+            """,
+            new { MaxListed },
+            cancellationToken
+        );
+
+    /// <summary>Returns the unit of each change that can be undone, in ascending order.</summary>
+    public async ValueTask<ImmutableArray<int>> ListUndoableUnitsAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var units = await tables.ListAsync<UnitRow>(
+            $"SELECT unit, amount FROM ({MemberImportSql.SelectUndoableUnits("import_id = @id")}) AS units ORDER BY unit",
+            new { id },
+            cancellationToken
+        );
+        return [.. units.SelectMany(row => Enumerable.Repeat(row.Unit, (int)row.Amount))];
+    }
+
+    /// <summary>Undoes what can be undone of a range of units. Returns false if their members keep changing.</summary>
+    internal async Task<bool> UndoAsync(Guid id, int first, int last, CancellationToken cancellationToken)
+    {
+        var unitsSql = MemberImportSql.SelectUndoableUnits("import_id = @id AND unit BETWEEN @first AND @last");
+        for (var attempt = 0; attempt < MaxUndoAttempts; attempt++)
+        {
+            var changes = await tables.ListAsync(
+                $"""
+                SELECT unit, member, {MemberChangeRow.ValueColumns} FROM print_import_change
+                WHERE import_id = @id AND unit BETWEEN @first AND @last
+                  AND unit IN (SELECT unit FROM ({unitsSql}) AS units)
+                """,
+                new
+                {
+                    id,
+                    first,
+                    last,
+                },
+                (MemberChangeRow row) => row.Invert(),
+                cancellationToken
+            );
+            if (changes.IsEmpty || await writer.UndoAsync(id, changes, cancellationToken))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    internal async Task DeleteOldAsync(DateTimeOffset before, CancellationToken cancellationToken)
+    {
+        // The import goes first, so that a half-deleted journal cannot be undone.
+        await tables.WriteAsync(
+            "DELETE FROM print_import WHERE started_at < @before",
+            new { before },
+            cancellationToken
+        );
+        await Tables.DeleteInBatchesAsync(limit =>
+            tables.WriteAsync(
+                """
+                DELETE FROM print_import_change WHERE (import_id, unit, member) IN (
+                  SELECT import_id, unit, member FROM print_import_change
+                  WHERE import_id NOT IN (SELECT id FROM print_import) LIMIT @limit)
+                """,
+                new { limit },
+                cancellationToken
+            )
+        );
+    }
+
+    private async Task MarkAsActiveAsync(IEnumerable<long> ids, CancellationToken cancellationToken)
+    {
+        foreach (var batch in ids.Chunk(BatchSize))
+        {
+            await tables.WriteAsync(
+                $"""
+                {tables.AdvisoryLockSql(MemberDirectory.ReplaceLockId)} UPDATE print_member SET used_at = @now
+                WHERE id IN (SELECT id FROM {tables.JsonRowsSql("@rows", "id bigint")})
+                """,
+                new { rows = ColumnTypes.ToJson(batch.Select(id => new { id })), now = time.GetUtcNow() },
+                cancellationToken
+            );
+        }
+    }
+
+    private sealed record UnitRow(int Unit, long Amount);
+}

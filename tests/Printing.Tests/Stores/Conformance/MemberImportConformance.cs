@@ -1,0 +1,177 @@
+namespace Actors.Printing.Tests.Stores;
+
+public abstract class MemberImportConformance<THarness> : StorageConformance<THarness>
+    where THarness : IStorageHarness, new()
+{
+    private MemberImportStore Imports => Storage.GetService<MemberImportStore>();
+
+    private MemberDirectory Members => Storage.GetService<MemberDirectory>();
+
+    private QuotaStore Quotas => Storage.GetService<QuotaStore>();
+
+    private MemberDataStore Data => Storage.GetService<MemberDataStore>();
+
+    private DateTimeOffset Now => Storage.Clock.GetUtcNow();
+
+    [Theory]
+    [InlineData("ZOLA;9; WEBER;;19", "absent:keep", "AUBRY;1;11;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;; WEBER;;19;")]
+    [InlineData("AUBREY;1;", "surname:same", "AUBREY;1;;5 BLANC;2;12;0 AUBRY;;13;")]
+    [InlineData("AUBRY;1;12 BLANC;2;11", "blocked:unblock", "AUBRY;1;12;5 BLANC;2;11; AUBRY;;13;")]
+    [InlineData("ZOLA;9;11 AUBRY;1;", "absent:keep", "AUBRY;1;;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;11;")]
+    [InlineData("AUBRY;1;13", "absent:keep", "AUBRY;1;13;5 BLANC;2;12;0")]
+    [InlineData("BLANC;2;12", "absent:block", "AUBRY;1;11;0 BLANC;2;12;0 AUBRY;;13;0")]
+    [InlineData("BLANC;2;12", "unused:remove", "BLANC;2;12;0")]
+    public async Task Undo_AfterEachKindOfChange_RestoresEveryValueAndId(string rows, string answer, string expected)
+    {
+        await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 AUBRY;;13");
+        var before = await Members.ListAllAsync(Cancellation);
+        await Quotas.SetLimitAsync(before[0].Id, 5, Cancellation);
+        await Quotas.SetLimitAsync(before[1].Id, 0, Cancellation);
+
+        var import = await Imports.ImportAsync(rows, answer);
+        Assert.Equal(expected, await DescribeAsync());
+        Assert.Empty((await Imports.PlanAsync(rows, answer)).Changes);
+        await UndoAsync(import);
+
+        Assert.Equal("AUBRY;1;11;5 BLANC;2;12;0 AUBRY;;13;", await DescribeAsync());
+        Assert.Equal(before, await Members.ListAllAsync(Cancellation));
+        Assert.Empty(await Imports.ListUndoableUnitsAsync(import, Cancellation));
+    }
+
+    [Fact]
+    public async Task Undo_AfterLaterEditsAndUse_KeepsThoseMembersAndSaysSoFirst()
+    {
+        await Imports.ImportAsync("AUBRY;1;11 BLANC;2;12 CARON;3;");
+        var import = await Imports.ImportAsync("AUBRY;1;12 BLANC;2;11 DURAND;4; EVEN;5; FAURE;6;", "unused:remove");
+        var stored = await Members.ListAllAsync(Cancellation);
+        await Members.UpdateAsync(stored[0], new("AUBREY", "1", "12"), Cancellation);
+        await Members.AddAsync(new("ZOLA", "03", null), Cancellation);
+        await UploadAsync(stored[2]);
+        await Quotas.SetLimitAsync(stored[3].Id, 7, Cancellation);
+
+        Assert.Equal(new(import, Now, Count: 1, KeptCount: 5), Assert.Single(await Imports.ListAsync(Cancellation)));
+        await UndoAsync(import);
+
+        Assert.Equal("AUBREY;1;12; BLANC;2;11; DURAND;4;; EVEN;5;;7 ZOLA;03;;", await DescribeAsync());
+    }
+
+    [Fact]
+    public async Task SaveAndUndo_OfANewSurname_KeepThePersonalPrinterWorking()
+    {
+        var printers = Storage.GetService<PrinterStore>();
+        var member = (await Members.AddAsync(new("AUBRY", "1", null), Cancellation))!.Value;
+        await printers.AddAsync(new PersonalPrinter("key", member, "AUBRY", "en", Mail: null), Cancellation);
+
+        var import = await Imports.ImportAsync("BLANC;1;", "surname:same");
+        Assert.Equal("BLANC", Assert.Single(await printers.ListAsync([member], Cancellation)).Surname);
+        await UndoAsync(import);
+
+        Assert.Equal("AUBRY", Assert.Single(await printers.ListAsync([member], Cancellation)).Surname);
+    }
+
+    [Fact]
+    public async Task Save_InterruptedAfterABatch_SaysSoAndIsResumedByTheSameFile()
+    {
+        const int Total = MemberImportStore.BatchSize + 20;
+        await Imports.ImportAsync(MemberLists.CreateRows(Total, number => number));
+
+        // Members swap numbers with those at the other end of the file.
+        var rows = MemberLists.CreateRows(Total, number => Total + 1 - number);
+        var plan = await Imports.PlanAsync(rows);
+        await Assert.ThrowsAsync<IOException>(() =>
+            Imports.SaveAsync(Guid.NewGuid(), plan, _ => throw new IOException("Interrupted."), Cancellation)
+        );
+        Assert.Equal(new(Now, MemberImportStore.BatchSize, Total), await Imports.FindUnfinishedAsync(Cancellation));
+        var rest = await Imports.ImportAsync(rows);
+
+        Assert.Equal(20, (await Imports.ListUndoableUnitsAsync(rest, Cancellation)).Length);
+        Assert.Empty((await Imports.PlanAsync(rows)).Changes);
+        Assert.Null(await Imports.FindUnfinishedAsync(Cancellation));
+    }
+
+    [Theory]
+    [InlineData("AUBRY;1;11 CARON;3;")]
+    [InlineData("BLANC;2; CARON;3;")]
+    public async Task Save_AfterAMemberWasEditedOrANumberTaken_WritesNothingOfTheBatch(string rows)
+    {
+        await Imports.ImportAsync("AUBRY;1;");
+        var plan = await Imports.PlanAsync(rows);
+        await Members.AddOrReplaceAsync([new("AUBREY", "1", null), new("ZOLA", "2", null)], Cancellation);
+
+        Assert.False(await Imports.SaveAsync(Guid.NewGuid(), plan, _ => { }, Cancellation));
+
+        Assert.Equal("AUBREY;1;; ZOLA;2;;", await DescribeAsync());
+    }
+
+    [Fact]
+    public async Task Save_WithRemovals_KeepsMembersWithAFileOrAPrint_AndTheirLimits()
+    {
+        await Imports.ImportAsync("AUBRY;1; BLANC;2; CARON;3; DURAND;4;");
+        await Imports.ImportAsync("DURAND;4;", "absent:block");
+        var stored = await Members.ListAllAsync(Cancellation);
+        var outdated = await Imports.PlanAsync("DURAND;4;", "unused:remove");
+        await UploadAsync(stored[1]);
+        var print = new PrintLogEntry(Guid.NewGuid(), Guid.NewGuid(), stored[2].Id, "hall", Now, Sheets: 3);
+        await Storage.GetService<PrintLog>().AddAsync(print, Cancellation);
+
+        Assert.False(await Imports.SaveAsync(Guid.NewGuid(), outdated, _ => { }, Cancellation));
+        await Imports.ImportAsync("DURAND;4;", "unused:remove");
+
+        Assert.Equal("BLANC;2;;0 CARON;3;;0 DURAND;4;;", await DescribeAsync());
+        Assert.Null(await Data.FindLimitAsync(stored[0].Id, Cancellation));
+    }
+
+    [Fact]
+    public async Task Erasure_OfMembersWhomAnImportRemoved_CannotBeUndone()
+    {
+        await Members.AddOrReplaceAsync(
+            [new("AUBRY", "1", null), new("BLANC", "2", null), new("CARON", "3", null)],
+            Cancellation
+        );
+        var stored = await Members.ListAllAsync(Cancellation);
+        var import = await Imports.ImportAsync("ZOLA;9;", "unused:remove");
+        Assert.Equal(stored, (await Data.ListReplacedIdentitiesAsync(Cancellation)).OrderBy(member => member.Id));
+        Assert.Equal("AUBRY", Assert.Single(await Data.ListImportedValuesAsync(stored[0].Id, Cancellation)).Surname);
+
+        await Members.DeleteAsync(stored[0].Id, Cancellation);
+        var underNewId = await Members.AddAsync(new("BLANC", "2", null), Cancellation);
+        await Members.DeleteAsync(underNewId!.Value, Cancellation);
+        await UndoAsync(import);
+
+        Assert.Equal("CARON;3;;", await DescribeAsync());
+        Assert.Empty(await Data.ListReplacedIdentitiesAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Retention_DeletesOldJournals_AndSparesTheMembersOfARecentFile()
+    {
+        await Imports.ImportAsync("AUBRY;1; BLANC;2;");
+        var stored = await Members.ListAllAsync(Cancellation);
+        Storage.Clock.Advance(TimeSpan.FromDays(8));
+        var recent = await Imports.ImportAsync("AUBRY;1;", "absent:block");
+
+        await Imports.DeleteOldAsync(Now, Cancellation);
+
+        Assert.Equal(recent, Assert.Single(await Imports.ListAsync(Cancellation)).Id);
+        Assert.Empty(await Data.ListImportedValuesAsync(stored[0].Id, Cancellation));
+        Assert.Equal(stored[1].Id, Assert.Single(await Members.DeleteInactiveAsync(Now, 10, Cancellation)));
+    }
+
+    private async Task UploadAsync(PrintOwner member) =>
+        await Storage.GetService<FileExpiryStore>().AddNewAsync("AB12CD", Now.AddDays(1), member.Id, Cancellation);
+
+    private async Task UndoAsync(Guid import) =>
+        Assert.True(await Imports.UndoAsync(import, first: 0, last: int.MaxValue, Cancellation));
+
+    /// <summary>Lists the members like the rows of a file, each followed by their own limit.</summary>
+    private async Task<string> DescribeAsync()
+    {
+        var known = await Imports.LoadKnownAsync(Cancellation);
+        var rows = known.Members.Select(member =>
+        {
+            var limit = known.Limits.TryGetValue(member.Id, out var sheets) ? $"{sheets}" : "";
+            return $"{member.Surname};{member.UnionNumber};{member.StudentNumber};{limit}";
+        });
+        return string.Join(' ', rows);
+    }
+}
