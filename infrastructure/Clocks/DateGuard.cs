@@ -16,6 +16,7 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
     private static readonly TimeSpan s_saveInterval = TimeSpan.FromMinutes(10);
 
     private readonly SemaphoreSlim _lock = new(1);
+    private readonly long _startedAt = time.GetTimestamp();
     private Anchor? _anchor;
 
     /// <summary>Returns the time that was expected instead of the clock's, or null if the date is plausible.</summary>
@@ -29,8 +30,9 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
             var now = time.GetUtcNow();
             if (stored.Time != _anchor?.Stored)
             {
-                var isAfterStop =
-                    _anchor is null && !stored.HasJumped && now > stored.Time && now - stored.Time <= s_maxStop;
+                // The time that this process ran before its first check is no part of the stop.
+                var stop = now - time.GetElapsedTime(_startedAt, timestamp) - stored.Time;
+                var isAfterStop = _anchor is null && !stored.HasJumped && now > stored.Time && stop <= s_maxStop;
                 _anchor = new(stored.Time, isAfterStop ? now : stored.Time, timestamp);
             }
 

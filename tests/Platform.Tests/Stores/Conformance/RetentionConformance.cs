@@ -96,6 +96,18 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task Date_FirstCheckedLongAfterTheStart_IsTrusted()
+    {
+        var clock = new FakeTimeProvider(Storage.Clock.GetUtcNow());
+        using var dates = CreateDateGuard(clock);
+        await dates.ConfirmAsync(Cancellation);
+
+        clock.Advance(TimeSpan.FromDays(60));
+
+        Assert.False(await dates.IsInDoubtAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task Date_AtTheFirstStartAfterAnUpgrade_IsComparedWithTheLastJob()
     {
         var clock = new OffsetClock();
