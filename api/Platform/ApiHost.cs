@@ -89,13 +89,12 @@ public static class ApiHost
     /// <summary>Maps the pages, routes and hubs.</summary>
     public static void MapActors(this IEndpointRouteBuilder app)
     {
-        var routes = new FixedEndpointDataSource(app);
-        MapEndpoints(routes);
+        var routes = new FixedEndpointDataSource(app, MapEndpoints);
         app.DataSources.Add(routes);
         routes.Preload();
     }
 
-    private static void MapEndpoints(FixedEndpointDataSource app)
+    private static void MapEndpoints(IEndpointRouteBuilder app)
     {
         var modules = app.ServiceProvider.GetRequiredService<IReadOnlyList<IApiModule>>();
         app.MapGet("/", (HttpContext http, PublicStartPage page) => page.ShowAsync(http)).ExcludeFromDescription();

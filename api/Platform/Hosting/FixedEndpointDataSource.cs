@@ -4,16 +4,20 @@ using Microsoft.Extensions.Primitives;
 namespace Actors.Api.Hosting;
 
 /// <summary>A group of routes that never changes, and whose endpoints are therefore built only once (ADR 88).</summary>
-/// <remarks>Authorization and routing would otherwise each build them. Map all routes before the first read.</remarks>
+/// <remarks>Authorization and routing would otherwise each build them.</remarks>
 internal sealed class FixedEndpointDataSource : EndpointDataSource, IEndpointRouteBuilder
 {
     private readonly IEndpointRouteBuilder _parent;
     private readonly Lazy<Endpoint[]> _endpoints;
 
-    public FixedEndpointDataSource(IEndpointRouteBuilder parent)
+    public FixedEndpointDataSource(IEndpointRouteBuilder parent, Action<IEndpointRouteBuilder> map)
     {
         _parent = parent;
-        _endpoints = new(() => [.. DataSources.SelectMany(source => source.Endpoints)]);
+        _endpoints = new(() =>
+        {
+            map(this);
+            return [.. DataSources.SelectMany(source => source.Endpoints)];
+        });
     }
 
     public ICollection<EndpointDataSource> DataSources { get; } = [];

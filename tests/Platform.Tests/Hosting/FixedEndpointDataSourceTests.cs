@@ -37,8 +37,9 @@ public sealed class FixedEndpointDataSourceTests
         builder.WebHost.UseTestServer();
         builder.Services.AddRouting().AddAuthorization();
         var app = builder.Build();
-        var routes = new FixedEndpointDataSource(app);
-        routes.MapGet("/", http => http.Response.WriteAsync("served", http.RequestAborted)).Add(convention);
+        var routes = new FixedEndpointDataSource(app, group =>
+            group.MapGet("/", http => http.Response.WriteAsync("served", http.RequestAborted)).Add(convention)
+        );
         ((IEndpointRouteBuilder)app).DataSources.Add(routes);
         routes.Preload();
         return app;
