@@ -32,10 +32,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<CertificateLinks>();
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
-        services.AddSingleton<ImportPlanner>();
-        services.AddSingleton<SpareTickets>();
-        services.AddSingleton<ImportWriter>();
-        services.AddSingleton<ImportJournal>();
+        services.AddSingleton<ImportSteps>();
         services.AddSingleton<ImportMemory>();
         services.AddSingleton<ImportUndoService>();
         services.AddSingleton<WithdrawalService>();

@@ -56,7 +56,7 @@ internal sealed class AttendanceFile(
             AttendanceLabels.GetFieldLabel(HolderKeys.Name, language),
             language.L("First entry ({timeZone})", _timeZone.Id),
             language.P("export column", "Gate"),
-            language.Translate(AttendanceLabels.StatusHeader),
+            language.Translate(AttendanceHeaders.Status),
             .. _otherFields.Select(column => GetFieldHeader(column.Key)),
             "uuid",
         ];

@@ -3,14 +3,10 @@ namespace Actors.Api.Tallying.Attendees;
 /// <summary>Localised labels shared by the console and the attendance export.</summary>
 internal static class AttendanceLabels
 {
-    public static LocalizableText NameHeader { get; } = TranslatableIn("attendee field", "Name");
-
-    public static LocalizableText StatusHeader { get; } = TranslatableIn("export column", "Status");
-
     public static string GetFieldLabel(string key, Language language) =>
         key switch
         {
-            HolderKeys.Name => language.Translate(NameHeader),
+            HolderKeys.Name => language.Translate(AttendanceHeaders.Name),
             HolderKeys.Email => language.L("Email"),
             Holder.ReferenceField => language.L("Ticket number"),
             HolderKeys.GivenName => language.P("attendee field", "Given name"),

@@ -17,7 +17,7 @@ internal sealed class StayTable(AttendanceStore store, EntryRules rules, Languag
     {
         yield return
         [
-            language.Translate(AttendanceLabels.NameHeader),
+            language.Translate(AttendanceHeaders.Name),
             language.L("Email"),
             language.L("Ticket number"),
             language.L("Ticket type"),

@@ -7,8 +7,7 @@ namespace Actors.Api.Tallying.Sources;
 /// Imports attendees from a file. Each row updates the attendee's existing certificate or creates a new one.
 /// </summary>
 internal sealed class PeopleImport(
-    ImportPlanner planner,
-    ImportWriter writer,
+    ImportSteps steps,
     ImportJournal journal,
     ImportProgressStore progressStore,
     ImportMemory memory,
@@ -28,7 +27,7 @@ internal sealed class PeopleImport(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         using var lease = await limiter.AcquireAsync(caller, QuantityColumn.EstimateTickets(table), cancellationToken);
         await access.RequireAsync(Needs.Exists | Needs.Editable);
-        var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
+        var plan = await steps.PlanAsync(caller, slug, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
         {
@@ -76,8 +75,8 @@ internal sealed class PeopleImport(
                     cancellationToken
                 );
                 await access.RequireAsync(Needs.Exists | Needs.Editable);
-                var plan = await planner.PlanImportAsync(caller, slug, table, cancellationToken);
-                plan.Questions.Questions.ThrowIfOpen();
+                var plan = await steps.PlanAsync(caller, slug, table, cancellationToken);
+                plan.Questions.ThrowIfOpen();
 
                 var isOffline = await guessable.IsCheckedOfflineAsync(slug);
                 var changesSetting = table.OfflineGuessableBarcodes == !isOffline;
@@ -96,12 +95,12 @@ internal sealed class PeopleImport(
 
                 if (plan.TypesToAdd.Length > 0)
                 {
-                    await writer.AddTicketTypesAsync(slug, plan.TypesToAdd);
+                    await steps.AddTicketTypesAsync(slug, plan.TypesToAdd);
                 }
 
-                await writer.SaveRowsAsync(caller, slug, id, plan, progress);
-                await memory.RememberAsync(slug, RememberedImport.Create(id, table, plan.Questions.Questions));
-                return CreateResult(table, plan, isOffline) with { Id = id };
+                var applied = await steps.ApplyAsync(caller, slug, id, plan, progress);
+                await memory.RememberAsync(slug, RememberedImport.Create(id, table, plan.Questions));
+                return CreateResult(table, applied, isOffline) with { Id = id };
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
         );
@@ -112,11 +111,11 @@ internal sealed class PeopleImport(
         var rows = plan.Rows;
         var count = rows.Count(row => row is { IsImported: true, IsBarcodeLost: false, Barcode.IsGuessable: true });
         var isOffline = table.OfflineGuessableBarcodes ?? wasOffline;
-        return new(table, rows.ConvertAll(row => row.Result))
+        return new(table, [.. rows.Select(row => row.Result)])
         {
             GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
             Missing = plan.Missing,
-            Questions = plan.Questions.Questions,
+            Questions = plan.Questions,
         };
     }
 }

@@ -6,8 +6,6 @@ namespace Actors.Api.Tallying.Ticketing;
 /// <summary>The request body that creates or updates a certificate.</summary>
 internal sealed class CertificateBody : ValidityBody
 {
-    private const int MaxKeyLength = 100;
-
     [JsonConverter(typeof(TextPairsConverter))]
     public ImmutableArray<TextPair> Data { get; set; } = [];
 
@@ -30,9 +28,6 @@ internal sealed class CertificateBody : ValidityBody
 
     /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
     internal Booking? Booking { get; init; }
-
-    /// <summary>See <see cref="NewTicket.OpeningEntries"/>. It is not part of the JSON body.</summary>
-    internal int OpeningEntries { get; init; }
 
     /// <summary>Converts a valid body to an edit, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
@@ -134,19 +129,9 @@ internal sealed class CertificateBody : ValidityBody
         var pairs = Data.Select(pair => ("data", pair)).Concat(Metadata.Select(pair => ("metadata", pair)));
         foreach (var (field, pair) in pairs)
         {
-            if (pair.Key.Length is 0 or > MaxKeyLength || !TextRules.IsSingleLine(pair.Key))
+            if (TextPairRules.FindError(pair) is { } error)
             {
-                yield return (
-                    field,
-                    Translatable(
-                        "Keys in 'data' and 'metadata' must be a single line of 1 to {max} characters.",
-                        MaxKeyLength
-                    )
-                );
-            }
-            else if (!TextRules.IsMultilineText(pair.Value))
-            {
-                yield return (field, Translatable("{field} must not contain control characters.", $"'{pair.Key}'"));
+                yield return (field, error);
             }
         }
     }

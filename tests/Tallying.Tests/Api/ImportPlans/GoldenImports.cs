@@ -38,13 +38,13 @@ internal sealed class GoldenImports(TallyApi api)
 
     private async Task<string> DescribePlanAsync(string slug, HttpContext http, ImportQuery options)
     {
-        var planner = api.Services.GetRequiredService<ImportPlanner>();
+        var steps = api.Services.GetRequiredService<ImportSteps>();
         var secret = await api.Services.GetRequiredService<CertificateSecrets>().FindAsync(slug);
         try
         {
             var table = await ImportEndpoints.ReadTableAsync(http, options, AttendeeFields.All);
             var caller = new Caller("test", "Test", [TallyScopes.Read, TallyScopes.Write]);
-            return _writer.Write(await planner.PlanImportAsync(caller, slug, table, http.RequestAborted), secret!);
+            return _writer.Write(await steps.PlanAsync(caller, slug, table, http.RequestAborted), secret!);
         }
         catch (ProblemException exception)
         {

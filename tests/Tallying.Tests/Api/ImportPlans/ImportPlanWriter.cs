@@ -17,7 +17,7 @@ internal sealed partial class ImportPlanWriter
 
     public string Write(ImportPlan plan, CertificateSecret secret)
     {
-        var rows = plan.Rows.ConvertAll(row => NumberUuids(DescribeRow(row, secret)));
+        var rows = plan.Rows.Select(row => NumberUuids(DescribeRow(row, secret))).ToList();
         var lines = rows.Take(MaxListedRows).ToList();
         if (rows.Count > MaxListedRows)
         {
@@ -25,7 +25,7 @@ internal sealed partial class ImportPlanWriter
         }
 
         lines.AddRange(plan.TypesToAdd.Select(type => $"adds type {type.Id}"));
-        lines.AddRange(plan.Questions.Questions.Select(DescribeQuestion));
+        lines.AddRange(plan.Questions.Select(DescribeQuestion));
         lines.AddRange((plan.Missing ?? []).Select(DescribeMissing).Order(StringComparer.Ordinal));
         return NumberUuids(string.Join('\n', lines));
     }
@@ -36,7 +36,7 @@ internal sealed partial class ImportPlanWriter
     private static string DescribeMissing(ExistingRecord ticket) =>
         $"lacks {(ticket.Name == new MaskedUuid(ticket.Id).ToString() ? "a nameless ticket" : ticket.Name)}";
 
-    private static string DescribeRow(PersonRow row, CertificateSecret secret)
+    private static string DescribeRow(PlannedRow row, CertificateSecret secret)
     {
         var result = row.Result;
         var problems = result.Warnings.Prepend(result.Problem).OfType<ImportProblem>();
@@ -51,7 +51,7 @@ internal sealed partial class ImportPlanWriter
         if (row.CertificateId != Guid.Empty)
         {
             parts.Add(
-                row.ExistingCertificate is null
+                row.Ticket is null
                     ? $"{row.CertificateId} from {FindDerivation(row, secret)}"
                     : $"matches {row.CertificateId}"
             );
@@ -59,26 +59,28 @@ internal sealed partial class ImportPlanWriter
 
         if (row.IsImported && result.Outcome is not ImportOutcome.Unchanged)
         {
-            var body = row.ToCertificateBody();
-            parts.Add($"data {Join(body.Data)}");
-            parts.Add($"metadata {Join(body.Metadata)}");
+            var edit = row.ToEdit();
+            parts.Add($"data {Join(edit.Fields!.Data)}");
+            parts.Add($"metadata {Join(edit.Fields.Metadata)}");
             parts.Add($"baseline {string.Join(' ', row.ListValues().Select(value => value.Key))}");
-            parts.Add($"type {body.Type ?? "-"}");
-            if (body.Booking is { } booking)
+            parts.Add($"type {edit.Type ?? "-"}");
+            if (edit.Booking is { } booking)
             {
                 parts.Add($"booking {booking.Id} ({booking.Reference}|{booking.BuyerName}|{booking.BuyerEmail})");
             }
         }
 
         var text = string.Join("; ", parts).Replace('\n', '|');
-        return row.Barcode is { } hash ? text.Replace(hash.Value, row.BarcodeCell, StringComparison.Ordinal) : text;
+        return row.Barcode is { } hash
+            ? text.Replace(hash.Value, row.Incoming.BarcodeCell, StringComparison.Ordinal)
+            : text;
     }
 
-    private static string FindDerivation(PersonRow row, CertificateSecret secret)
+    private static string FindDerivation(PlannedRow row, CertificateSecret secret)
     {
         var attempts = Enumerable.Range(0, MaxDerivationAttempts).ToList();
         return attempts
-            .Select(occurrence => PersonRow.AddOccurrence(row.Key.Identity, occurrence))
+            .Select(occurrence => PlannedRow.AddOccurrence(row.Key.Identity, occurrence))
             .Prepend(row.Identity)
             .SelectMany(_ => attempts, (identity, attempt) => $"{attempt}:{identity}")
             .First(text => secret.GetAttendeeId(text) == row.CertificateId);

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 /// Keyed hashes of the values that a ticket got from the shop. Any other value on the ticket is an edit by staff.
 /// </summary>
 /// <remarks>While a ticket is being written, a field has both its old and its new value.</remarks>
-internal sealed class ShopBaseline(CertificateSecret secret, IEnumerable<string> entries)
+internal sealed class ShopBaseline(CertificateSecret secret, IEnumerable<string> entries) : IBaseline<ShopField>
 {
     private static readonly ShopField[] s_personal =
     [

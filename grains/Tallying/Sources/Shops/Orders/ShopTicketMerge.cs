@@ -141,7 +141,7 @@ internal sealed class ShopTicketMerge
         }
 
         bool IsChangedInShop(ShopField field, string current, string value) =>
-            MayOverwrite(field, current, value) || IsNews(field, value);
+            FindOrigin(field, current, value) is not ChangeOrigin.Here;
     }
 
     private BookedTicketEdit? CreateEdit(ShopTicketValues wanted)
@@ -189,12 +189,13 @@ internal sealed class ShopTicketMerge
             return null;
         }
 
-        if (current != wanted && MayOverwrite(field, current, wanted))
+        ChangeOrigin? origin = current == wanted ? null : FindOrigin(field, current, wanted);
+        if (origin is ChangeOrigin.Source)
         {
             return Overwrite(field, current, wanted);
         }
 
-        if (current != wanted && IsNews(field, wanted))
+        if (origin is ChangeOrigin.Both)
         {
             Problem ??= ShopProblemKind.EditKept;
             return null;
@@ -218,16 +219,26 @@ internal sealed class ShopTicketMerge
             ? !_before.Has(field, wanted)
             : wanted.Length > 0 && field is not (ShopField.Type or ShopField.Booking);
 
-    private bool MayOverwrite(ShopField field, string current, string wanted)
+    private bool MayOverwrite(ShopField field, string current, string wanted) =>
+        FindOrigin(field, current, wanted) is ChangeOrigin.Source;
+
+    /// <summary>A shop cannot ask the user, so this also settles the values that have no baseline.</summary>
+    private ChangeOrigin FindOrigin(ShopField field, string current, string wanted)
     {
-        if (_before.Knows(field))
+        var origin = ThreeWayComparison.FindOrigin(_before, field, current, wanted);
+        if (origin is not ChangeOrigin.Unknown)
         {
-            return _before.Has(field, current);
+            return origin;
         }
 
         // The shop is newer than a file that was exported from it, but staff chose the types when they imported it.
         var isAsImported = _current is { Revision: 1 } && _current.Id == _match.Row.Certificate;
-        return current.Length == 0 || (isAsImported && wanted.Length > 0 && field != ShopField.Type);
+        if (isAsImported && wanted.Length > 0 && field != ShopField.Type)
+        {
+            return ChangeOrigin.Source;
+        }
+
+        return IsNews(field, wanted) ? ChangeOrigin.Both : ChangeOrigin.Here;
     }
 
     private bool? MergeBlock(ShopTicketState state)

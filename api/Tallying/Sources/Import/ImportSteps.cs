@@ -1,0 +1,91 @@
+using Actors.Importing;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>Runs the domain's import steps for an authorised caller, and reports their failures as problems.</summary>
+internal sealed class ImportSteps(
+    IGrainFactory grains,
+    ImportPlanLoader loader,
+    ImportWriter writer,
+    Tickets tickets,
+    ReplacementService replacements,
+    CampaignActions actions
+)
+{
+    private static readonly Problem s_undone = new(
+        "import_undone",
+        409,
+        Translatable("The import was stopped by an undo. Undo it once more to take back its last rows.")
+    );
+
+    public async Task<ImportPlan> PlanAsync(
+        Caller caller,
+        string slug,
+        ImportTable table,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await loader.PlanAsync(slug, table, caller.HasScope(TallyScopes.Read, slug), cancellationToken)
+                ?? throw new ProblemException(TallyProblems.CampaignUnknown);
+        }
+        catch (TooManyTicketsException)
+        {
+            throw new ProblemException(
+                Problem.Invalid,
+                Translatable(
+                    "The quantities add up to more than {max} tickets. Split the file.",
+                    QuantityColumn.MaxPerFile
+                )
+            );
+        }
+    }
+
+    public async Task AddTicketTypesAsync(string slug, TicketType[] types)
+    {
+        var outcome = await grains.GetEntryRulesGrain(slug).ChangeAsync(new EntryRulesChange(TypesToAdd: types));
+        if (EntryRulesProblems.FromStatus(outcome.Status) is { } problem)
+        {
+            throw new ProblemException(problem);
+        }
+    }
+
+    /// <exception cref="ProblemException">An outage interrupted the import. The problem says what was saved.</exception>
+    public async Task<ImportPlan> ApplyAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        ImportPlan plan,
+        IProgress<int>? progress
+    )
+    {
+        var supervisor = new ImportSupervisor(caller, slug, progress, tickets, replacements, actions);
+        try
+        {
+            return await writer.ApplyAsync(slug, id, plan, supervisor);
+        }
+        catch (ImportUndoneException)
+        {
+            throw new ProblemException(s_undone);
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            var detail = Translatable(
+                "An outage interrupted the import. Rows saved: {done} of {total}. Import the same file again to "
+                    + "continue. No attendee gets a second ticket.",
+                supervisor.SavedRows,
+                plan.Rows.Count
+            );
+            throw new ProblemException(
+                Problem.Unavailable,
+                detail,
+                ("processedRows", supervisor.SavedRows),
+                ("rowCount", plan.Rows.Count)
+            )
+            {
+                Cause = exception,
+            };
+        }
+    }
+}

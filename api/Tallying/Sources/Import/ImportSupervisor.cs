@@ -1,0 +1,64 @@
+using Actors.Importing;
+
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>Guards and audits the transfers and revocations of one import, like those that staff make.</summary>
+internal sealed class ImportSupervisor(
+    Caller caller,
+    string slug,
+    IProgress<int>? progress,
+    Tickets tickets,
+    ReplacementService replacements,
+    CampaignActions actions
+) : IImportSupervisor
+{
+    private static readonly ImportProblem[] s_saveProblems =
+    [
+        AttendeeRowProblems.TicketRevoked,
+        AttendeeRowProblems.TicketErased,
+        AttendeeRowProblems.EditedDuringImport,
+        new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
+        new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
+        new(TallyProblems.CertificateTooLarge.Code, TallyProblems.CertificateTooLarge.Title),
+        new(TallyProblems.BarcodeTaken.Code, TallyProblems.BarcodeTaken.Title),
+    ];
+
+    public int SavedRows { get; private set; }
+
+    public async Task<PlannedRow> TransferAsync(PlannedRow row)
+    {
+        try
+        {
+            var id = await replacements.TransferCertificateAsync(caller, slug, row.CertificateId, row.ToEdit());
+            return row with { CertificateId = id };
+        }
+        catch (ProblemException exception) when (FindSaveProblem(exception.Problem.Code) is { } problem)
+        {
+            return row.Refuse(problem);
+        }
+    }
+
+    public Task RevokeAsync(Guid certificate) =>
+        actions.RunAsync(
+            caller,
+            slug,
+            Needs.Write | Needs.AnyState,
+            $"{certificate}",
+            _ => tickets.RevokeAsync(slug, certificate),
+            action: "Revoke"
+        );
+
+    public ImportProblem? FindProblem(SaveCertificateOutcome outcome) =>
+        TallyProblems.FromOutcome(outcome) is { } refusal
+            ? FindSaveProblem(refusal.Code) ?? new(refusal.Code, refusal.Title)
+            : null;
+
+    public void ReportProgress(int savedRows)
+    {
+        SavedRows = savedRows;
+        progress?.Report(savedRows);
+    }
+
+    private static ImportProblem? FindSaveProblem(string code) =>
+        Array.Find(s_saveProblems, known => known.Code == code);
+}

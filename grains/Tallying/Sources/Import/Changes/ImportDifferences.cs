@@ -1,0 +1,124 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Describes how a file differs from the attendee list.</summary>
+/// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
+internal sealed class ImportDifferences(ImportContext context, EntryRules rules, bool mayShowTickets)
+{
+    /// <summary>Returns the old and new values of a row that changes its ticket.</summary>
+    public IEnumerable<ImportChange> ListChanges(PlannedRow row)
+    {
+        if (row.Result.Outcome is not (ImportOutcome.Updated or ImportOutcome.Transferred))
+        {
+            yield break;
+        }
+
+        var changed = row.ListValues()
+            .Where(value => value.InFile != value.Current && !row.KeptValues.Contains(value.Key));
+        foreach (var value in changed)
+        {
+            yield return new(
+                value.Label,
+                FormatCurrent(row, value.Key, value.Current),
+                Format(row, value.Key, value.InFile)
+            );
+        }
+
+        if (row.SetsBarcode)
+        {
+            yield return new(
+                AttendeeFields.Barcode.Label,
+                row.ReplacesBarcode ? "••••" : "",
+                ImportTable.Mask(row.Incoming.BarcodeCell)
+            );
+        }
+    }
+
+    /// <summary>Warns if a ticket keeps a type that its row lacks, or loses a zone with its new type.</summary>
+    public ImportProblem? FindTypeWarning(PlannedRow row)
+    {
+        if (
+            context.Table.Columns[AttendeeFields.Type] == 0
+            || row.Ticket?.Type is not { } current
+            || row.KeptValues.Contains(ImportedValue.TypeKey)
+        )
+        {
+            return null;
+        }
+
+        if (row.Type is not { } next)
+        {
+            var kept = Translatable(
+                "This row has no ticket type, so the ticket keeps “{type}”. To remove it, edit the attendee.",
+                FormatCurrent(row, ImportedValue.TypeKey, current)
+            );
+            return new("type_kept", kept);
+        }
+
+        var lost = rules
+            .Zones.Where(zone => zone.Types is { } types && types.Contains(current) && !types.Contains(next.Id))
+            .Select(zone =>
+                zone is { Id: Zone.MainId, Name: null } ? Translatable("Main entrance") : Verbatim(zone.Name ?? zone.Id)
+            )
+            .Select(name =>
+                Translatable("The ticket loses access to “{zone}”, whose entry rules do not admit the new type.", name)
+            )
+            .ToList();
+        return lost.Count == 0 ? null : new("access_lost", JoinSentences(lost));
+    }
+
+    /// <summary>Returns the attendees whom the file does not mention, or null if the caller may not see them.</summary>
+    /// <remarks>A row that is refused or left out still mentions its attendee, who must not be revoked.</remarks>
+    public List<ExistingRecord>? ListMissing(
+        IReadOnlyList<PlannedRow> rows,
+        IEnumerable<Holder> known,
+        PersonalNumbers numbers
+    )
+    {
+        if (!mayShowTickets)
+        {
+            return null;
+        }
+
+        var matched = rows.Select(row => row.CertificateId).ToHashSet();
+        var unmatched = rows.Where(row => row.CertificateId == Guid.Empty && row.Incoming.Quantity is not 0);
+        var mentions = unmatched
+            .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
+            .Where(key => key.Length > 0)
+            .ToHashSet(StringComparer.Ordinal);
+        var missing = known.Where(holder =>
+            holder is { Revoked: false, Erased: false } && !matched.Contains(holder.Id) && !IsMentioned(holder)
+        );
+        return
+        [
+            .. missing.Select(holder => new ExistingRecord(
+                holder.Id,
+                Hide(holder.Name),
+                ImportRow.JoinDetails(Hide(holder.Recipient), Hide(holder.Reference), Hide(numbers.Describe(holder)))
+            )),
+        ];
+
+        bool IsMentioned(Holder holder) =>
+            mentions.Count > 0
+            && mentions.Overlaps(
+                ListKeys(PersonKey.From(holder)).Concat((holder.Barcodes ?? []).Select(barcode => barcode.Value))
+            );
+    }
+
+    private static string[] ListKeys(PersonKey key) => [key.TicketNumber, key.Email, key.Name];
+
+    private string Hide(string text) =>
+        context.Detector.ContainsBarcode(text, ownBarcode: "") ? "••••" : ColumnText.Truncate(text);
+
+    public string FormatCurrent(PlannedRow row, string key, string value) =>
+        mayShowTickets ? Format(row, key, value) : "…";
+
+    public string Format(PlannedRow row, string key, string value) =>
+        key switch
+        {
+            _ when value.Length == 0 => "",
+            ImportedValue.TypeKey => (row.Type?.Id == value ? row.Type : rules.FindType(value))?.Name ?? value,
+            _ => ImportedValue.Format(key, value, context.Zone),
+        };
+}

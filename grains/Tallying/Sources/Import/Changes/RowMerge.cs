@@ -1,0 +1,234 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Combines a row's values with those of its ticket.</summary>
+internal sealed class RowMerge(PlannedRow row)
+{
+    private readonly IncomingTicket _incoming = row.Incoming;
+    private readonly ImportContext _context = row.Incoming.Context;
+
+    /// <summary>The name on the existing certificate, or an empty string.</summary>
+    public string CurrentName =>
+        row.Ticket is { } known ? TicketHolder.Read(WithoutBarcodes(known.Data), metadata: []).Name.Full : "";
+
+    /// <summary>For a pass, an empty end stands for the period of its type, and not for "no end".</summary>
+    private bool KeepsPeriod =>
+        _incoming.ValidityEnd is null && row.Type is { ValidFor: not null } && row.Type.Id == row.Ticket?.Type;
+
+    /// <summary>Returns the values that the row would write, each with the ticket's current value.</summary>
+    public IEnumerable<ImportedValue> ListValues()
+    {
+        var known = row.Ticket;
+        if (!row.IsValid)
+        {
+            const string Blocked = ImportedValue.BlockedKey;
+            yield return new(Blocked, AttendeeFields.Status.Label, Blocked, known?.Blocked is true ? Blocked : "");
+            yield break;
+        }
+
+        var data = WithoutBarcodes(known?.Data ?? []);
+        var currentName = CurrentName;
+        if (_incoming.Name.Full.Length > 0)
+        {
+            yield return new(ImportedValue.NameKey, AttendeeFields.Name.Label, _incoming.Name.Full, currentName);
+        }
+
+        if (
+            WritesCategory(
+                keepsName: known is not null && (_incoming.Name.Full.Length == 0 || _incoming.Name.Full == currentName)
+            )
+        )
+        {
+            var current = GetField(data, Holder.CategoryField);
+            yield return new(ImportedValue.CategoryKey, AttendeeFields.Category.Label, _incoming.Category, current);
+        }
+
+        var metadata = WithoutBarcodes(known?.Metadata ?? []);
+        var holder = known is null ? TicketHolder.None : TicketHolder.Read(data, metadata);
+        foreach (var entry in ListMetadata())
+        {
+            var key = ImportedValue.GetMetadataKey(entry.Key);
+            var stored = entry.Key switch
+            {
+                HolderKeys.Email => holder.Email,
+                HolderKeys.Company => holder.Company,
+                HolderKeys.LatinName => holder.LatinName,
+                _ => GetField(metadata, entry.Key),
+            };
+            yield return new(key, GetLabel(entry.Key), entry.Value, stored);
+        }
+
+        foreach (var value in ListBookingValues().Where(value => value.InFile.Length > 0))
+        {
+            yield return value;
+        }
+
+        if (row.Type is not null)
+        {
+            yield return new(ImportedValue.TypeKey, AttendeeFields.Type.Label, row.Type.Id, known?.Type ?? "");
+        }
+
+        if (_context.Table.Columns[AttendeeFields.ValidityStart] > 0)
+        {
+            var label = AttendeeFields.ValidityStart.Label;
+            yield return new(
+                ImportedValue.StartKey,
+                label,
+                $"{_incoming.ValidityStart:u}",
+                $"{known?.ValidityStart:u}"
+            );
+        }
+
+        if (_context.Table.Columns[AttendeeFields.ValidityEnd] > 0 && !KeepsPeriod)
+        {
+            var label = AttendeeFields.ValidityEnd.Label;
+            yield return new(ImportedValue.EndKey, label, $"{_incoming.ValidityEnd:u}", $"{known?.ValidityEnd:u}");
+        }
+    }
+
+    /// <summary>
+    /// Builds the edit to save. If the attendee already has a ticket, the fields that are not in the file are kept,
+    /// unless they contain a barcode. An empty cell does not clear an existing name, email address, ticket number or
+    /// barcode. A ticket that is not valid in the file is only blocked. A transfer keeps nothing of the former holder.
+    /// </summary>
+    public TicketEdit ToEdit()
+    {
+        var known = row.IsTransfer ? row.Ticket?.WithoutPerson() : row.Ticket;
+        if (!row.IsValid && known is not null)
+        {
+            return new(
+                Blocked: true,
+                Fields: new(known.Data, known.Metadata),
+                Validity: new(known.ValidityStart, known.ValidityEnd),
+                Expected: known.Content
+            );
+        }
+
+        var takesStart = Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey);
+        var takesEnd = Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod;
+        return new(
+            Type: row.KeptValues.Contains(ImportedValue.TypeKey) ? null : row.Type?.Id,
+            Barcodes: row.IsTransfer || row.SetsBarcode ? row.ListedBarcodes : null,
+            Booking: MergeBooking(),
+            Fields: MergeFields(known),
+            Validity: new(
+                takesStart ? _incoming.ValidityStart : known?.ValidityStart,
+                takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
+            ),
+            Expected: row.Ticket?.Content
+        );
+    }
+
+    private TicketFields MergeFields(Holder? known)
+    {
+        var data = WithoutBarcodes(known?.Data ?? []);
+        var metadata = WithoutBarcodes(known?.Metadata ?? []);
+        var taken = ListMetadata().Where(entry => !row.KeptValues.Contains(ImportedValue.GetMetadataKey(entry.Key)));
+        foreach (var (key, value) in taken)
+        {
+            (data, metadata) = key switch
+            {
+                HolderKeys.Email => TicketHolder.Write(data, metadata, email: value),
+                HolderKeys.Company => TicketHolder.Write(data, metadata, company: value),
+                HolderKeys.LatinName => TicketHolder.Write(data, metadata, latinName: value),
+                _ => (data, Holder.SetField(metadata, key, value)),
+            };
+        }
+
+        // The parts follow the name. While the name stays the same, staff may have divided it differently.
+        var keepsName = known is not null && (!row.TakesName || known.NameOrEmpty == _incoming.Name.Full);
+        var hasParts = row.TakesName && _incoming.Name.Surname.Length > 0;
+        if (!keepsName || (hasParts && TicketHolder.Read(data, metadata).Name.Surname.Length == 0))
+        {
+            (data, metadata) = TicketHolder.Write(data, metadata, _incoming.Name);
+        }
+
+        if (WritesCategory(keepsName) && !row.KeptValues.Contains(ImportedValue.CategoryKey))
+        {
+            data = Holder.SetField(data, Holder.CategoryField, _incoming.Category);
+        }
+
+        return new(data, metadata);
+    }
+
+    private static string GetField(ImmutableArray<TextPair> fields, string key) =>
+        fields.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
+
+    private static LocalizableText GetLabel(string metadataKey) =>
+        metadataKey switch
+        {
+            HolderKeys.Email => AttendeeFields.Email.Label,
+            Holder.ReferenceField => AttendeeFields.TicketNumber.Label,
+            HolderKeys.Company => AttendeeFields.Company.Label,
+            HolderKeys.LatinName => AttendeeFields.LatinName.Label,
+            _ => Verbatim(metadataKey),
+        };
+
+    /// <summary>A ticket that has its buyer's address as its own follows a change of that address.</summary>
+    private ImmutableArray<TextPair> ListMetadata()
+    {
+        var followsBuyer =
+            _incoming.OwnEmail.Length == 0
+            && !row.IsTransfer
+            && row.Ticket is { Email: not "" } known
+            && known.Email == (known.Booking?.BuyerEmail ?? known.Email);
+        return followsBuyer && row.Booking is { BuyerEmail: not "" } booking
+            ? [new(HolderKeys.Email, booking.BuyerEmail), .. _incoming.Metadata]
+            : _incoming.Metadata;
+    }
+
+    private ImportedValue[] ListBookingValues()
+    {
+        if (row.Booking is not { } given)
+        {
+            return [];
+        }
+
+        var current = row.Ticket?.Booking ?? Booking.None;
+        var reference = given.Id == current.Id ? current.Reference : given.Reference;
+        return
+        [
+            new(ImportedValue.BookingKey, AttendeeFields.BookingReference.Label, reference, current.Reference),
+            new(ImportedValue.BuyerNameKey, AttendeeFields.BuyerName.Label, given.BuyerName, current.BuyerName),
+            new(ImportedValue.BuyerEmailKey, AttendeeFields.BuyerEmail.Label, given.BuyerEmail, current.BuyerEmail),
+        ];
+    }
+
+    /// <summary>Returns the ticket's booking after the import, or null to leave it as it is.</summary>
+    private Booking? MergeBooking()
+    {
+        if (row.Booking is not { } given || row.KeptValues.Contains(ImportedValue.BookingKey))
+        {
+            return null;
+        }
+
+        if (row.Ticket is not { Booking: var current })
+        {
+            return given;
+        }
+
+        var taken = given with
+        {
+            BuyerName = row.KeptValues.Contains(ImportedValue.BuyerNameKey) ? "" : given.BuyerName,
+            BuyerEmail = row.KeptValues.Contains(ImportedValue.BuyerEmailKey) ? "" : given.BuyerEmail,
+        };
+        return taken == current ? null : BookingRules.Merge(_context.Secret, current, taken);
+    }
+
+    private bool Takes(ImportField field, string key) =>
+        _context.Table.Columns[field] > 0 && !row.KeptValues.Contains(key);
+
+    /// <remarks>
+    /// The category is part of the QR code. If it only repeats the ticket type, an upgrade must not change it.
+    /// </remarks>
+    private bool WritesCategory(bool keepsName)
+    {
+        var column = _context.Table.Columns[AttendeeFields.Category];
+        return column > 0 && !(keepsName && column == _context.Table.Columns[AttendeeFields.Type]);
+    }
+
+    /// <summary>Removes the clear copies of barcodes that earlier imports stored.</summary>
+    private ImmutableArray<TextPair> WithoutBarcodes(ImmutableArray<TextPair> fields) =>
+        fields.RemoveAll(pair => _context.Detector.ContainsBarcode(pair.Value, _incoming.BarcodeCell));
+}

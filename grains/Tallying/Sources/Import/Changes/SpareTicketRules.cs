@@ -1,0 +1,95 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Cancels the tickets that a lower quantity no longer covers.</summary>
+internal static class SpareTicketRules
+{
+    /// <summary>Adds a cancelled row for each ticket that a higher quantity created earlier.</summary>
+    public static IEnumerable<PlannedRow> CancelAboveQuantity(PlanDraft draft)
+    {
+        if (draft.Table.Columns[AttendeeFields.Quantity] == 0 || draft.Known.Tickets.Count == 0)
+        {
+            return [];
+        }
+
+        var firstPosition = draft.AllRows.Count;
+        var matched = draft.Rows.Select(row => row.CertificateId).ToHashSet();
+        var imported = draft.Known.Tickets.ToLookup(
+            ticket => draft.Baselines.FindIdentity(ticket.Id),
+            StringComparer.Ordinal
+        );
+        return draft
+            .AllRows.Where(row => !row.HasUniqueKey)
+            .GroupBy(row => row.IdentityWithoutNumber, StringComparer.Ordinal)
+            .Where(same => same.All(row => row.Incoming.Quantity is 0 || row.CertificateId != Guid.Empty))
+            .SelectMany(same => FindSpares(same.Key, [.. same]))
+            .Select((spare, index) => spare with { Position = firstPosition + index });
+
+        IEnumerable<PlannedRow> FindSpares(string identity, List<PlannedRow> same)
+        {
+            var earlier = Enumerable
+                .Range(0, QuantityColumn.MaxPerFile)
+                .Select(occurrence =>
+                    imported[draft.Baselines.HashIdentity(PlannedRow.AddOccurrence(identity, occurrence))]
+                )
+                .TakeWhile((tickets, occurrence) => occurrence <= same.Count || tickets.Any())
+                .SelectMany((tickets, occurrence) => tickets.Select(ticket => (Ticket: ticket, occurrence)))
+                .Where(pair => pair.Ticket is { Revoked: false, Erased: false } && !matched.Contains(pair.Ticket.Id));
+            var sources = same.DistinctBy(row => row.Type?.Id, StringComparer.Ordinal).ToList();
+            foreach (var (ticket, occurrence) in earlier)
+            {
+                // The file says nothing about a type that it does not list.
+                if (sources.Find(row => row.Type is null || row.Type.Id == ticket.Type) is { } source)
+                {
+                    yield return CreateSpare(source, ticket, occurrence);
+                }
+            }
+        }
+    }
+
+    /// <summary>Exchanges equal tickets between rows, so that blocked ones are cancelled first, then unused.</summary>
+    public static IEnumerable<PlannedRow> KeepUsedTickets(PlanDraft draft)
+    {
+        var groups = ListInterchangeable(draft.AllRows).GroupBy(row => (row.IdentityWithoutNumber, row.Ticket!.Type));
+        foreach (var same in groups)
+        {
+            var tickets = same.Select(row => row.Ticket!)
+                .OrderBy(ticket => (ticket.Blocked, !draft.Known.Used.Contains(ticket.Id)))
+                .ToList();
+            var kept = tickets.Take(same.Count(row => row.IsValid)).Select(ticket => ticket.Id).ToHashSet();
+            var misplaced = same.Where(row => row.IsValid != kept.Contains(row.CertificateId))
+                .ToLookup(row => row.IsValid);
+            foreach (var (row, spare) in misplaced[true].Zip(misplaced[false]))
+            {
+                yield return row.Match(spare.Ticket!, row.Evidence);
+                yield return spare.Match(row.Ticket!, spare.Evidence);
+            }
+        }
+    }
+
+    /// <summary>Returns the rows of spare tickets, and the valid rows of the same identities.</summary>
+    public static IEnumerable<PlannedRow> ListInterchangeable(IReadOnlyList<PlannedRow> rows)
+    {
+        var spares = rows.Where(row => row.Evidence is MatchEvidence.FormerQuantity).ToList();
+        if (spares.Count == 0)
+        {
+            return [];
+        }
+
+        var identities = spares.Select(row => row.IdentityWithoutNumber).ToHashSet(StringComparer.Ordinal);
+        return rows.Where(row =>
+                row is { IsValid: true, HasUniqueKey: false, Ticket: { Revoked: false, Erased: false } }
+            )
+            .Where(row => identities.Contains(row.IdentityWithoutNumber))
+            .Concat(spares);
+    }
+
+    private static PlannedRow CreateSpare(PlannedRow source, Holder ticket, int occurrence) =>
+        source.Match(ticket, MatchEvidence.FormerQuantity) with
+        {
+            Incoming = source.Incoming with { Status = RowStatus.Cancelled },
+            Occurrence = occurrence,
+            Result = source.Result with { Warnings = [] },
+        };
+}

@@ -1,0 +1,108 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Gives a row the most important reason to review it, if there is one.</summary>
+internal static class WarningRules
+{
+    public static IEnumerable<PlannedRow> WarnAboutDoubtfulRows(PlanDraft draft)
+    {
+        var notInFile = draft
+            .Known.Tickets.Where(holder => !holder.Revoked)
+            .ExceptBy(draft.Rows.Select(row => row.CertificateId), holder => holder.Id)
+            .ToList();
+        var absent = notInFile.ToLookup(holder => draft.Tickets.GetKey(holder).Name, holder => holder.Id);
+        var similar = new SimilarNames(notInFile.Select(holder => holder.NameOrEmpty));
+        return draft.AcceptedRows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
+    }
+
+    /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
+    /// <param name="notInFile">The tickets that have no row in the file, by their normalised name.</param>
+    private static ImportProblem? GetWarning(
+        PlannedRow row,
+        ILookup<string, Guid> notInFile,
+        TicketIndex tickets,
+        SimilarNames similar
+    )
+    {
+        if (row.KeptValues.Contains(ImportedValue.BlockedKey))
+        {
+            return null;
+        }
+
+        if (row.Incoming.Status is RowStatus.OnHold)
+        {
+            return row.Result.Outcome is ImportOutcome.Cancelled
+                ? AttendeeRowProblems.OnHoldLeftOut
+                : AttendeeRowProblems.OnHoldBlocked;
+        }
+
+        if (!row.IsValid && row.Result.Outcome is ImportOutcome.Blocked or ImportOutcome.Unchanged)
+        {
+            return AttendeeRowProblems.CancelledAndBlocked;
+        }
+
+        if (!row.IsImported)
+        {
+            return null;
+        }
+
+        if (row.IsBarcodeLost)
+        {
+            return AttendeeRowProblems.BarcodeLost;
+        }
+
+        ImportProblem? warning = null;
+        if (row.Ticket is { } known)
+        {
+            warning = GetMatchWarning(row, known, tickets.GetKey(known));
+        }
+        else if (notInFile[row.Key.Name].Any(tickets.WalkIns.Contains))
+        {
+            warning = AttendeeRowProblems.WalkInWithSameName;
+        }
+        else if (row.Key is { TicketNumber: "", Name: not "" } && notInFile.Contains(row.Key.Name))
+        {
+            warning = AttendeeRowProblems.SameNameExists;
+        }
+        else if (row is { HasUniqueKey: false, Key.Email: "" } && similar.HasOneLike(row.Result.Name))
+        {
+            warning = AttendeeRowProblems.SimilarNameExists;
+        }
+
+        return warning ?? (row.Incoming.HasOmittedCell ? AttendeeRowProblems.BarcodeInCell : null);
+    }
+
+    private static ImportProblem? GetMatchWarning(PlannedRow row, Holder known, PersonKey old)
+    {
+        if (row.IsTransfer)
+        {
+            return known.Blocked ? AttendeeRowProblems.StillBlocked : null;
+        }
+
+        if (old.Name.Length > 0 && row.TakesName && old.Name != row.Key.Name)
+        {
+            return new("renamed", Translatable("The name was {name}. The ticket stays valid.", known.Name));
+        }
+
+        if (row.ReplacesBarcode)
+        {
+            return AttendeeRowProblems.BarcodeChanged;
+        }
+
+        if (known.Blocked)
+        {
+            return AttendeeRowProblems.StillBlocked;
+        }
+
+        if (row.HasLostLeadingZeros)
+        {
+            return AttendeeRowProblems.LeadingZerosLost;
+        }
+
+        var isEmailMissing = old.Email.Length == 0 || row.Key.Email.Length == 0;
+        var isMatchedByNameOnly = !row.IsMatchCertain && old.Identity != row.Key.Identity && isEmailMissing;
+        var mayChangeNamesake = row is { MayBeNamesake: true, Result.Outcome: ImportOutcome.Updated };
+        return isMatchedByNameOnly || mayChangeNamesake ? AttendeeRowProblems.MatchedByNameOnly : null;
+    }
+}

@@ -1,0 +1,133 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>
+/// What the last import read for each ticket of a campaign. Comparing it with a new file and with the ticket shows
+/// which of the two has changed. Only keyed hashes are kept, so a baseline is not a copy of the attendee's data.
+/// </summary>
+public sealed class ImportBaselines
+{
+    private const string IdentityKey = ImportBaselineStore.IdentityKey;
+
+    private readonly CertificateSecret _secret;
+    private readonly IReadOnlyDictionary<Guid, string> _stored;
+    private readonly Dictionary<Guid, string> _inherited = [];
+    private readonly Dictionary<Guid, string?> _identities = [];
+    private ILookup<string?, string?>? _typesByIdentity;
+
+    internal ImportBaselines(EventTickets known)
+    {
+        var secret = known.Secret;
+        var stored = known.Baselines;
+        _secret = secret;
+        _stored = stored;
+
+        // The replacement of a lost ticket continues its history.
+        var revoked = known.Tickets.Where(holder => holder.Revoked).Select(holder => holder.Id).ToHashSet();
+        var erased = known.Tickets.Where(holder => holder.Erased).Select(holder => holder.Id);
+        foreach (var lost in revoked.Except(erased).Where(stored.ContainsKey))
+        {
+            var current = lost;
+            while (revoked.Contains(current) && !stored.ContainsKey(secret.GetReplacementId(current)))
+            {
+                current = secret.GetReplacementId(current);
+                _inherited[current] = stored[lost];
+            }
+        }
+    }
+
+    internal string HashIdentity(string identity) => Hash(IdentityKey, identity);
+
+    internal string HashIdentity(PlannedRow row) => Hash(IdentityKey, row.Identity);
+
+    /// <summary>Returns the hash that a row would have had in a file without ticket numbers and barcodes.</summary>
+    internal string HashNameAndEmail(PlannedRow row) =>
+        Hash(IdentityKey, (row.Key with { TicketNumber = "" }).Identity);
+
+    /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
+    internal string? FindIdentity(Guid certificate)
+    {
+        if (!_identities.TryGetValue(certificate, out var identity))
+        {
+            identity = Read(certificate).GetValueOrDefault(IdentityKey);
+            _identities.Add(certificate, identity);
+        }
+
+        return identity;
+    }
+
+    /// <summary>Returns the hash by which a resumed import is recognised.</summary>
+    internal string HashFile(IEnumerable<PlannedRow> rows) =>
+        _secret.HashImportedValue(
+            string.Join('\n', rows.DistinctBy(row => row.Line).SelectMany(row => row.Result.Source.Cells))
+        );
+
+    internal string HashType(PlannedRow row) => Hash(ImportedValue.TypeKey, row.Type?.Id ?? "");
+
+    /// <summary>Returns the hashed ticket type with which an identity was last imported, or null.</summary>
+    internal string? FindType(string identity)
+    {
+        _typesByIdentity ??= _stored
+            .Keys.Select(Read)
+            .ToLookup(
+                baseline => baseline.GetValueOrDefault(IdentityKey),
+                baseline => baseline.GetValueOrDefault(ImportedValue.TypeKey),
+                StringComparer.Ordinal
+            );
+        return _typesByIdentity[HashIdentity(identity)].FirstOrDefault();
+    }
+
+    /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
+    /// <remarks>A transfer takes all personal values from the file, so they are left out.</remarks>
+    internal ILookup<ChangeOrigin, ImportedValue> Compare(PlannedRow row)
+    {
+        var baseline = new TicketBaseline(this, row.CertificateId);
+        return row.ListValues()
+            .Where(value => value.InFile != value.Current && !(row.IsTransfer && value.DescribesPerson))
+            .ToLookup(value => ThreeWayComparison.FindOrigin(baseline, value.Key, value.Current, value.InFile));
+    }
+
+    /// <summary>Returns the baselines to store after rows have been imported, where they have changed.</summary>
+    /// <remarks>An edited export is a change by staff, so the original list keeps its baseline.</remarks>
+    public Dictionary<Guid, string> GetChanges(IEnumerable<PlannedRow> rows)
+    {
+        var changes = new Dictionary<Guid, string>();
+        foreach (var row in rows.Where(row => row.Incoming.ExportedTicket is null))
+        {
+            var baseline = Read(row.CertificateId);
+            baseline[IdentityKey] = HashIdentity(row);
+
+            // If a valid ticket is withdrawn again later, that is news, even if staff once unblocked it.
+            baseline.Remove(ImportedValue.BlockedKey);
+            foreach (var value in row.ListValues())
+            {
+                baseline[value.Key] = Hash(value.Key, value.InFile);
+            }
+
+            var json = JsonSerializer.Serialize(new SortedList<string, string>(baseline, StringComparer.Ordinal));
+            if (json != _stored.GetValueOrDefault(row.CertificateId))
+            {
+                changes[row.CertificateId] = json;
+            }
+        }
+
+        return changes;
+    }
+
+    private Dictionary<string, string> Read(Guid certificate)
+    {
+        var json = _stored.GetValueOrDefault(certificate) ?? _inherited.GetValueOrDefault(certificate);
+        return json is null ? [] : JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
+    }
+
+    private string Hash(string key, string value) => _secret.HashImportedValue($"{key}\n{value}");
+
+    /// <summary>Parses the stored form only when asked, because most rows agree with their ticket.</summary>
+    private sealed class TicketBaseline(ImportBaselines all, Guid certificate) : IBaseline<string>
+    {
+        private Dictionary<string, string> Hashes => field ??= all.Read(certificate);
+
+        public bool Knows(string field) => Hashes.ContainsKey(field);
+
+        public bool Has(string field, string value) => Hashes.GetValueOrDefault(field) == all.Hash(field, value);
+    }
+}

@@ -1,0 +1,83 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Loads what <see cref="ImportPlanner"/> needs to know about a campaign, and calls it.</summary>
+public sealed class ImportPlanLoader(
+    IGrainFactory grains,
+    Tickets tickets,
+    HolderStore holders,
+    ImportBaselineStore baselines,
+    TicketUsageStore usages,
+    CertificateSecrets secrets
+)
+{
+    private const int MaxConcurrentTransfers = 16;
+    private const int TicketsPerRead = 1_000;
+
+    /// <summary>Returns the plan for a file, or null if the campaign does not exist.</summary>
+    /// <exception cref="TooManyTicketsException">The quantities add up to too many tickets.</exception>
+    public async Task<ImportPlan?> PlanAsync(
+        string slug,
+        ImportTable table,
+        bool mayShowTickets,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!TextRules.IsSlug(slug) || await secrets.FindAsync(slug) is not { } secret)
+        {
+            return null;
+        }
+
+        var plan = await CreatePlanAsync(slug, table, await LoadAsync(), cancellationToken);
+
+        // A ticket whose transfer was interrupted looks revoked until its replacement exists.
+        var resumed = await FanOut.RunAndCountAsync(
+            plan.Rows.Where(row => row.Result.Problem == AttendeeRowProblems.TicketRevoked).ToList(),
+            MaxConcurrentTransfers,
+            row => tickets.FinishReplacementAsync(slug, row.CertificateId),
+            cancellationToken
+        );
+        return resumed == 0 ? plan : await CreatePlanAsync(slug, table, await LoadAsync(), cancellationToken);
+
+        async Task<EventTickets> LoadAsync()
+        {
+            var known = await holders.ListAsync(slug, since: null, cancellationToken);
+            var stored = await baselines.ListAsync(slug, cancellationToken);
+            return new(secret, await GetRulesAsync(slug, table), known, stored) { MayBeShown = mayShowTickets };
+        }
+    }
+
+    /// <summary>A file without dates, types and balances is planned alike under any rules.</summary>
+    private async Task<EntryRulesHistory> GetRulesAsync(string slug, ImportTable table)
+    {
+        var needsRules = table.Columns.Any(pair =>
+            pair.Value > 0
+            && (pair.Key.IsDate || pair.Key == AttendeeFields.Type || pair.Key == AttendeeFields.EntriesLeft)
+        );
+        return needsRules
+            ? await grains.GetEntryRulesGrain(slug).GetAsync()
+            : new(Revision: 0, [EntryRules.CreateDefault(TimeZoneInfo.Utc.Id)], HighestLimit: 1);
+    }
+
+    private async Task<ImportPlan> CreatePlanAsync(
+        string slug,
+        ImportTable table,
+        EventTickets known,
+        CancellationToken cancellationToken
+    )
+    {
+        var file = AttendeeFileReader.Read(table, known);
+        var plan = ImportPlanner.Plan(file, known);
+
+        // Passages are costly to read, and only the plan shows for which few tickets they matter.
+        var used = new HashSet<Guid>();
+        foreach (var rows in SpareTicketRules.ListInterchangeable(plan.Rows).Chunk(TicketsPerRead))
+        {
+            var found = await usages.ReadAsync(slug, rows.Select(row => row.CertificateId), cancellationToken);
+            used.UnionWith(found.Keys.Where(id => found[id].Passages > 0));
+        }
+
+        return used.Count == 0 ? plan : ImportPlanner.Plan(file, known with { Used = used });
+    }
+}

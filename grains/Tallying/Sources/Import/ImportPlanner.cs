@@ -1,0 +1,91 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>The second step of an import: decides what to do with each row. It uses no I/O and no clock.</summary>
+/// <remarks>A new doubtful case gets a question or a manual choice, and not another rule (ADR 114).</remarks>
+public static class ImportPlanner
+{
+    /// <summary>Which existing ticket a row means. The first rule that finds a free ticket decides.</summary>
+    private static readonly ImportRule[] s_matchingRules =
+    [
+        EarlierImportRules.NumberEqualRowsAsBefore,
+        // Evidence that singles out one ticket.
+        IdentifierRules.SameBarcode,
+        IdentifierRules.SameExportedUuid,
+        PersonRules.SameNameAndPersonalNumber,
+        EarlierImportRules.SameRowAsLastTime,
+        EarlierImportRules.CreatedByInterruptedImport,
+        NumberAndNameRules.SameTicketNumber,
+        // The tickets of one booking.
+        .. WithinBookingRules.ForRowsWithoutKeys,
+        BookingColumnRules.FileGainedBuyers,
+        .. WithinBookingRules.ForRowsThatGainedKeys,
+        BookingColumnRules.FileGainedReferences,
+        BookingColumnRules.FileLostReferences,
+        // Names. The user can take back a doubtful match.
+        NumberAndNameRules.SameNameAndFirstBookingReference,
+        NumberAndNameRules.SameNameWithoutBookingReference,
+        NamesakeRules.AskIfPurchaseSharesOnlyName,
+        EarlierImportRules.SameNameAsLastTime,
+        NamesakeRules.AskIfPersonalNumberDiffers,
+        NamesakeRules.AskIfFromAnotherList,
+        // A file must not restore an erased attendee.
+        ErasedTicketRules.CreatedForSameName,
+        ErasedTicketRules.CreatedNamelessInSameBooking,
+        ErasedTicketRules.SameRowAsLastTime,
+        // The last check before a row counts as a new attendee.
+        PersonRules.AskIfNameOrAddressChanged,
+    ];
+
+    /// <summary>What happens to each ticket.</summary>
+    private static readonly ImportRule[] s_changeRules =
+    [
+        IdentifierRules.DeriveRemainingUuids,
+        SpareTicketRules.CancelAboveQuantity,
+        SpareTicketRules.KeepUsedTickets,
+        // A new holder is decided first, and so inherits none of the corrections that staff made for the former one.
+        TransferRules.AskAboutNewHolders,
+        StaffEditRules.AskWhichVersionApplies,
+        TransferRules.AskAboutRemainingNames,
+        TransferRules.KeepOutOfFormerBookings,
+        OutcomeRules.DecideOutcomes,
+        TransferRules.WarnAboutTransfers,
+        WarningRules.WarnAboutDoubtfulRows,
+        OutcomeRules.DescribeChanges,
+        BalanceRules.SetOpeningBalances,
+        NewTypeRules.WarnIfNoRoom,
+    ];
+
+    /// <param name="file">The rows, and the user's answers.</param>
+    public static ImportPlan Plan(IncomingFile file, EventTickets known)
+    {
+        var baselines = new ImportBaselines(known);
+        var questions = new QuestionList(file.Context.Table);
+        var rows = RepeatedRows.Resolve(file.Rows, questions, known.Tickets, baselines);
+        var draft = new PlanDraft(file.Context, rows, known, baselines, questions);
+        if (known.Tickets.Count > 0)
+        {
+            draft.Apply(s_matchingRules);
+        }
+
+        draft.Apply(s_changeRules);
+        EnsureOneRowPerTicket(draft);
+        return new(
+            file,
+            draft.AllRows,
+            NewTypeRules.ListTypesToAdd(draft),
+            [.. file.Questions, .. questions.Questions],
+            baselines,
+            draft.Differences.ListMissing(draft.AllRows, draft.Tickets.All, draft.PersonalNumbers)
+        );
+    }
+
+    private static void EnsureOneRowPerTicket(PlanDraft draft)
+    {
+        if (draft.Rows.Any(row => draft.FindRow(row.CertificateId) is { } owner && owner.Position != row.Position))
+        {
+            throw new InvalidOperationException("An import rule has given one ticket to two rows.");
+        }
+    }
+}

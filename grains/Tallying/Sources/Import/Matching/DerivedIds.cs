@@ -1,0 +1,44 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Derives UUIDs from the identities of rows. Later imports rely on them, so they must not change.</summary>
+/// <remarks>
+/// The UUID is derived with the campaign's secret, which readers do not have. They cannot test guesses of a barcode
+/// against it.
+/// </remarks>
+internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
+{
+    /// <summary>Bounds the search for a free UUID if many bookings have a name such as "Guest".</summary>
+    private const int MaxIdsPerName = 10;
+
+    /// <summary>Returns the certificates that were created for equal rows.</summary>
+    public IEnumerable<Holder> ListOccurrences(string identity) =>
+        Enumerable
+            .Range(0, int.MaxValue)
+            .Select(occurrence => PlannedRow.AddOccurrence(identity, occurrence))
+            .TakeWhile(numbered => tickets.Find(DeriveId(numbered, attempt: 0)) is not null)
+            .Select(numbered => tickets.Find(List(numbered).First()))
+            .OfType<Holder>();
+
+    /// <summary>
+    /// Prefers UUIDs that do not depend on the booking reference. After an erasure, only the UUID recognises the
+    /// attendee, and the next file may lack that column.
+    /// </summary>
+    public IEnumerable<Guid> List(PlannedRow row) =>
+        Enumerable
+            .Range(0, row.IsNamedInBooking ? MaxIdsPerName : 0)
+            .Select(occurrence => List(PlannedRow.AddOccurrence(row.Key.Identity, occurrence)).First())
+            .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id)
+            .Concat(List(row.Identity));
+
+    /// <summary>Skips deleted certificates, so that their attendees get new codes and the old ones stay refused.</summary>
+    private IEnumerable<Guid> List(string identity) =>
+        Enumerable
+            .Range(0, int.MaxValue)
+            .Select(attempt => DeriveId(identity, attempt))
+            .Where(id => tickets.Find(id) is not { Deleted: true });
+
+    private Guid DeriveId(string identity, int attempt) => secret.GetAttendeeId($"{attempt}:{identity}");
+
+    /// <summary>Returns the certificate that has the row's preferred UUID, or null.</summary>
+    public Holder? FindCreatedFor(PlannedRow row) => tickets.Find(List(row).First());
+}

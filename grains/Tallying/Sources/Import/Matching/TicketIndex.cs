@@ -1,0 +1,98 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>The existing certificates that rows can be matched to.</summary>
+internal sealed class TicketIndex
+{
+    private readonly CertificateSecret _secret;
+    private readonly Dictionary<Guid, Holder> _byId;
+    private readonly Dictionary<Guid, PersonKey> _keys;
+
+    /// <summary>The revoked certificates, by the UUID that their replacement has or would have.</summary>
+    private readonly Dictionary<Guid, Holder> _replaced;
+
+    public TicketIndex(EventTickets known, ImportBaselines baselines)
+    {
+        _secret = known.Secret;
+        WalkIns = FindWalkIns(known.Tickets, baselines, _secret);
+        All = [.. known.Tickets.Where(ticket => !WalkIns.Contains(ticket.Id))];
+        _byId = All.ToDictionary(ticket => ticket.Id);
+        _keys = known.Tickets.ToDictionary(ticket => ticket.Id, PersonKey.From);
+        _replaced = known
+            .Tickets.Where(ticket => ticket.Revoked)
+            .ToDictionary(ticket => _secret.GetReplacementId(ticket.Id));
+        Candidates = [.. All.Where(ticket => !ticket.Deleted).OrderBy(ticket => ticket.Revoked)];
+        Current = [.. Candidates.Where(ticket => !ticket.Erased && !IsReplaced(ticket))];
+        HasErased = known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
+    }
+
+    /// <summary>
+    /// The certificates that a row may take only by UUID. A reader chose their names and addresses, they are usually
+    /// used already, and voiding the reader revokes them.
+    /// </summary>
+    public IReadOnlySet<Guid> WalkIns { get; }
+
+    /// <summary>All certificates but the <see cref="WalkIns"/>.</summary>
+    public IReadOnlyList<Holder> All { get; }
+
+    /// <summary>Those of <see cref="All"/> that are not deleted, unrevoked ones first.</summary>
+    public IReadOnlyList<Holder> Candidates { get; }
+
+    /// <summary>The <see cref="Candidates"/> that are neither erased nor replaced.</summary>
+    public IReadOnlyList<Holder> Current { get; }
+
+    public bool HasErased { get; }
+
+    public static bool HasBarcode(Holder? ticket) => ticket?.Barcodes is { Length: > 0 };
+
+    public static bool HasBookingReference(Holder ticket) => ticket.Booking is { Reference: not "" };
+
+    public Holder? Find(Guid id) => _byId.GetValueOrDefault(id);
+
+    public PersonKey GetKey(Holder ticket) => _keys[ticket.Id];
+
+    public bool IsReplaced(Holder ticket) => FindReplacement(ticket) is not null;
+
+    /// <summary>Returns the last replacement of a certificate, or the certificate itself if it has none.</summary>
+    public Holder GetLatest(Holder ticket) => FindReplacement(ticket) is { } next ? GetLatest(next) : ticket;
+
+    /// <summary>Returns whether retention anonymised an ended ticket. An erasure on request also revokes it.</summary>
+    public bool HasLapsed(Holder ticket) => GetLatest(ticket) is { Erased: true, Revoked: false };
+
+    /// <summary>Returns the lost and transferred certificates that came before one.</summary>
+    public IEnumerable<Holder> ListEarlier(Guid id)
+    {
+        while (_replaced.TryGetValue(id, out var earlier))
+        {
+            yield return earlier;
+            id = earlier.Id;
+        }
+    }
+
+    private Holder? FindReplacement(Holder ticket) => ticket.Revoked ? Find(_secret.GetReplacementId(ticket.Id)) : null;
+
+    /// <summary>
+    /// Returns the certificates that readers added and their replacements, except those that staff have linked to a
+    /// row by a ticket number or a barcode.
+    /// </summary>
+    private static HashSet<Guid> FindWalkIns(
+        IReadOnlyList<Holder> known,
+        ImportBaselines baselines,
+        CertificateSecret secret
+    )
+    {
+        var byId = known.ToDictionary(holder => holder.Id);
+        var walkIns = new HashSet<Guid>();
+        foreach (var first in known.Where(holder => holder.IsWalkIn))
+        {
+            for (var link = first; link is not null; link = byId.GetValueOrDefault(secret.GetReplacementId(link.Id)))
+            {
+                if (link is { Reference: "", Barcodes: null } && baselines.FindIdentity(link.Id) is null)
+                {
+                    walkIns.Add(link.Id);
+                }
+            }
+        }
+
+        return walkIns;
+    }
+}

@@ -1,0 +1,120 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>The latest version of each row while a plan is made. Only <see cref="Apply"/> replaces rows.</summary>
+/// <remarks>Its sequences are live: each enumeration reflects the decisions that have been made until then.</remarks>
+internal sealed class PlanDraft
+{
+    private readonly List<PlannedRow> _rows;
+
+    /// <summary>The positions of <see cref="Rows"/>.</summary>
+    private readonly List<int> _order;
+    private readonly Dictionary<Guid, int> _positionsByCertificate = [];
+    private List<Holder> _free;
+    private int _takenWhenListed;
+
+    /// <param name="rows">The result of <see cref="RepeatedRows.Resolve"/>.</param>
+    public PlanDraft(
+        ImportContext context,
+        IEnumerable<PlannedRow> rows,
+        EventTickets known,
+        ImportBaselines baselines,
+        QuestionList questions
+    )
+    {
+        _rows = [.. rows];
+        _order = [.. RepeatedRows.ListRemaining(_rows).Select(row => row.Position)];
+        Table = context.Table;
+        Known = known;
+        Baselines = baselines;
+        Questions = questions;
+        Tickets = new TicketIndex(known, baselines);
+        Ids = new DerivedIds(Tickets, known.Secret);
+        BarcodeOwners = new BarcodeOwners(_rows, Tickets, known.Secret);
+        PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known.Tickets);
+        Differences = new ImportDifferences(context, known.Rules.GetCurrent(), known.MayBeShown);
+        _free = [.. Tickets.Current];
+    }
+
+    public ImportTable Table { get; }
+
+    public EventTickets Known { get; }
+
+    public ImportBaselines Baselines { get; }
+
+    public QuestionList Questions { get; }
+
+    public TicketIndex Tickets { get; }
+
+    public DerivedIds Ids { get; }
+
+    public BarcodeOwners BarcodeOwners { get; }
+
+    public PersonalNumbers PersonalNumbers { get; }
+
+    public ImportDifferences Differences { get; }
+
+    /// <summary>All rows in the order of the file, including unreadable and repeated ones.</summary>
+    public IReadOnlyList<PlannedRow> AllRows => _rows;
+
+    /// <summary>One row for each ticket of the file. Valid ones come first, and so get the first choice.</summary>
+    public IEnumerable<PlannedRow> Rows => _order.Select(position => _rows[position]);
+
+    public IEnumerable<PlannedRow> UnmatchedRows => Rows.Where(row => row.IsUnmatched);
+
+    /// <summary>The rows that no rule has refused or left out.</summary>
+    public IEnumerable<PlannedRow> AcceptedRows =>
+        Rows.Where(row => row.Result is { Problem: null, Outcome: not ImportOutcome.Skipped });
+
+    /// <summary>The <see cref="TicketIndex.Current"/> tickets that no row has taken.</summary>
+    public IEnumerable<Holder> FreeTickets
+    {
+        get
+        {
+            // A ticket never becomes free again, so the list only shrinks, and only after a row has taken one.
+            if (_takenWhenListed != _positionsByCertificate.Count)
+            {
+                _takenWhenListed = _positionsByCertificate.Count;
+                _free = _free.FindAll(ticket => IsFree(ticket.Id));
+            }
+
+            foreach (var ticket in _free)
+            {
+                yield return ticket;
+            }
+        }
+    }
+
+    public bool IsFree(Guid certificate) => !_positionsByCertificate.ContainsKey(certificate);
+
+    /// <summary>Returns the row that has taken a certificate, or null.</summary>
+    public PlannedRow? FindRow(Guid certificate) =>
+        _positionsByCertificate.TryGetValue(certificate, out var position) ? _rows[position] : null;
+
+    public void Apply(IEnumerable<ImportRule> rules)
+    {
+        foreach (var row in rules.SelectMany(rule => rule(this)))
+        {
+            Record(row);
+        }
+    }
+
+    private void Record(PlannedRow row)
+    {
+        if (row.Position == _rows.Count)
+        {
+            _rows.Add(row);
+            _order.Add(row.Position);
+        }
+        else
+        {
+            _rows[row.Position] = row;
+        }
+
+        if (row.CertificateId != Guid.Empty)
+        {
+            _positionsByCertificate[row.CertificateId] = row.Position;
+        }
+    }
+}

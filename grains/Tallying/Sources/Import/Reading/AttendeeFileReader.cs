@@ -1,0 +1,45 @@
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>The first step of an import: reads a table as tickets. It uses no I/O and no clock.</summary>
+public static class AttendeeFileReader
+{
+    /// <param name="known">Supplies the ticket types, the barcodes to hide, and how names were read before.</param>
+    /// <exception cref="TooManyTicketsException">The quantities add up to too many tickets.</exception>
+    public static IncomingFile Read(ImportTable table, EventTickets known)
+    {
+        var exported = new ExportedTickets(table, known.Tickets);
+        table = table with { IsOwnExport = table.Rows.Any(row => exported.Find(row) is not null) };
+        var barcodeColumn = table.Columns[AttendeeFields.Barcode];
+        var detector = new BarcodeDetector(table.Rows.Select(row => row[barcodeColumn]), known.Tickets, known.Secret);
+        var zone = TimeZones.Find(known.Rules.GetCurrent().Event.TimeZone);
+        var context = new ImportContext(table, zone, detector, known.Secret);
+
+        var questions = new QuestionList(table);
+        var screening = new RowScreening(table, questions, StatusChoices.ForTickets, context.ShowCell);
+        GroupRowScreening.Ask(table, questions, screening);
+        var types = new TicketTypeMatcher(known.Rules, hasBalances: table.Columns[AttendeeFields.EntriesLeft] > 0);
+        types.Ask(questions, table.Columns[AttendeeFields.Type], ListTypeLabels(table, screening, detector));
+        var names = new NameColumns(table, questions, known.Tickets);
+
+        var reader = new AttendeeRowReader(context, screening, types, names, exported);
+        var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);
+        var tickets = new QuantityColumn(table, known.Secret).Expand(rows, questions);
+        return new(context, names, tickets, questions.Questions);
+    }
+
+    private static IEnumerable<string> ListTypeLabels(
+        ImportTable table,
+        RowScreening screening,
+        BarcodeDetector detector
+    )
+    {
+        var barcodeColumn = table.Columns[AttendeeFields.Barcode];
+        var typeColumn = table.Columns[AttendeeFields.Type];
+        return table
+            .Rows.Where(row => typeColumn != barcodeColumn && screening.GetStatus(row) is RowStatus.Valid)
+            .Where(row => !detector.ContainsBarcode(row[typeColumn], row[barcodeColumn]))
+            .Select(row => row[typeColumn]);
+    }
+}

@@ -1,0 +1,256 @@
+using System.Text.RegularExpressions;
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Parses and validates one row at a time.</summary>
+internal sealed partial class AttendeeRowReader(
+    ImportContext context,
+    RowScreening screening,
+    TicketTypeMatcher types,
+    NameColumns names,
+    ExportedTickets exported
+)
+{
+    private static readonly ImportProblem s_emailInvalid = new(
+        "email_invalid",
+        Translatable("The email address is not valid, so it is left out. The ticket cannot be sent to it.")
+    );
+
+    private static readonly ImportProblem s_extraNumberRounded = new(
+        ImportTable.NumberRounded.Code,
+        Translatable("A spreadsheet has rounded a long number in this row. Format its column as text.")
+    );
+
+    private static readonly string[] s_standardKeys =
+    [
+        HolderKeys.Email,
+        Holder.ReferenceField,
+        HolderKeys.Company,
+        HolderKeys.LatinName,
+    ];
+
+    private readonly ImportTable _table = context.Table;
+    private readonly (int Column, string Key)[] _extraColumns = ListExtraColumns(context.Table);
+
+    public IncomingTicket Read(SheetRow row)
+    {
+        var cells = new RowCells(context, row);
+        var name = names.Read(cells.Read);
+        var reference = cells.Read(AttendeeFields.TicketNumber);
+        var company = cells.Read(AttendeeFields.Company);
+        var category = cells.Read(AttendeeFields.Category);
+        var typeLabel = cells.Read(AttendeeFields.Type);
+        var booking = BookingColumns.Read(cells.Read, context.Secret);
+        var barcode = _table.GetCell(row, AttendeeFields.Barcode);
+        var hasDates = TryReadValidity(row, out var start, out var end);
+
+        var attendeeEmail = cells.Read(AttendeeFields.Email);
+        var emailCell = attendeeEmail.Length > 0 ? attendeeEmail : cells.Read(AttendeeFields.BuyerEmail);
+        var email = emailCell.Length > 0 && MailAddresses.IsValid(emailCell) ? emailCell : "";
+        var ownEmail = attendeeEmail.Length > 0 ? email : "";
+
+        var metadata = ReadMetadata(cells, ownEmail, reference, company);
+        var details = ImportRow.JoinDetails(
+            emailCell,
+            company,
+            reference,
+            booking?.Reference,
+            name.Full.Length == 0 ? booking?.BuyerName : null,
+            ImportTable.Mask(cells.Barcode),
+            category,
+            typeLabel == category ? null : typeLabel,
+            DescribeValidity(start, end)
+        );
+        var ticket = new IncomingTicket
+        {
+            Context = context,
+            Result = new ImportRow(row, name.Full, details, ImportOutcome.New),
+            Status = ReadStatus(row, typeLabel),
+            Key = PersonKey.Create(reference, email, name.Full),
+            Name = name,
+            OwnEmail = ownEmail,
+            Category = category,
+            Metadata = metadata,
+            ValidityStart = start,
+            ValidityEnd = end,
+            Type = types.Match(typeLabel),
+            ExportedTicket = exported.Find(row),
+            Booking = booking,
+            Barcode = Barcodes.IsValid(barcode) ? context.Secret.HashBarcode(barcode) : null,
+            BarcodeCell = cells.Barcode,
+            HasOmittedCell = cells.HasOmitted,
+            CellWarnings = [.. ListWarnings(row, emailCell, email, metadata)],
+        };
+        return ticket.TakesPart ? RefuseIfInvalid(ticket, barcode, hasDates) : LeaveOut(ticket);
+    }
+
+    private static (int Column, string Key)[] ListExtraColumns(ImportTable table)
+    {
+        var used = table.Columns.Where(pair => !pair.Key.SharesColumn).Select(pair => pair.Value);
+        return
+        [
+            .. table
+                .MetadataColumns.Except(used)
+                .Select(column => (Column: column, Key: AttendeeFields.GetMetadataKey(table, column)))
+                .ExceptBy(s_standardKeys, extra => extra.Key, StringComparer.Ordinal),
+        ];
+    }
+
+    private ImmutableArray<TextPair> ReadMetadata(RowCells cells, string email, string reference, string company)
+    {
+        TextPair[] standard =
+        [
+            new(HolderKeys.Email, email),
+            new(Holder.ReferenceField, reference),
+            new(HolderKeys.Company, company),
+            new(HolderKeys.LatinName, cells.Read(AttendeeFields.LatinName)),
+        ];
+        return
+        [
+            .. standard.Where(entry => entry.Value.Length > 0),
+            .. _extraColumns.Select(extra => new TextPair(extra.Key, cells.Read(extra.Column))),
+        ];
+    }
+
+    private RowStatus ReadStatus(SheetRow row, string typeLabel)
+    {
+        var status = screening.GetStatus(row);
+        return status < RowStatus.Cancelled && types.IsWithoutTicket(typeLabel) ? RowStatus.Cancelled : status;
+    }
+
+    private bool TryReadValidity(SheetRow row, out DateTimeOffset? start, out DateTimeOffset? end)
+    {
+        var startCell = _table.GetCell(row, AttendeeFields.ValidityStart);
+        var endCell = _table.GetCell(row, AttendeeFields.ValidityEnd);
+        end = null;
+        return _table.TryReadTime(startCell, context.Zone, isEnd: false, out start)
+            && _table.TryReadTime(endCell, context.Zone, isEnd: true, out end);
+    }
+
+    private string? DescribeValidity(DateTimeOffset? start, DateTimeOffset? end)
+    {
+        return (start ?? end) is null ? null : $"{Format(start, isEnd: false)} → {Format(end, isEnd: true)}";
+
+        string Format(DateTimeOffset? time, bool isEnd) =>
+            time is { } known ? ImportedValue.FormatLimit(known, context.Zone, isEnd) : "…";
+    }
+
+    private IEnumerable<ImportProblem> ListWarnings(
+        SheetRow row,
+        string emailCell,
+        string email,
+        ImmutableArray<TextPair> metadata
+    )
+    {
+        if (email != emailCell)
+        {
+            yield return s_emailInvalid;
+        }
+
+        if (email.LastIndexOf('.') < email.LastIndexOf('@'))
+        {
+            yield return AttendeeRowProblems.EmailIncomplete;
+        }
+
+        var bookingCell = _table.GetCell(row, AttendeeFields.BookingReference);
+        if (ImportTable.IsRounded(bookingCell) || metadata.Any(entry => ImportTable.IsRounded(entry.Value)))
+        {
+            yield return s_extraNumberRounded;
+        }
+
+        if (screening.FindWarning(row) is { } warning)
+        {
+            yield return warning;
+        }
+    }
+
+    private IncomingTicket LeaveOut(IncomingTicket ticket)
+    {
+        var outcome = ticket.Status is RowStatus.Skipped ? ImportOutcome.Skipped : ImportOutcome.Undecided;
+        var result = ticket.Result.WarnIfProblem(screening.FindReason(ticket.Result.Source));
+        return ticket with { Result = result with { Outcome = outcome } };
+    }
+
+    private IncomingTicket RefuseIfInvalid(IncomingTicket ticket, string barcode, bool hasDates)
+    {
+        var problem = _table.Validate(ticket.Result.Source, AttendeeFields.TicketNumber, AttendeeFields.Barcode);
+        if (problem is null && ticket.IsValid)
+        {
+            problem = ValidateBarcode(barcode) ?? Validate(ticket, hasDates);
+        }
+
+        return problem is null ? ticket : ticket with { Result = ticket.Result.RejectIfProblem(problem) };
+    }
+
+    private static ImportProblem? ValidateBarcode(string barcode)
+    {
+        if (SpreadsheetErrorRegex().IsMatch(barcode))
+        {
+            return new(
+                "barcode_invalid",
+                Translatable("A spreadsheet has replaced the barcode with an error. Import the original file.")
+            );
+        }
+
+        if (Barcodes.HasReservedPrefix(barcode))
+        {
+            return new(
+                "barcode_invalid",
+                Translatable("A barcode must not start with AC1: or AL1:, which scanners reserve for their own codes.")
+            );
+        }
+
+        if (barcode.Length > 0 && !Barcodes.IsValid(barcode))
+        {
+            return new(
+                "barcode_invalid",
+                Translatable(
+                    "A barcode must have {min} to {max} characters. Check that the right column is chosen, and that "
+                        + "no leading zeros were lost.",
+                    Barcodes.MinLength,
+                    Barcodes.MaxLength
+                )
+            );
+        }
+
+        return null;
+    }
+
+    private ImportProblem? Validate(IncomingTicket ticket, bool hasDates)
+    {
+        var name = ticket.Name.Full;
+        if (name.Length == 0 && ticket is { Barcode: null, Booking: null })
+        {
+            var text =
+                _table.Columns[AttendeeFields.Barcode] > 0
+                    ? Translatable("The row has neither a name nor a barcode.")
+                    : Translatable("The name is missing.");
+            return new("name_missing", text);
+        }
+
+        if (name.Length > 0 && !TextRules.IsValidName(name))
+        {
+            return new("too_long", Translatable("The name is longer than {max} characters.", TextRules.MaxNameLength));
+        }
+
+        if (
+            name.Contains('#', StringComparison.Ordinal)
+            && name.Split(' ').Any(word => SpreadsheetErrorRegex().IsMatch(word))
+        )
+        {
+            return new("name_missing", Translatable("A spreadsheet has replaced the name with an error."));
+        }
+
+        if (!hasDates)
+        {
+            return new("date_invalid", Translatable("A date is not valid. Check the order of day and month."));
+        }
+
+        return null;
+    }
+
+    /// <summary>Matches the errors that spreadsheets show, such as #NAME? for a text that begins with a sign.</summary>
+    [GeneratedRegex(@"^#(N/A|[A-Z/0]+ ?[!?])$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex SpreadsheetErrorRegex();
+}
