@@ -76,6 +76,11 @@ internal sealed partial class ColumnValues
     public bool Splits =>
         HasFewValues && (HasOnlyDates ? CountRows(Filled) * 2 <= RowCount : All.Count is > 1 and <= MaxFewValues);
 
+    /// <summary>Whether the column says "no" to some rows, or divides them by a date or a short code.</summary>
+    public bool IsFlag =>
+        (Filled.Count <= 2 && Filled.Exists(value => StatusWords.IsNo(value.Text)))
+        || (Splits && (HasOnlyDates || Filled.TrueForAll(value => value.Text.Length <= MaxCodeLength)));
+
     private bool HasOnlyDates => Filled.TrueForAll(value => DateRegex().IsMatch(value.Text));
 
     private static int CountRows(IEnumerable<CellValue> values) => values.Sum(value => value.Count);

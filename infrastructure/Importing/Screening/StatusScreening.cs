@@ -129,7 +129,10 @@ internal sealed class StatusScreening
                 Translatable("Yes, “{name}”", values.Header)
             )),
         ];
-        var mayRefuse = columns.Exists(values => values.Splits || StatusWords.IsNo(values.Filled[0].Text));
+
+        // Beside a known status, other words are usually a meal or a workshop. A flag can still mean "unpaid".
+        var lacksStatus = _columns.Count == 0;
+        var mayRefuse = columns.Exists(values => values.IsFlag || (lacksStatus && values.Splits));
         var topic = Translatable("Columns that were not recognised");
         return new(QuestionList.CreateId("columns", shape), topic, text, columns[0].RowCount, answers)
         {

@@ -93,6 +93,17 @@ public sealed class StatusScreeningTests
     public void CodesUnderAnUnknownHeader_CanMakeAShopExport(string header, string cells, bool isAsked) =>
         Assert.Equal(isAsked, Screen(Read(("Tila", "Maksettu,Peruttu,Maksettu"), (header, cells))).Questions.Count > 0);
 
+    [Theory]
+    [InlineData("Workshop", "Pottery,Drawing,Pottery", "ignore")]
+    [InlineData("Betaald", "Ja,Nee,Ja", null)]
+    [InlineData("Geannuleerd op", ",2026-01-02,", null)]
+    public void BesideAKnownStatus_NoneIsSuggestedUnlessAColumnIsAFlag(string header, string cells, string? suggestion)
+    {
+        var (questions, _) = Screen(Read((header, cells), ("Status", "paid,paid,paid"), ("Order #", "1,2,3")));
+
+        Assert.Equal(suggestion, Assert.Single(questions, question => question.Column is null).Suggestion);
+    }
+
     [Fact]
     public void SeveralUnknownColumns_ShareOneQuestion_WhoseAnswerLeadsToTheValues()
     {
