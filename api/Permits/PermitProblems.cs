@@ -62,14 +62,14 @@ internal static class PermitProblems
         Translatable("This permit does not exist.")
     );
     public static readonly Problem PermitFromSource = new(
-        "permit_from_source",
+        PermitRefusals.FromSource.Code,
         409,
-        Translatable("This permit comes from a dossier. Correct or delete it in the source system.")
+        PermitRefusals.FromSource.Text
     );
     public static readonly Problem NumberTaken = new(
-        "permit_number_taken",
+        PermitRefusals.NumberTaken.Code,
         409,
-        Translatable("Another permit has this number. Use another number, or leave it empty.")
+        PermitRefusals.NumberTaken.Text
     );
     public static readonly Problem PermitWithdrawn = new(
         "permit_withdrawn",

@@ -28,13 +28,4 @@ internal static class PermitTexts
             PermitJobs.MailDashboardJob => state.L("Dashboard email"),
             _ => name,
         };
-
-    public static string GetStatusName(this Language language, PermitStatus status) =>
-        status switch
-        {
-            PermitStatus.Valid => language.P("permit status", "Valid"),
-            PermitStatus.Upcoming => language.P("permit status", "Not valid yet"),
-            PermitStatus.Expired => language.P("permit status", "Expired"),
-            _ => language.P("permit status", "Withdrawn"),
-        };
 }

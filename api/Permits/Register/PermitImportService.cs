@@ -18,10 +18,9 @@ internal sealed class PermitImportService(
     {
         actions.Authorize(caller, PermitScopes.Write);
         var access = actions.Authorize(caller, PermitScopes.Read);
-        var questions = new QuestionList(table);
-        var plan = await PlanAsync(table, questions, cancellationToken);
+        var plan = await PlanAsync(table, cancellationToken);
         await access.RecordReadAsync();
-        return new ImportResult(table, [.. plan.Select(permit => permit.Row)]) { Questions = questions.Questions };
+        return new ImportResult(table, [.. plan.Permits.Select(permit => permit.Row)]) { Questions = plan.Questions };
     }
 
     /// <summary>Stores the valid rows. The import continues if the caller disconnects.</summary>
@@ -35,17 +34,16 @@ internal sealed class PermitImportService(
                 actions.Authorize(caller, PermitScopes.Read);
                 var earlier = await register.ListImportsAsync(CancellationToken.None);
                 await RunningUndos.EnsureNoneAsync(earlier, grains.GetPermitUndoGrain);
-                var questions = new QuestionList(table);
-                var plan = await PlanAsync(table, questions, CancellationToken.None);
-                questions.Questions.ThrowIfOpen();
+                var plan = await PlanAsync(table, CancellationToken.None);
+                plan.Questions.ThrowIfOpen();
 
                 var id = Guid.NewGuid();
-                var size = plan.Count(permit => IsChange(permit.Row));
-                var rows = await RunInBatchesAsync(plan, permit => SaveAsync(permit, id, size), progress);
+                var size = plan.Permits.Count(permit => IsChange(permit.Row));
+                var rows = await RunInBatchesAsync(plan.Permits, permit => SaveAsync(permit, id, size), progress);
                 return new ImportResult(table, rows)
                 {
                     Id = rows.Exists(IsChange) ? id : null,
-                    Questions = questions.Questions,
+                    Questions = plan.Questions,
                 };
             },
             static result => $"{result.Rows.Count(IsChange)} saved, {result.RejectedRows.Count} refused"
@@ -120,11 +118,7 @@ internal sealed class PermitImportService(
         }
     }
 
-    private async Task<PlannedPermit[]> PlanAsync(
-        ImportTable table,
-        QuestionList questions,
-        CancellationToken cancellationToken
-    )
+    private async Task<PermitImportPlan> PlanAsync(ImportTable table, CancellationToken cancellationToken)
     {
         var stored = await register
             .ReadManualAsync(cancellationToken)
@@ -135,7 +129,7 @@ internal sealed class PermitImportService(
         );
         var sourceNumbers = await register.FindSourceNumbersAsync(numbers.OfType<long>(), cancellationToken);
         var today = calendar.GetLocalDate(time.GetUtcNow());
-        return new PermitImportPlanner(table, stored, sourceNumbers, today).Plan(questions);
+        return PermitImportPlanner.Plan(table, stored, sourceNumbers, today);
     }
 
     private async Task<ImportRow> SaveAsync(PlannedPermit permit, Guid importId, int importSize)

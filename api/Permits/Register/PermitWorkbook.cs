@@ -1,4 +1,3 @@
-using Actors.Api.StaffConsole.Permits;
 using Actors.Importing;
 using Actors.Spreadsheets;
 using SpreadCheetah;

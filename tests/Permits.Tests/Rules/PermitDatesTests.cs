@@ -1,4 +1,3 @@
-using Actors.Api.Permits;
 using Actors.Importing;
 
 namespace Actors.Permits.Tests.Rules;

@@ -1,6 +1,6 @@
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>Warns about the duplicates that the register will have after an import.</summary>
 internal static class PermitDuplicateWarnings

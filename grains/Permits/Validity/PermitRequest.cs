@@ -1,4 +1,4 @@
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>The values of a permit that has no dossier source. A text can have 200 characters.</summary>
 public sealed record PermitRequest

@@ -1,9 +1,9 @@
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>The columns of a list of permits, and how a row is read from them.</summary>
-internal static class PermitColumns
+public static class PermitColumns
 {
     public static readonly ImportField LastName = new(
         "lastName",

@@ -1,6 +1,6 @@
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>Asks whether a row corrects the name or reference of a permit, which no rule can decide.</summary>
 internal static class PermitCorrections
@@ -64,7 +64,7 @@ internal static class PermitCorrections
     }
 
     private static bool IsUnmatched(PlannedPermit planned) =>
-        planned.Row.Outcome is ImportOutcome.New || planned.Row.Problem?.Code == PermitProblems.NumberTaken.Code;
+        planned.Row.Outcome is ImportOutcome.New || planned.Row.Problem?.Code == PermitRefusals.NumberTaken.Code;
 
     /// <summary>Lists which values are equal, the most telling first.</summary>
     private static (bool, bool, bool, bool, bool) GetLikeness(PermitEntry one, PermitEntry other) =>

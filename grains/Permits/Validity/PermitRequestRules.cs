@@ -1,7 +1,7 @@
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>The rules for the values of a permit, which the console, the API and imports share.</summary>
-internal static class PermitRequestRules
+public static class PermitRequestRules
 {
     /// <summary>A date that is further ahead is allowed, but is often a typing mistake.</summary>
     public const int UsualYearsAhead = 5;

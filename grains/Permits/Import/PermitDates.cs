@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>Reads the dates in a list of permits, written in figures or with a French or English month.</summary>
 internal static partial class PermitDates

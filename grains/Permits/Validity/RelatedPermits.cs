@@ -1,7 +1,7 @@
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>Finds the permits with the same holder or reference. Forms and imports share this rule.</summary>
-internal sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
+public sealed class RelatedPermits(IReadOnlyList<KnownPermit> permits)
 {
     private readonly ILookup<string?, KnownPermit> _byReference = permits.ToLookup(
         permit => GetReferenceKey(permit.Entry),

@@ -1,7 +1,7 @@
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>Finds the stored permit that a row describes, so that importing a file again creates none twice.</summary>
-internal sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
+public sealed class PermitMatcher(IReadOnlyList<KnownPermit> permits)
 {
     /// <summary>Bounds the work for a file in which thousands of rows have the same holder or reference.</summary>
     public const int MaxCandidates = 100;

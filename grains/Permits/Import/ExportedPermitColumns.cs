@@ -1,11 +1,10 @@
-using Actors.Api.StaffConsole.Permits;
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
-/// <summary>The columns that only <see cref="PermitWorkbook"/> has, and what they mean to an import.</summary>
+/// <summary>The columns that only an export of permits has, and what they mean to an import.</summary>
 /// <param name="Table">The file with these columns mapped, so that they raise no questions.</param>
-internal sealed record ExportedPermitColumns(ImportTable Table)
+public sealed record ExportedPermitColumns(ImportTable Table)
 {
     public static readonly ImportField Status = new("status", Translatable("Status"), "");
     public static readonly ImportField CheckCode = new("checkCode", TranslatableIn("permit", "Check code"), "");

@@ -1,7 +1,7 @@
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
 /// <summary>A permit with which entered or imported values are compared.</summary>
-internal sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdrawn)
+public sealed record KnownPermit(long Number, PermitEntry Entry, bool IsWithdrawn)
 {
     /// <summary>The line of an import that adds the permit, or null if it is already stored.</summary>
     public int? NewOnLine { get; init; }

@@ -1,24 +1,10 @@
 using Actors.Importing;
 
-namespace Actors.Api.Permits;
+namespace Actors.Permits;
 
-/// <summary>Decides what one import does with each row. It stores nothing.</summary>
-/// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
-internal sealed class PermitImportPlanner(
-    ImportTable table,
-    IReadOnlyList<KnownPermit> stored,
-    IReadOnlySet<long> sourceNumbers,
-    DateOnly today
-)
+/// <summary>Decides what an import does with each row. <see cref="Plan"/> is a pure function.</summary>
+public sealed class PermitImportPlanner
 {
-    private static readonly ImportProblem s_numberTaken = new(
-        PermitProblems.NumberTaken.Code,
-        PermitProblems.NumberTaken.Title
-    );
-    private static readonly ImportProblem s_fromSource = new(
-        PermitProblems.PermitFromSource.Code,
-        PermitProblems.PermitFromSource.Title
-    );
     private static readonly ImportProblem s_numberAssigned = new(
         "number_assigned",
         Translatable("A number is assigned, and yours is kept as a reference. The public check accepts both.")
@@ -46,15 +32,45 @@ internal sealed class PermitImportPlanner(
 
     /// <summary>The first line of each permit. A permit without a number is identified by its values.</summary>
     private readonly Dictionary<(long? Number, PermitEntry? Entry), int> _lines = [];
-    private readonly PermitMatcher _matcher = new(stored);
-    private readonly ExportedPermitColumns? _export = ExportedPermitColumns.Find(table);
+    private readonly ImportTable _table;
+    private readonly PermitMatcher _matcher;
+    private readonly IReadOnlySet<long> _sourceNumbers;
+    private readonly DateOnly _today;
+    private readonly ExportedPermitColumns? _export;
 
-    public PlannedPermit[] Plan(QuestionList questions)
+    private PermitImportPlanner(
+        ImportTable table,
+        PermitMatcher matcher,
+        IReadOnlySet<long> sourceNumbers,
+        DateOnly today
+    )
     {
-        var screening = new RowScreening(_export?.Table ?? table, questions, StatusChoices.ForMembers, (_, text) =>
+        _table = table;
+        _matcher = matcher;
+        _sourceNumbers = sourceNumbers;
+        _today = today;
+        _export = ExportedPermitColumns.Find(table);
+    }
+
+    /// <param name="sourceNumbers">The numbers in the file that belong to permits from a source.</param>
+    public static PermitImportPlan Plan(
+        ImportTable table,
+        IReadOnlyList<KnownPermit> stored,
+        IReadOnlySet<long> sourceNumbers,
+        DateOnly today
+    )
+    {
+        var questions = new QuestionList(table);
+        var planner = new PermitImportPlanner(table, new PermitMatcher(stored), sourceNumbers, today);
+        return new PermitImportPlan(planner.PlanRows(stored, questions), questions.Questions);
+    }
+
+    private PlannedPermit[] PlanRows(IReadOnlyList<KnownPermit> stored, QuestionList questions)
+    {
+        var screening = new RowScreening(_export?.Table ?? _table, questions, StatusChoices.ForMembers, (_, text) =>
             text
         );
-        var plan = table.Rows.Select(row => PlanRow(row, screening)).ToArray();
+        var plan = _table.Rows.Select(row => PlanRow(row, screening)).ToArray();
         var corrections = PermitCorrections.Ask(plan, stored, questions);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(plan, Correct), stored);
 
@@ -90,9 +106,9 @@ internal sealed class PermitImportPlanner(
     }
 
     private ImportProblem? FindEndWarning(PermitEntry entry, PermitEntry? old) =>
-        PermitRequestRules.FindEndWarning(entry.Ends, old?.Ends, today) is { } text ? new("distant_end", text) : null;
+        PermitRequestRules.FindEndWarning(entry.Ends, old?.Ends, _today) is { } text ? new("distant_end", text) : null;
 
-    private bool CoversToday(PermitEntry entry) => entry.Starts <= today && today <= entry.Ends;
+    private bool CoversToday(PermitEntry entry) => entry.Starts <= _today && _today <= entry.Ends;
 
     /// <summary>A renewal is a permit of its own, so the number of the renewed one becomes its reference.</summary>
     private PermitRequest ResolveRenewal(PermitRequest request)
@@ -116,7 +132,7 @@ internal sealed class PermitImportPlanner(
 
     private PlannedPermit PlanRow(SheetRow source, RowScreening screening)
     {
-        var read = PermitColumns.Read(table, source, today);
+        var read = PermitColumns.Read(_table, source, _today);
         var request = ResolveRenewal(read);
         var entry = request.ToEntry();
         var known = _matcher.Find(request.Number, entry);
@@ -128,7 +144,14 @@ internal sealed class PermitImportPlanner(
 
         if (_export?.IsFromSource(source) == true)
         {
-            return new(row.WarnIfProblem(s_fromSource) with { Outcome = ImportOutcome.Skipped }, number, entry);
+            return new(
+                row.WarnIfProblem(PermitRefusals.FromSource) with
+                {
+                    Outcome = ImportOutcome.Skipped,
+                },
+                number,
+                entry
+            );
         }
 
         var status = _export?.IsWithdrawn(source) == true ? RowStatus.Cancelled : screening.GetStatus(source);
@@ -151,22 +174,22 @@ internal sealed class PermitImportPlanner(
             return PlanUpdate(row, known, entry);
         }
 
-        var hasOwnNumber = number is null && table.GetCell(source, PermitColumns.Number).Length > 0;
+        var hasOwnNumber = number is null && _table.GetCell(source, PermitColumns.Number).Length > 0;
         row = row.WarnIfProblem(FindEndWarning(entry, old: null)).WarnIfProblem(hasOwnNumber ? s_numberAssigned : null);
         return new(row, number, entry);
     }
 
     private ImportProblem? Validate(SheetRow source, PermitRequest request)
     {
-        var problem = table.Validate(source, PermitColumns.Number, PermitColumns.Siret);
-        if (problem is not null || request.FindError(today) is not { } error)
+        var problem = _table.Validate(source, PermitColumns.Number, PermitColumns.Siret);
+        if (problem is not null || request.FindError(_today) is not { } error)
         {
             return problem;
         }
 
         var needsOrder =
-            table.Dates is DateOrder.Unknown
-            && PermitColumns.Read(table with { Dates = DateOrder.DayFirst }, source, today) != request;
+            _table.Dates is DateOrder.Unknown
+            && PermitColumns.Read(_table with { Dates = DateOrder.DayFirst }, source, _today) != request;
         return needsOrder ? s_dateOrderUnknown : new ImportProblem("invalid", error.Text);
     }
 
@@ -174,11 +197,11 @@ internal sealed class PermitImportPlanner(
     private ImportProblem? Claim(int line, long? number, PermitEntry entry, KnownPermit? known)
     {
         var isTaken = known is null
-            ? number is { } given && sourceNumbers.Contains(given)
+            ? number is { } given && _sourceNumbers.Contains(given)
             : !PermitMatcher.HasSameHolder(known.Entry, entry);
         if (isTaken)
         {
-            return s_numberTaken;
+            return PermitRefusals.NumberTaken;
         }
 
         var identity = (number, number is null ? entry : null);
@@ -187,7 +210,3 @@ internal sealed class PermitImportPlanner(
             : new ImportProblem("duplicate", Translatable("Same permit as on line {line}.", _lines[identity]));
     }
 }
-
-/// <summary>A row of an import with the values to store.</summary>
-/// <param name="Number">The permit's number, or null if one is to be assigned.</param>
-internal sealed record PlannedPermit(ImportRow Row, long? Number, PermitEntry Entry);

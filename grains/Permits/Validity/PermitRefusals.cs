@@ -1,0 +1,16 @@
+using Actors.Importing;
+
+namespace Actors.Permits;
+
+/// <summary>The refusals that a row of an import and a request for one permit share.</summary>
+public static class PermitRefusals
+{
+    public static readonly ImportProblem FromSource = new(
+        "permit_from_source",
+        Translatable("This permit comes from a dossier. Correct or delete it in the source system.")
+    );
+    public static readonly ImportProblem NumberTaken = new(
+        "permit_number_taken",
+        Translatable("Another permit has this number. Use another number, or leave it empty.")
+    );
+}
