@@ -1,6 +1,6 @@
 namespace Actors;
 
-/// <summary>Undoes an import of permits or members. Each has its own grain type, keyed by the import's ID.</summary>
+/// <summary>The methods of every grain that undoes an import.</summary>
 [Alias("actors.import-undo")]
 public interface IImportUndoGrain : IGrainWithStringKey
 {

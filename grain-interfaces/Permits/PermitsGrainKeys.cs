@@ -7,8 +7,8 @@ public static class PermitsGrainKeys
     public static IDossierGrain GetDossierGrain(this IGrainFactory grains, string key) =>
         grains.GetGrainCached<IDossierGrain>("dossier:" + key);
 
-    public static IImportUndoGrain GetPermitUndoGrain(this IGrainFactory grains, Guid importId) =>
-        grains.GetGrain<IImportUndoGrain>(GrainId.Create("permitundo", $"import:{importId:N}"));
+    public static IPermitUndoGrain GetPermitUndoGrain(this IGrainFactory grains, Guid importId) =>
+        grains.GetGrainCached<IPermitUndoGrain>($"import:{importId:N}");
 
     public static IScheduleGrain GetScheduleGrain(this IGrainFactory grains, string name) =>
         grains.GetGrainCached<IScheduleGrain>("schedule:" + name);

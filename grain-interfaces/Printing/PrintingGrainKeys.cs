@@ -27,8 +27,8 @@ public static class PrintingGrainKeys
     public static IQrTokenGrain GetQrTokenGrain(this IGrainFactory grains, string text) =>
         grains.GetGrainCached<IQrTokenGrain>("qr-token:" + text);
 
-    public static IImportUndoGrain GetMemberUndoGrain(this IGrainFactory grains, Guid importId) =>
-        grains.GetGrain<IImportUndoGrain>(GrainId.Create("memberundo", $"member-import:{importId:N}"));
+    public static IMemberUndoGrain GetMemberUndoGrain(this IGrainFactory grains, Guid importId) =>
+        grains.GetGrainCached<IMemberUndoGrain>($"member-import:{importId:N}");
 
     public static IPrintQuotaGrain GetPrintQuotaGrain(this IGrainFactory grains, long member) =>
         grains.GetGrainCached<IPrintQuotaGrain>(string.Create(CultureInfo.InvariantCulture, $"print-quota:{member}"));

@@ -7,7 +7,7 @@ internal sealed class PermitUndoGrain(
     PermitRegister register,
     SkippedItemTracker skipped,
     ILogger<PermitUndoGrain> logger
-) : ImportUndoGrain<string>(state, logger), IImportUndoGrain
+) : ImportUndoGrain<string>(state, logger), IPermitUndoGrain
 {
     protected override ValueTask<ImmutableArray<string>> ListItemsAsync(CancellationToken cancellationToken) =>
         register.ListImportedKeysAsync(ImportId, cancellationToken);

@@ -6,7 +6,7 @@ internal sealed class MemberUndoGrain(
     [PersistentState("member-undo-intent")] IPersistentState<ImportUndoIntent> state,
     MemberImportStore imports,
     ILogger<MemberUndoGrain> logger
-) : ImportUndoGrain<int>(state, logger), IImportUndoGrain
+) : ImportUndoGrain<int>(state, logger), IMemberUndoGrain
 {
     protected override ValueTask<ImmutableArray<int>> ListItemsAsync(CancellationToken cancellationToken) =>
         imports.ListUndoableUnitsAsync(ImportId, cancellationToken);
