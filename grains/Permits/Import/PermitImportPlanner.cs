@@ -74,10 +74,16 @@ public sealed class PermitImportPlanner
         var corrections = PermitCorrections.Ask(plan, stored, questions);
         return PermitDuplicateWarnings.Add(Array.ConvertAll(plan, Correct), stored);
 
-        PlannedPermit Correct(PlannedPermit planned) =>
-            corrections.TryGetValue(planned.Row.Source.Line, out var known)
-                ? PlanUpdate(planned.Row with { Problem = null, Warnings = [] }, known, planned.Entry)
-                : planned;
+        PlannedPermit Correct(PlannedPermit planned)
+        {
+            if (!corrections.TryGetValue(planned.Row.Source.Line, out var known))
+            {
+                return planned;
+            }
+
+            var row = planned.Row with { Problem = null, Warnings = [] };
+            return PlanUpdate(row.WarnIfProblem(screening.FindWarning(row.Source)), known, planned.Entry);
+        }
     }
 
     /// <summary>An empty cell or a missing column keeps the stored value.</summary>
@@ -169,6 +175,7 @@ public sealed class PermitImportPlanner
             return new(row.RejectIfProblem(problem), number, entry);
         }
 
+        row = row.WarnIfProblem(screening.FindWarning(source));
         if (known is not null)
         {
             return PlanUpdate(row, known, entry);

@@ -136,7 +136,7 @@ public static class MemberImportPlanner
                 numbers.ForEach(number => linesByNumber.Add(number, row.Line));
             }
 
-            rows.Add(result.RejectIfProblem(problem));
+            rows.Add(result.WarnIfProblem(screening.FindWarning(row)).RejectIfProblem(problem));
         }
 
         return rows;
