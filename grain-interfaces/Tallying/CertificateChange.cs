@@ -8,6 +8,7 @@ namespace Actors.Tallying;
 /// <param name="Erased">Whether readers must delete the personal data that they hold about it.</param>
 /// <param name="BookingId">The ID of its booking, or null.</param>
 /// <param name="ExtraEntries">See <see cref="Pass.ExtraEntries"/>.</param>
+/// <param name="Details">The requested metadata, or null if the certificate has none of it.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -23,5 +24,6 @@ public sealed record CertificateChange(
     BarcodeHash[]? Barcodes = null,
     bool Erased = false,
     Guid? BookingId = null,
-    int ExtraEntries = 0
+    int ExtraEntries = 0,
+    TextPair[]? Details = null
 );

@@ -10,10 +10,15 @@ namespace Actors.Tallying;
 /// <param name="OfflineGuessableBarcodes">
 /// Whether readers may download the hashes of guessable barcodes. By default, such barcodes are checked online only.
 /// </param>
+/// <param name="SharesMetadata">
+/// Whether the readable metadata is also shown at the desk, searched, and stored on the phones that store names. If
+/// null, only the company is.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.door-settings")]
 public sealed record DoorSettings(
     string[]? Gates,
     string[]? ReadableMetadata,
     bool? OfflineRoster,
-    bool? OfflineGuessableBarcodes = null
+    bool? OfflineGuessableBarcodes = null,
+    bool? SharesMetadata = null
 );

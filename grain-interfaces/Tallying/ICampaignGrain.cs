@@ -85,8 +85,9 @@ public interface ICampaignGrain : IGrainWithStringKey
     /// <summary>Returns a page of the campaign's certificates, ordered by their last change.</summary>
     /// <param name="after">The cursor of the previous page, or 0 to start at the beginning.</param>
     /// <param name="limit">The page size, 1 to 1,000.</param>
+    /// <param name="detailKeys">The metadata keys to include, or null for none.</param>
     [Alias("changes"), Idempotent, AlwaysInterleave]
-    Task<CertificateChanges?> ReadChangesAsync(long after, int limit);
+    Task<CertificateChanges?> ReadChangesAsync(long after, int limit, string[]? detailKeys = null);
 
     /// <summary>
     /// Returns the certificates whose short code (printed for manual entry) equals <paramref name="code"/>. The code is

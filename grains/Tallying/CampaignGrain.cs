@@ -144,8 +144,10 @@ internal sealed partial class CampaignGrain(
 
     public Task<ConflictInfo?> ResolveConflictAsync(Guid eventId) => records.ResolveConflictAsync(Slug, eventId);
 
-    public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit) =>
-        _savedState is null ? null : await records.ReadChangesAsync(Slug, after, limit);
+    public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit, string[]? detailKeys = null) =>
+        _savedState is null
+            ? null
+            : await records.ReadChangesAsync(Slug, after, limit, new ShownDetails(detailKeys ?? []));
 
     public Task<ImmutableArray<Guid>> FindByCodeAsync(string code) => records.FindByCodeAsync(Slug, code);
 

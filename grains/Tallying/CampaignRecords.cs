@@ -39,8 +39,8 @@ internal sealed class CampaignRecords(
         return response is null ? null : conflict with { ResolvedAt = now };
     }
 
-    public Task<CertificateChanges> ReadChangesAsync(string slug, long after, int limit) =>
-        certificates.ReadChangesAsync(slug, after, limit, CancellationToken.None);
+    public Task<CertificateChanges> ReadChangesAsync(string slug, long after, int limit, ShownDetails details) =>
+        certificates.ReadChangesAsync(slug, after, limit, details, CancellationToken.None);
 
     public Task<ImmutableArray<Guid>> FindByCodeAsync(string slug, string code) =>
         certificates.FindByCodeAsync(slug, code, CancellationToken.None);

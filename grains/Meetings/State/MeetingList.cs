@@ -97,7 +97,8 @@ public sealed class MeetingList(Tables tables)
                 (only is null ? "true" : $"id IN {tables.JsonValuesSql("@only")}")
                 + (from is null ? "" : " AND starts >= @from AND closed IS NULL"),
             NameSearchSql = "search_key",
-            RelatedNameSearchSql = like => HasParticipantSql(like, isFiltered: only is not null || from is not null),
+            RelatedNameSearchSql = hasWord =>
+                HasParticipantSql(hasWord, isFiltered: only is not null || from is not null),
             Sorts =
             {
                 ["name"] = "search_key",
@@ -142,11 +143,11 @@ public sealed class MeetingList(Tables tables)
     /// To search all meetings, one pass over the participants is faster than a lookup per meeting. PostgreSQL makes
     /// that choice itself, but SQLite does not.
     /// </remarks>
-    private string HasParticipantSql(string like, bool isFiltered)
+    private string HasParticipantSql(Func<string, string> hasWord, bool isFiltered)
     {
         var matches = $"""
             SELECT person.meeting FROM meeting_record person
-            WHERE person.link <> {MeetingRecord.NoLink} AND replace(person.search_key, ' ', '') {like}
+            WHERE person.link <> {MeetingRecord.NoLink} AND {hasWord("replace(person.search_key, ' ', '')")}
             """;
         return isFiltered || tables.IsPostgres
             ? $"EXISTS ({matches} AND person.meeting = {UuidSql})"

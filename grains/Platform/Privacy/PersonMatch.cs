@@ -9,20 +9,20 @@ public sealed class PersonMatch
     private static readonly char[] s_separators = [' ', '\u00A0', '\t', '\r', '\n', ',', ';', '<', '>', '(', ')'];
 
     private readonly string[] _identifiers;
-    private readonly string[] _nameKeys;
+    private readonly SearchWord[] _nameWords;
 
     public PersonMatch(string text)
     {
         var words = SplitWords(text);
         _identifiers = Array.FindAll(words, IsIdentifier);
-        _nameKeys = [.. words.Where(word => !IsIdentifier(word)).Select(NameKey.From)];
+        _nameWords = [.. words.Where(word => !IsIdentifier(word)).Select(word => new SearchWord(word))];
     }
 
     public static bool IsIdentifier(string word) => IsEmail(word) || word.Any(char.IsDigit);
 
     public bool IsMatch(IReadOnlyList<string> values)
     {
-        if (_identifiers.Length + _nameKeys.Length == 0)
+        if (_identifiers.Length + _nameWords.Length == 0)
         {
             return false;
         }
@@ -34,7 +34,7 @@ public sealed class PersonMatch
         }
 
         var names = string.Join(' ', values.Select(GetNameKey));
-        return Array.TrueForAll(_nameKeys, key => names.Contains(key, StringComparison.Ordinal));
+        return Array.TrueForAll(_nameWords, word => word.OccursIn(names));
     }
 
     private static string[] SplitWords(string text) => text.Split(s_separators, StringSplitOptions.RemoveEmptyEntries);

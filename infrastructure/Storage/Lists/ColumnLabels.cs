@@ -6,11 +6,6 @@ namespace Actors.Storage;
 public sealed record ColumnLabels(string Column, ILookup<string, string> ValuesByLabel)
 {
     /// <summary>Returns the stored values whose label contains a word, ignoring case and accents.</summary>
-    public IEnumerable<string> FindValues(string word)
-    {
-        var key = NameKey.From(word);
-        return ValuesByLabel
-            .Where(label => NameKey.From(label.Key).Contains(key, StringComparison.Ordinal))
-            .SelectMany(label => label);
-    }
+    public IEnumerable<string> FindValues(SearchWord word) =>
+        ValuesByLabel.Where(label => word.OccursIn(NameKey.From(label.Key))).SelectMany(label => label);
 }

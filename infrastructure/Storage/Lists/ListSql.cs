@@ -17,13 +17,16 @@ public sealed record ListSql(string Columns, string From, string Order)
     public string? Key { get; init; }
 
     /// <summary>
-    /// The SQL expression in which personal names are searched, ignoring case and accents. Its columns must hold text
-    /// that was normalized with <see cref="NameKey"/>.
+    /// The SQL expression in which personal names are found by a <see cref="NameQuery"/>. Its columns must
+    /// hold text that was normalized with <see cref="NameKey"/>.
     /// </summary>
     public string? NameSearchSql { get; init; }
 
-    /// <summary>Builds a condition that searches names in another table, from one word's <c>LIKE</c> clause.</summary>
-    public Func<string, string>? RelatedNameSearchSql { get; init; }
+    /// <summary>
+    /// Builds a condition that searches names in another table. Its argument returns the condition that a SQL
+    /// expression contains one word.
+    /// </summary>
+    public Func<Func<string, string>, string>? RelatedNameSearchSql { get; init; }
 
     /// <summary>
     /// The SQL expression in which other text, such as ids and addresses, is searched, ignoring case.

@@ -5,9 +5,6 @@ namespace Actors.Storage;
 /// <summary>Executes a <see cref="ListQuery"/>. Throws <see cref="ListQueryException"/> if it is invalid.</summary>
 public static class Lists
 {
-    /// <summary>How many words of a search are used. Further words are ignored.</summary>
-    public const int MaxSearchWords = 8;
-
     private const int MaxPageSize = 1_000;
 
     /// <summary>Searches, sorts and pages a list in SQL.</summary>
@@ -90,10 +87,12 @@ public static class Lists
     )
     {
         Validate(query, sorts.Select(sort => sort.Name));
-        var keys = GetSearchWords(query).Select(NameKey.From).ToList();
-        rows = rows.Where(row =>
-            keys.TrueForAll(key => NameKey.From(text?.Invoke(row) ?? "").Contains(key, StringComparison.Ordinal))
-        );
+        var search = new NameQuery(query.Search);
+        if (search.Words.Count > 0)
+        {
+            rows = rows.Where(row => search.Matches([text?.Invoke(row) ?? ""]));
+        }
+
         if (Array.Find(sorts, sort => sort.Name == query.Sort).Value is { } value)
         {
             object? Key(T row) => value(row) is string name ? NameKey.From(name) : value(row);
@@ -121,14 +120,14 @@ public static class Lists
     private static string BuildCondition(Tables tables, ListSql list, ListQuery query, DynamicParameters values)
     {
         var where = new StringBuilder($"({list.Where})");
-        foreach (var (index, word) in GetSearchWords(query).Index())
+        var search = new NameQuery(query.Search);
+        values.AddDynamicParams(search.Parameters);
+        foreach (var (index, word) in search.Words.Index())
         {
-            values.Add($"key{index}", ToLikePattern(NameKey.From(word)));
-            values.Add($"word{index}", ToLikePattern(word));
-            where.Append($" AND (({list.NameSearchSql ?? "''"}) LIKE @key{index} ESCAPE '!'");
+            where.Append(" AND (").Append(word.ToSql(tables, list.NameSearchSql ?? "''", index));
             if (list.RelatedNameSearchSql is { } related)
             {
-                where.Append(" OR ").Append(related($"LIKE @key{index} ESCAPE '!'"));
+                where.Append(" OR ").Append(related(keysSql => word.ToSql(tables, keysSql, index)));
             }
 
             if (list.Labels is { } labels)
@@ -139,7 +138,7 @@ public static class Lists
                 where.Append($" OR {labels.Column} IN (SELECT item.stored_value FROM {source})");
             }
 
-            where.Append($" OR lower({list.TextSearchSql ?? "''"}) LIKE lower(@word{index}) ESCAPE '!')");
+            where.Append($" OR {SearchWord.ToTextSql(list.TextSearchSql ?? "''", index)})");
         }
 
         return where.ToString();
@@ -153,19 +152,6 @@ public static class Lists
         return query.Sort is not null && list.Key is { } key
             ? $"SELECT {list.Columns} FROM {list.From} WHERE {key} IN (SELECT {key} {page}) ORDER BY {order}"
             : $"SELECT {list.Columns} {page}";
-    }
-
-    private static IEnumerable<string> GetSearchWords(ListQuery query) =>
-        ColumnText
-            .Truncate(query.Search ?? "")
-            .Replace(',', ' ')
-            .Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
-            .Take(MaxSearchWords);
-
-    private static string ToLikePattern(string word)
-    {
-        var escaped = word.Select(character => character is '%' or '_' or '!' ? $"!{character}" : $"{character}");
-        return $"%{string.Concat(escaped)}%";
     }
 
     private static void Validate(ListQuery query, IEnumerable<string> sorts)

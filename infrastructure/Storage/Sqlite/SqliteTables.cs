@@ -220,7 +220,12 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     /// <remarks>The driver's own pool discards a connection's prepared statements when it is returned.</remarks>
     private sealed class ReadConnectionPolicy(string connectionString) : PooledObjectPolicy<SqliteConnection>
     {
-        public override SqliteConnection Create() => new CachingSqliteConnection(connectionString);
+        public override SqliteConnection Create()
+        {
+            var connection = new CachingSqliteConnection(connectionString);
+            connection.CreateFunction<string, string?, bool>("regexp", SearchWord.IsRegexMatch, isDeterministic: true);
+            return connection;
+        }
 
         public override bool Return(SqliteConnection obj) => true;
     }

@@ -42,8 +42,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Save");
         await Expect(desk.StatusNotice).ToContainTextAsync("saved");
         await desk.Field("Ticket number").CheckAsync();
-        await desk.ClickAsync("Apply to all scanners");
-        await Expect(desk.StatusNotice).ToContainTextAsync("applies to all scanners");
+        await desk.ClickAsync("Apply to the desk and scanners");
+        await Expect(desk.StatusNotice).ToContainTextAsync("applies to the desk and all scanners");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-campaign-settings");
 
         await desk.ClickAsync("Attendees");

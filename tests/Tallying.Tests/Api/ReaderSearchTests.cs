@@ -140,6 +140,63 @@ public sealed class ReaderSearchTests(SharedApiFactory api) : IAsyncLifetime
         Assert.DoesNotContain(_reader, string.Concat(records), StringComparison.OrdinalIgnoreCase);
     }
 
+    [Fact]
+    public async Task Details_OnceShared_ReachTheDeskAndTheReadersThatFollowTheEvent()
+    {
+        var secret = Guid.NewGuid().ToString();
+        await AddReaderAsync(
+            new
+            {
+                name = "Door",
+                secret,
+                nameSearch = "offline",
+            }
+        );
+        await _campaign.NewCertificateAsync(
+            new { data = new { name = "Ute Großmüller" }, metadata = new { company = "Zephyrwerk", diet = "Halal" } }
+        );
+        await AssertShownAsync("Zephyrwerk", """{"company":"Zephyrwerk"}""", hidden: "Halal");
+
+        string[] readableMetadata = ["diet"];
+        await _campaign.PutAsync(
+            "",
+            new
+            {
+                name = "The fair",
+                readableMetadata,
+                sharesMetadata = true,
+            }
+        );
+
+        await AssertShownAsync("Halal", """{"diet":"Halal"}""", hidden: "Zephyrwerk");
+
+        async Task AssertShownAsync(string shown, string details, string hidden)
+        {
+            Assert.Equal(details, Assert.Single(await FindAsync(secret, shown))!["details"]!.ToJsonString());
+            Assert.Equal(details, Assert.Single(await FindAtDeskAsync(shown))!["details"]!.ToJsonString());
+            Assert.Empty(await FindAsync(secret, hidden));
+            Assert.Empty(await FindAtDeskAsync(hidden));
+            Assert.Empty(await FindAsync(_reader, shown));
+            foreach (var route in (string[])["certificates", "snapshot"])
+            {
+                var download = await DownloadAsync(route, secret);
+                Assert.Contains(details, download, StringComparison.Ordinal);
+                Assert.DoesNotContain(hidden, download, StringComparison.OrdinalIgnoreCase);
+                Assert.DoesNotContain(shown, await DownloadAsync(route, _reader), StringComparison.OrdinalIgnoreCase);
+            }
+        }
+    }
+
+    private Task<string> DownloadAsync(string route, string reader) =>
+        _campaign.AnonymousClient.GetStringAsync($"/pointage/{route}?uuid={reader}", Cancellation);
+
+    private async Task<JsonArray> FindAtDeskAsync(string search)
+    {
+        var path = $"/api/campaigns/{_campaign.Slug}/desk/search";
+        using var response = await _campaign.StaffClient.PostAsJsonAsync(path, new { search }, Cancellation);
+        return (await response.Content.ReadFromJsonAsync<JsonNode>(Cancellation))!["items"]!.AsArray();
+    }
+
     private async Task AddReaderAsync(object body)
     {
         var path = $"/api/campaigns/{_campaign.Slug}/readers";

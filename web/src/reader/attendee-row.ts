@@ -29,7 +29,8 @@ export function createAttendeeRow(
   const fields = readHolder(certificate.data).entries.filter(
     (entry) => !isReplacedByTicketType(entry, context),
   );
-  const parts = [...createTicketTypeLabel(context.rules, certificate), ...fields.map(([, value]) => value)];
+  const values = new Set([...fields.map(([, value]) => value), ...Object.values(certificate.details ?? {})]);
+  const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
   const details = create('p', 'row-detail', ...parts.flatMap((part) => [' · ', part]).slice(1));
   const { tone, icon, text } = describeAttendee(attendee, direction, context);
   const status = create('p', 'row-status', ...createIcon(icon), text);

@@ -6,10 +6,10 @@ import {
   type StoredCertificate,
   type StoredReader,
 } from '../shared/database';
-import { NameQuery } from '../shared/names';
 import { searchCertificates, type FoundCertificates } from '../shared/reader-api';
 import { yieldToScans } from '../shared/scan-priority';
-import { createSearchWords, getWords } from '../shared/snapshot/format';
+import { ranks, NameQuery, type Rank } from '../shared/name-query';
+import { createSearchWords, getSearchedValues, getWords } from '../shared/snapshot/format';
 import { getLineAt } from '../shared/snapshot/lines';
 import { getCertificateAt, type Snapshot } from '../shared/snapshot/snapshot';
 import { loadSnapshot } from '../shared/snapshot/storage';
@@ -20,6 +20,7 @@ import {
   rememberCertificate,
 } from '../shared/tally/certificates';
 import { previewEntries, type EntryPreview } from '../shared/tally/scans';
+import { readHolder } from '../shared/ticket-holder';
 import { findUnnamedCompanions } from './booking-lookup';
 import type { BarcodeProblem } from './scan-result';
 import { sortByName, visitPages } from './ticket-listing';
@@ -206,8 +207,11 @@ export class AttendeeSearch {
 /** Collects matching tickets by rank. Each rank keeps one more than is shown, which proves that there are more. */
 class Matches {
   private readonly foundOnline: StoredCertificate[] = [];
-  private readonly byWholeWords: StoredCertificate[] = [];
-  private readonly byWordStarts: StoredCertificate[] = [];
+  private readonly byRank: Record<Rank, StoredCertificate[]> = {
+    wholeWords: [],
+    wordStarts: [],
+    anywhere: [],
+  };
 
   constructor(
     private readonly index: SearchIndex,
@@ -218,13 +222,14 @@ class Matches {
   addFoundOnline(): void {
     const { changed, snapshot } = this.index;
     for (const id of this.onlineIds) {
-      this.add(this.foundOnline, () => changed.get(id)?.certificate ?? snapshot.findCertificate(id));
+      const certificate = changed.get(id)?.certificate ?? snapshot.findCertificate(id);
+      if (certificate && !this.isReplaced(certificate)) this.foundOnline.push(certificate);
     }
   }
 
   addChanged(): void {
     for (const [id, { certificate, key }] of this.index.changed) {
-      if (!this.onlineIds.includes(id)) this.add(this.rankByName(key), () => certificate);
+      if (!this.onlineIds.includes(id)) this.add(key, () => certificate);
     }
   }
 
@@ -235,31 +240,30 @@ class Matches {
       const isListed = this.index.changed.has(id) || this.onlineIds.includes(id);
       return isListed ? undefined : this.index.snapshot.findCertificate(id);
     };
-    if (isFull(this.byWholeWords)) return;
-    // Once enough names start with the typed words, only a name with the whole words can improve the result.
-    const needsWholeWords = isFull(this.byWordStarts);
+    // Once a rank is full, only a better one can improve the result.
+    const firstFull = ranks.findIndex((rank) => isFull(this.byRank[rank]));
+    const needed = firstFull === -1 ? 'anywhere' : ranks[firstFull - 1];
+    if (!needed) return;
     const words = getWords(page);
-    let at = query.findMatch(words, 0, needsWholeWords);
+    let at = query.findCandidate(words, 0, needed);
     while (at !== -1) {
-      this.add(this.rankByName(getLineAt(words, at)), load(words, at));
-      at = query.findMatch(words, words.indexOf('\n', at), needsWholeWords);
+      this.add(getLineAt(words, at), load(words, at));
+      at = query.findCandidate(words, words.indexOf('\n', at), needed);
     }
   }
 
   list(): StoredCertificate[] {
-    return [this.foundOnline, this.byWholeWords, this.byWordStarts].flatMap(sortByName);
+    return [this.foundOnline, ...ranks.map((rank) => this.byRank[rank])].flatMap(sortByName);
   }
 
-  private rankByName(key: string): StoredCertificate[] | null {
-    if (!this.query.matchesWordStarts(key)) return null;
-    return this.query.matchesWholeWords(key) ? this.byWholeWords : this.byWordStarts;
-  }
-
-  /** @param load Parses the ticket. It is called only if the rank has room. */
-  private add(rank: StoredCertificate[] | null, load: () => StoredCertificate | undefined): void {
-    if (!rank || isFull(rank)) return;
+  /** @param load Parses the ticket. It is called only if the key's rank has room. */
+  private add(key: string, load: () => StoredCertificate | undefined): void {
+    const rank = this.query.getRank(key);
+    if (!rank || isFull(this.byRank[rank])) return;
     const certificate = load();
-    if (certificate && !this.isReplaced(certificate)) rank.push(certificate);
+    if (!certificate || this.isReplaced(certificate)) return;
+    const values = [readHolder(certificate.data).name, ...getSearchedValues(certificate)];
+    if (this.query.matches(values)) this.byRank[rank].push(certificate);
   }
 
   private isReplaced({ aliases }: StoredCertificate): boolean {

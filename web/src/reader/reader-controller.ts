@@ -1,4 +1,5 @@
 import { L } from '../i18n';
+import type { StoredCertificate } from '../shared/database';
 import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
 import { writeHolder } from '../shared/ticket-holder';
@@ -295,8 +296,7 @@ export class ReaderController {
     void this.bookingSheet.handleResult(result).catch(console.warn);
     void this.showName(result).catch(console.warn);
     // Metadata is for staff, and a kiosk faces the attendees.
-    if (result.tone !== 'refused' && !this.resultView.isKioskMode)
-      void this.showMetadata(result.certificate.certificate);
+    if (result.tone !== 'refused' && !this.resultView.isKioskMode) void this.showMetadata(result.certificate);
     await this.syncIfNeeded();
   }
 
@@ -314,8 +314,14 @@ export class ReaderController {
     this.reloadRecentScans();
   }
 
-  private async showMetadata(certificate: string): Promise<void> {
-    this.resultView.showMetadata(certificate, await this.session.fetchMetadata(certificate));
+  private async showMetadata({ certificate, details }: StoredCertificate): Promise<void> {
+    const { readableMetadata, holdsNames, shownDetails } = this.session.reader;
+    if (readableMetadata.length === 0) return;
+    if (details) this.resultView.showMetadata(certificate, details);
+    const fetched = await this.session.fetchMetadata(certificate);
+    // A phone that stores all details knows offline that this ticket has none.
+    const storesAll = holdsNames && readableMetadata.every((key) => shownDetails?.includes(key));
+    if (fetched || !(details || storesAll)) this.resultView.showMetadata(certificate, fetched);
   }
 
   private async undo(event: string): Promise<void> {

@@ -320,7 +320,6 @@ export class ReaderSession {
 
   /** Fetches a certificate's metadata. Returns null if the API is unreachable. */
   async fetchMetadata(certificate: string): Promise<Record<string, string> | null> {
-    if (this.reader.readableMetadata.length === 0) return {};
     const reply = await fetchCertificateMetadata(this.reader.campaign.slug, this.reader.uuid, certificate);
     if (reply.kind === 'ok') return reply.value;
     return reply.kind === 'refused' ? {} : null;

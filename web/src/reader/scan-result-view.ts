@@ -260,7 +260,10 @@ export class ScanResultView {
 }
 
 const createDefinitionRows = (entries: readonly (readonly [string, string])[]): HTMLElement[] =>
-  entries.flatMap(([key, value]) => [create('dt', '', key), create('dd', '', value)]);
+  entries.flatMap(([key, value]) => [
+    create('dt', '', key === 'company' ? L('Company') : key),
+    create('dd', '', value),
+  ]);
 
 /** @param isThisDeviceOnly True if this phone accepted the scan alone, with no API and no linked phone. */
 export function getTitle(

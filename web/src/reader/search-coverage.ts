@@ -1,5 +1,5 @@
 import { L } from '../i18n';
-import { splitNameIntoWords } from '../shared/names';
+import { splitQuery, toKey } from '../shared/name-query';
 
 /** What a search has been able to look at. */
 export interface SearchCoverage {
@@ -17,7 +17,7 @@ export const isEmailOrNumber = (text: string): boolean => /[@\d]/.test(text);
 
 /** Returns whether the API looks for a text in the names. The rule follows `SearchTerms` in the C# code. */
 function isSpecific(text: string): boolean {
-  const words = new Set(splitNameIntoWords(text));
+  const words = new Set(splitQuery(text).map(toKey));
   const lengths = [...words].map((word) => word.replace(/[\u2e80-\uffff]/g, '..').length);
   return lengths.filter((length) => length > 1).reduce((sum, length) => sum + length, 0) >= minLetters;
 }

@@ -180,6 +180,8 @@ export interface StoredReader {
   /** The epoch of the API's database when the configuration was downloaded. See `tally/epoch.ts`. */
   readonly epoch?: string | undefined;
   readonly readableMetadata: readonly string[];
+  /** The keys that a certificate's `details` can have. */
+  readonly shownDetails?: readonly string[];
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
   readonly campaign: { readonly slug: string; readonly name: string };
@@ -236,6 +238,8 @@ export interface StoredCertificate extends Ticket {
   /** A message that the operator must confirm before admitting the attendee. */
   readonly note?: string | null;
   readonly data: Readonly<Record<string, string>> | null;
+  /** The metadata that the organiser has chosen to show beside the name. A QR code never has it. */
+  readonly details?: Readonly<Record<string, string>> | undefined;
   /** Whether the attendee was erased. No personal data may be stored with the certificate again. */
   readonly erased?: true | undefined;
   /** The version that `data` belongs to. */

@@ -422,6 +422,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     dataGeneration: asNumber(body.dataGeneration),
     epoch: asString(body.epoch) || undefined,
     readableMetadata: asStringList(reader.readableMetadata),
+    ...(Array.isArray(reader.shownDetails) && { shownDetails: asStringList(reader.shownDetails) }),
     validityStart: parseUnixSeconds(reader.validityStart),
     validityEnd: parseUnixSeconds(reader.validityEnd),
     campaign: { slug: asString(campaign.slug), name: asString(campaign.name) },
@@ -597,6 +598,7 @@ function parseFeedEntry(value: JsonObject): CertificateRecord[] {
 export function parseCertificateState(value: JsonObject): Omit<CertificateRecord, 'certificate'> {
   const version = parseUnixSeconds(value.version) ?? 0;
   const data = parseStringMap(value.data);
+  const details = parseStringMap(value.details);
   return {
     type: asString(value.type) || null,
     revoked: value.revoked === true,
@@ -609,6 +611,7 @@ export function parseCertificateState(value: JsonObject): Omit<CertificateRecord
     validityEnd: parseUnixSeconds(value.validityEnd ?? value.validity_end),
     data,
     dataVersion: data ? version : 0,
+    ...(details && { details }),
     ...(value.erased === true && { erased: true }),
   };
 }

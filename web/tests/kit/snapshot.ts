@@ -10,6 +10,7 @@ const pageCount = 32;
 /** A ticket, with the members of the certificates feed. */
 export interface SnapshotTicket {
   readonly certificate: string;
+  readonly details?: Record<string, string>;
   readonly data?: Record<string, string>;
   readonly barcodes?: readonly string[];
   readonly [member: string]: unknown;
@@ -42,7 +43,9 @@ export function writeSnapshot(
   for (const { certificate, barcodes = [], ...state } of tickets) {
     const { kept, truncated } = selectEvents(events.filter((event) => event.certificate === certificate));
     const json = JSON.stringify({ version: 100, revision: 1, ...state, events: kept.map(toItem), truncated });
-    const words = splitNameIntoWords(Object.values(state.data ?? {}).join(' ')).map((word) => ` ${word}`);
+    const words = splitNameIntoWords(Object.values({ ...state.data, ...state.details }).join(' ')).map(
+      (word) => ` ${word}`,
+    );
     const tokens = barcodes.map((hash) => `\t!${hash}`);
     const page = pages[getPageNumber(certificate, pageCount)]!;
     page.lines += `${certificate}\t${json}\n`;

@@ -110,7 +110,7 @@ describe('the search', () => {
     await download(renamed, createTicket('Rui Côsta'), createTicket('Acosta'));
     await change({ ...renamed, data: { name: 'Anna Silva' } }, createTicket('Beatriz Costa'));
 
-    expect(await findNames('costa')).toEqual(['Beatriz Costa', 'Rui Côsta']);
+    expect(await findNames('costa')).toEqual(['Beatriz Costa', 'Rui Côsta', 'Acosta']);
     expect(await findNames('silva an')).toEqual(['Anna Silva']);
     expect(await find(' ')).toEqual({ attendees: [], hasMore: false, ticketCount: 4, hasBookings: false });
   });

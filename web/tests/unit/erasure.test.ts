@@ -23,9 +23,15 @@ let scanner: Scanner;
 beforeEach(async () => {
   scanner = await createScanner();
   scanner.session.isApiDown = true;
-  await configure({ holdsNames: true });
+  await configure({ holdsNames: true, shownDetails: ['company'] });
   scanner.door.snapshotTickets.push(
-    { certificate: ada, data: { name: 'Lovelace' }, note: 'Wheelchair', barcodes: ['bar'] },
+    {
+      certificate: ada,
+      data: { name: 'Lovelace' },
+      details: { company: 'Engines' },
+      note: 'Wheelchair',
+      barcodes: ['bar'],
+    },
     { certificate: grace, data: { name: 'Hopper' }, note: 'Guide dog' },
   );
   await downloadSnapshot(scanner.db, scanner.session.reader, () => {});
@@ -69,7 +75,7 @@ describe('an erasure in the certificates feed', () => {
 
     await receiveErasure(ada);
 
-    expect(await dump()).not.toMatch(/lovelace|wheelchair/i);
+    expect(await dump()).not.toMatch(/lovelace|wheelchair|engines/i);
     expect(await dump()).toMatch(/Hopper/);
     expect(needsSnapshot(session.reader, await getCursor())).toBe(false);
     expect((await new AttendeeSearch(session).find('lovelace'))?.attendees).toEqual([]);
@@ -102,6 +108,31 @@ describe('an erasure in the certificates feed', () => {
     await receiveErasure(late);
 
     expect(await dump()).not.toMatch(/Turing/);
+  });
+});
+
+describe('shown details', () => {
+  it('outlast the scan of a QR code, but not their removal in the feed', async () => {
+    const find = async () => (await new AttendeeSearch(scanner.session).find('engines'))?.attendees;
+    await scanCode(ada, 'Lovelace');
+    expect(await find()).toHaveLength(1);
+
+    const state = parseCertificateState({ version: 101, revision: 2, data: { name: 'Lovelace' } });
+    const certificates = [{ certificate: ada, ...state, aliases: { revision: 2, barcodes: [] } }];
+    const page = { cursor: 'next', more: false, certificates };
+    await applyCertificates(scanner.db, scanner.session.reader, (await getCursor()).feedPosition, page);
+
+    expect(await find()).toEqual([]);
+  });
+
+  it('are removed as soon as the organiser hides them', async () => {
+    await scanCode(ada, 'Lovelace');
+
+    await configure({ shownDetails: [] });
+    await removeObsoleteNames(scanner.db);
+
+    expect(await dump()).not.toMatch(/engines/i);
+    expect(needsSnapshot(scanner.session.reader, await getCursor())).toBe(true);
   });
 });
 

@@ -59,27 +59,29 @@ internal sealed class AttendeeSearchService(
     }
 
     /// <summary>
-    /// Finds attendees by a whole code, email address or ticket number, or else by parts of their name. Other fields
-    /// are not searched, because a match would reveal them. <see cref="DeskService"/> limits and audits these calls.
+    /// Finds attendees by a whole code, email address or ticket number, or else by parts of their name and of the
+    /// shown details. <see cref="DeskService"/> limits and audits these calls.
     /// </summary>
     public async Task<ListPage<AttendeeLine>> FindByIdentityAsync(
         Caller caller,
         string slug,
         string search,
+        ShownDetails details,
         int limit,
         CancellationToken cancellationToken
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Desk | Needs.Exists);
-        var found = await SearchByIdentityAsync(slug, search, limit, cancellationToken);
+        var found = await SearchByIdentityAsync(slug, search, details, limit, cancellationToken);
         return found.Total == 0 && await codes.WaitForShopAsync(slug, cancellationToken)
-            ? await SearchByIdentityAsync(slug, search, limit, cancellationToken)
+            ? await SearchByIdentityAsync(slug, search, details, limit, cancellationToken)
             : found;
     }
 
     private async Task<ListPage<AttendeeLine>> SearchByIdentityAsync(
         string slug,
         string search,
+        ShownDetails details,
         int limit,
         CancellationToken cancellationToken
     )
@@ -101,7 +103,7 @@ internal sealed class AttendeeSearchService(
             return matches;
         }
 
-        var byName = everybody with { SearchesNamesOnly = true };
+        var byName = everybody with { SearchedFields = new(details) };
         query = query with { Search = search };
         return await store.ListAsync(slug, query, byName, certificate: null, cancellationToken);
     }

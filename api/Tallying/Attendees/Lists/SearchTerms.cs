@@ -14,9 +14,8 @@ internal static class SearchTerms
     /// </summary>
     public static bool IsSpecific(string search)
     {
-        var words = search.Replace(',', ' ').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-        var lengths = words.Select(NameKey.From).Distinct().Select(CountLetters);
-        return words.Length <= Lists.MaxSearchWords && lengths.Where(length => length > 1).Sum() >= MinLetters;
+        var lengths = new NameQuery(search).Words.Select(word => word.Key).Distinct().Select(CountLetters);
+        return lengths.Where(length => length > 1).Sum() >= MinLetters;
     }
 
     private static int CountLetters(string word) =>

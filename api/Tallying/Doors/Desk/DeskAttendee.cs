@@ -37,6 +37,9 @@ public sealed record DeskAttendee(
     /// <summary>The number of those other tickets.</summary>
     public int OthersInBooking { get; init; }
 
+    /// <summary>The fields that the organiser has chosen to show, such as the company.</summary>
+    public IReadOnlyDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
+
     internal static DeskAttendee From(Attendee attendee, DateTimeOffset now)
     {
         var ticket = attendee.Certificate;
@@ -87,6 +90,13 @@ public sealed record DeskAttendee(
             Replaced: false,
             IsReplacement: false
         );
+
+    /// <param name="ticket">The attendee's certificate, or null if it has been replaced.</param>
+    internal DeskAttendee WithDetails(CertificateInfo? ticket, ShownDetails details)
+    {
+        var pairs = details.SelectFrom(ticket is null ? [] : [.. ticket.Metadata, .. ticket.Data]);
+        return this with { Details = CertificateResponses.ToDictionary([.. pairs.DistinctBy(pair => pair.Key)]) };
+    }
 
     private static string? MaskEmail(string? email)
     {

@@ -1,11 +1,20 @@
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>Reads what the desk may know about attendees and their bookings. It checks no scope.</summary>
-internal sealed class DeskAttendeeReader(AttendanceStore attendees, BookingStore bookings, TimeProvider time)
+internal sealed class DeskAttendeeReader(
+    IGrainFactory grains,
+    AttendanceStore attendees,
+    BookingStore bookings,
+    TimeProvider time
+)
 {
+    public async Task<ShownDetails> GetShownDetailsAsync(string slug) =>
+        ShownDetails.For((await grains.GetCampaignGrain(slug).GetAsync())?.Doors);
+
     public async Task<ListPage<DeskAttendee>> AddDetailsAsync(
         string slug,
         ListPage<AttendeeLine> page,
+        ShownDetails details,
         CancellationToken cancellationToken
     )
     {
@@ -17,7 +26,7 @@ internal sealed class DeskAttendeeReader(AttendanceStore attendees, BookingStore
             var ticket = found.Find(attendee => attendee.Certificate.Id == line.Id)?.Certificate;
             var booking = ticket is { Revoked: false } ? ticket.Booking?.Id : null;
             var others = booking is { } id ? (await ListIdsAsync(slug, id, cancellationToken)).Count - 1 : 0;
-            var item = DeskAttendee.From(line, found);
+            var item = DeskAttendee.From(line, found).WithDetails(ticket, details);
             items.Add(others > 0 ? item with { BookingId = booking, OthersInBooking = others } : item);
         }
 
@@ -32,10 +41,13 @@ internal sealed class DeskAttendeeReader(AttendanceStore attendees, BookingStore
     {
         var ids = await ListIdsAsync(slug, booking, cancellationToken);
         var found = await attendees.FindAsync(slug, ids, cancellationToken);
+        var details = await GetShownDetailsAsync(slug);
         return
         [
             .. found
-                .Select(attendee => DeskAttendee.From(attendee, time.GetUtcNow()))
+                .Select(attendee =>
+                    DeskAttendee.From(attendee, time.GetUtcNow()).WithDetails(attendee.Certificate, details)
+                )
                 .Select(item => item with { BookingId = booking, OthersInBooking = ids.Count - 1 })
                 .OrderBy(item => ids.IndexOf(item.Id)),
         ];

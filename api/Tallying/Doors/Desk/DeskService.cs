@@ -58,9 +58,17 @@ internal sealed class DeskService(
         }
 
         await limiter.CountReadAsync(caller, s_searchLimit, slug, cancellationToken);
-        var page = await attendance.FindByIdentityAsync(caller, slug, search.Trim(), MaxResults, cancellationToken);
+        var details = await attendees.GetShownDetailsAsync(slug);
+        var page = await attendance.FindByIdentityAsync(
+            caller,
+            slug,
+            search.Trim(),
+            details,
+            MaxResults,
+            cancellationToken
+        );
         await access.RecordReadAsync();
-        return await attendees.AddDetailsAsync(slug, page, cancellationToken);
+        return await attendees.AddDetailsAsync(slug, page, details, cancellationToken);
     }
 
     /// <summary>Lists the unrevoked tickets of a booking. It counts as a search.</summary>

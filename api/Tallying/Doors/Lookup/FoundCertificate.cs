@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 namespace Actors.Api.Tallying.Doors;
 
 /// <summary>A certificate that a reader has looked up.</summary>
+/// <param name="Details">In a search result, the metadata that the reader shows beside the name.</param>
 internal sealed record FoundCertificate(
     Guid Certificate,
     Dictionary<string, string> Data,
@@ -14,7 +15,8 @@ internal sealed record FoundCertificate(
     bool Blocked,
     string? Note,
     long Revision,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null
 );
 
 /// <summary>The certificates that match a reader's search.</summary>

@@ -32,7 +32,8 @@ internal static class ReaderCertificates
             change.Revoked ? secret.GetReplacementId(change.Id) : null,
             change.Erased,
             ExtraEntries: change.ExtraEntries,
-            Booking: change.BookingId
+            Booking: change.BookingId,
+            Details: change.Details is { } details ? CertificateResponses.ToDictionary([.. details]) : null
         ));
         return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
@@ -51,6 +52,14 @@ internal static class ReaderCertificates
             certificate.Revision,
             ExtraEntries: certificate.Pass?.ExtraEntries ?? 0
         );
+
+    public static FoundCertificate ForSearch(CertificateInfo certificate, ShownDetails details) =>
+        ForReader(certificate) with
+        {
+            Details = details.IsEmpty
+                ? null
+                : CertificateResponses.ToDictionary(details.SelectFrom(certificate.Metadata)),
+        };
 
     /// <summary>Writes a certificate's state, in the form of the certificates feed.</summary>
     public static void WriteTicket(Utf8JsonWriter json, CertificateChange certificate)

@@ -51,7 +51,8 @@ internal sealed class ReaderSearchService(
 
         // The index falls behind while the doors are busy. It can then lack a new attendee.
         var isCurrent = await index.TryCatchUpAsync(reader.Campaign, cancellationToken);
-        var ids = await FindIdsAsync(reader.Campaign, text, cancellationToken);
+        var details = ShownDetails.For(reader, campaign.Doors);
+        var ids = await FindIdsAsync(reader.Campaign, text, details, cancellationToken);
         await audit.AddAccessAsync(caller, reader.Campaign);
         if (ids.Count == 0 && !isCurrent)
         {
@@ -60,10 +61,18 @@ internal sealed class ReaderSearchService(
 
         var reads = ids.Take(MaxResults).Select(id => grains.GetCertificateGrain(id).GetAsync());
         var certificates = (await Task.WhenAll(reads)).OfType<CertificateInfo>().Where(found => !found.Erased);
-        return new FoundCertificates([.. certificates.Select(ReaderCertificates.ForReader)], ids.Count > MaxResults);
+        return new FoundCertificates(
+            [.. certificates.Select(found => ReaderCertificates.ForSearch(found, details))],
+            ids.Count > MaxResults
+        );
     }
 
-    private async Task<List<Guid>> FindIdsAsync(string campaign, string text, CancellationToken cancellationToken)
+    private async Task<List<Guid>> FindIdsAsync(
+        string campaign,
+        string text,
+        ShownDetails details,
+        CancellationToken cancellationToken
+    )
     {
         if (
             Guid.TryParse(text, out var booking)
@@ -79,10 +88,9 @@ internal sealed class ReaderSearchService(
             return [.. exact];
         }
 
-        // Other fields are not searched, because a match would reveal them.
         var filter = new AttendeeFilter(await rules.GetCurrentAsync(campaign), time.GetUtcNow())
         {
-            SearchesNamesOnly = true,
+            SearchedFields = new(details, IncludesData: true),
         };
         var query = new ListQuery(text, Limit: MaxResults + 1);
         var named = await attendees.ListAsync(campaign, query, filter, certificate: null, cancellationToken);

@@ -32,6 +32,7 @@ internal sealed class ReaderConfiguration(
         var currentRules = await rules.GetCurrentAsync(reader.Campaign);
         var secret = (await secrets.FindAsync(reader.Campaign))!;
         var content = SnapshotContent.For(reader, campaign.Doors);
+        var details = ShownDetails.For(reader, campaign.Doors);
         var (barcodeKinds, generation, printsBadges) = await ReadStoredStateAsync(reader);
         var hasOnlineOnly = barcodeKinds.HasGuessable && !content.HasGuessableBarcodes;
         return new(
@@ -50,7 +51,8 @@ internal sealed class ReaderConfiguration(
                 HoldsNames: content.HasNames,
                 WalkIns: reader.WalkIns is true,
                 PrintsBadges: printsBadges,
-                SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online
+                SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online,
+                ShownDetails: details.IsEmpty ? null : details.Keys
             ),
             new ConfiguredCampaign(campaign.Slug, campaign.Name, Times.Format(EarlyEntry.GetCutoff(currentRules))),
             JwkSet.From(campaign.Keys).Keys,

@@ -24,6 +24,7 @@ internal sealed record ReaderConfigurationResponse(
 /// <param name="Uuid">The reader's credential.</param>
 /// <param name="Id">The public ID by which staff and other readers know it.</param>
 /// <param name="SearchesOnline">Whether the reader may search through the API although it holds no names.</param>
+/// <param name="ShownDetails">The metadata keys that come with names, if any. Delete the values of other keys.</param>
 internal sealed record ConfiguredReader(
     Guid Uuid,
     Guid Id,
@@ -39,7 +40,8 @@ internal sealed record ConfiguredReader(
     bool HoldsNames,
     bool WalkIns,
     bool PrintsBadges,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? ShownDetails = null
 );
 
 /// <summary>The reader's campaign.</summary>

@@ -4,12 +4,17 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="HasNames">Whether it gets the certificates' data.</param>
 internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes, bool HasScans)
 {
-    public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors) =>
-        new(
-            ReaderRules.ApplyCampaignPermissions(reader, doors).OfflineRoster,
-            HasGuessableBarcodes: doors?.OfflineGuessableBarcodes is true,
-            reader.Tally
-        );
+    /// <summary>The metadata that comes with the names.</summary>
+    public ShownDetails Details { get; private init; } = ShownDetails.None;
+
+    public static SnapshotContent For(ReaderInfo reader, DoorSettings? doors)
+    {
+        var hasNames = ReaderRules.ApplyCampaignPermissions(reader, doors).OfflineRoster;
+        return new(hasNames, HasGuessableBarcodes: doors?.OfflineGuessableBarcodes is true, reader.Tally)
+        {
+            Details = hasNames ? ShownDetails.For(reader, doors) : ShownDetails.None,
+        };
+    }
 
     public static async Task<SnapshotContent> LoadAsync(ReaderInfo reader, IGrainFactory grains) =>
         For(reader, (await grains.GetCampaignGrain(reader.Campaign).GetAsync())!.Doors);
@@ -20,6 +25,11 @@ internal sealed record SnapshotContent(bool HasNames, bool HasGuessableBarcodes,
     {
         // Version 1.0.0 wrote 'n'. Its snapshots have hashes of email addresses, so phones must replace them.
         var kind = $"{(HasNames ? 'N' : '-')}{(HasGuessableBarcodes ? 'g' : '-')}{(HasScans ? 's' : '-')}";
+        if (!Details.IsEmpty)
+        {
+            kind += $".{HashedUuid.Create(Encoding.UTF8.GetBytes(string.Join('\n', Details.Keys))):N}.";
+        }
+
         return generation == 0 ? kind : kind + generation.ToString(CultureInfo.InvariantCulture);
     }
 

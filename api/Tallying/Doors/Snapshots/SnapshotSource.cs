@@ -17,7 +17,7 @@ internal sealed class SnapshotSource(SnapshotStore store, CertificateSecrets sec
             ? await store.ReadScansAsync(key.Campaign, cursors.Log, cancellationToken)
             : SnapshotScans.Empty;
         using var writer = new SnapshotWriter(key, secret, scans);
-        await foreach (var page in store.ReadCertificatesAsync(key.Campaign, cancellationToken))
+        await foreach (var page in store.ReadCertificatesAsync(key.Campaign, key.Content.Details, cancellationToken))
         {
             foreach (var certificate in page)
             {

@@ -118,15 +118,10 @@ internal sealed class SnapshotWriter : IDisposable
         _buffer.Write("\t"u8);
         _json.WriteStartObject();
         ReaderCertificates.WriteSnapshotFields(_json, certificate);
-        if (_key.Content.HasNames && !certificate.Data.IsEmpty)
+        if (_key.Content.HasNames)
         {
-            _json.WriteStartObject("data"u8);
-            foreach (var pair in certificate.Data)
-            {
-                _json.WriteString(pair.Key, pair.Value);
-            }
-
-            _json.WriteEndObject();
+            WritePairs("data"u8, certificate.Data.AsSpan());
+            WritePairs("details"u8, certificate.Details);
         }
 
         if (certificate.Revoked)
@@ -145,11 +140,28 @@ internal sealed class SnapshotWriter : IDisposable
         _buffer.Write("\n"u8);
     }
 
+    private void WritePairs(ReadOnlySpan<byte> name, ReadOnlySpan<TextPair> pairs)
+    {
+        if (pairs.IsEmpty)
+        {
+            return;
+        }
+
+        _json.WriteStartObject(name);
+        foreach (var pair in pairs)
+        {
+            _json.WriteString(pair.Key, pair.Value);
+        }
+
+        _json.WriteEndObject();
+    }
+
     private void WriteKeysLine(CertificateChange certificate)
     {
         if (_key.Content.HasNames)
         {
-            Encoding.UTF8.GetBytes(SearchWords.From(certificate.Data).AsSpan(), _buffer);
+            var pairs = certificate.Details is { } details ? certificate.Data.AddRange(details) : certificate.Data;
+            Encoding.UTF8.GetBytes(SearchWords.From(pairs).AsSpan(), _buffer);
         }
 
         foreach (var hash in _key.Content.GetBarcodes(certificate))

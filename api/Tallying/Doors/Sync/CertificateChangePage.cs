@@ -12,6 +12,7 @@ internal sealed record CertificateChangePage(
 
 /// <summary>The state of a changed certificate, with the content that the reader may hold.</summary>
 /// <param name="Barcodes">The keyed hashes of its barcodes.</param>
+/// <param name="Details">The metadata that the reader shows beside the name, if the certificate has any.</param>
 internal sealed record CertificateChangeItem(
     Guid Certificate,
     bool Revoked,
@@ -27,5 +28,6 @@ internal sealed record CertificateChangeItem(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? ReplacedBy = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? Booking = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null
 );

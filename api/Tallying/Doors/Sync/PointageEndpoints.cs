@@ -167,7 +167,8 @@ internal static class PointageEndpoints
                 .GetCampaignGrain(reader.Campaign)
                 .ReadChangesAsync(
                     content.HasNames && !hadData ? 0 : after,
-                    Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage)
+                    Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage),
+                    [.. content.Details.Keys]
                 );
             if (content.HasNames && !changes!.Certificates.IsEmpty)
             {

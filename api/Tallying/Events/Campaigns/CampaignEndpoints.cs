@@ -123,7 +123,8 @@ internal static class CampaignEndpoints
             rules.Event.EndTime == TimeOnly.MinValue
                 ? EntryRulesParser.EndOfDay
                 : EntryRulesParser.FormatTimeOfDay(rules.Event.EndTime),
-            rules.Event.Description
+            rules.Event.Description,
+            campaign.Doors?.SharesMetadata
         );
     }
 }
@@ -135,6 +136,10 @@ internal static class CampaignEndpoints
 /// <param name="OfflineGuessableBarcodes">Whether readers may check short barcodes offline.</param>
 /// <param name="StartTime">The start as <c>HH:mm</c>, or null if the event lasts all day.</param>
 /// <param name="EndTime">The end as <c>HH:mm</c>, or null. Midnight is <c>24:00</c>.</param>
+/// <param name="SharesMetadata">
+/// Whether the readable metadata, except email addresses and ticket numbers, is also shown at the desk, searched, and
+/// downloaded with the names. Until this is set, only <c>company</c> is.
+/// </param>
 public sealed record CampaignResponse(
     string Slug,
     string Name,
@@ -150,5 +155,6 @@ public sealed record CampaignResponse(
     bool OfflineGuessableBarcodes,
     string? StartTime,
     string? EndTime,
-    string? Description
+    string? Description,
+    bool? SharesMetadata
 );

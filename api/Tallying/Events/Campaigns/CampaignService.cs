@@ -80,7 +80,7 @@ internal sealed class CampaignService(
             return (saved, isNew);
         });
 
-    /// <summary>Sets what the campaign's readers may see, and leaves its name and other settings unchanged.</summary>
+    /// <summary>Sets what the campaign's desk and readers may see, and leaves its other settings unchanged.</summary>
     public Task<CampaignInfo> RestrictReadersAsync(
         Caller caller,
         string slug,
@@ -94,7 +94,8 @@ internal sealed class CampaignService(
             async _ =>
             {
                 var fields = ValidateFieldNames(readableMetadata);
-                return await GetCampaignGrain(slug).ConfigureAsync(new DoorSettings(Gates: null, fields, offlineRoster))
+                var doors = new DoorSettings(Gates: null, fields, offlineRoster, SharesMetadata: true);
+                return await GetCampaignGrain(slug).ConfigureAsync(doors)
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
             },
             action: nameof(SaveCampaignAsync)
@@ -244,7 +245,8 @@ internal sealed class CampaignService(
             ),
             ValidateFieldNames(campaign.ReadableMetadata),
             campaign.OfflineRoster,
-            campaign.OfflineGuessableBarcodes
+            campaign.OfflineGuessableBarcodes,
+            campaign.SharesMetadata
         );
         return new CampaignChange(campaign.Name, campaign.Capacity, doors);
     }

@@ -26,6 +26,10 @@ namespace Actors.Api.Tallying.Events;
 /// </param>
 /// <param name="EndTime">When it ends, up to <c>24:00</c> or after midnight, or an empty string to remove it.</param>
 /// <param name="Description">Plain text for attendees, of up to 2,000 characters. An empty string removes it.</param>
+/// <param name="SharesMetadata">
+/// Whether the readable metadata, except email addresses and ticket numbers, is also shown at the desk, searched, and
+/// downloaded with the names. Until this is set, only <c>company</c> is.
+/// </param>
 public sealed record SaveCampaign(
     [property:
         Required,
@@ -44,7 +48,8 @@ public sealed record SaveCampaign(
     bool? OfflineGuessableBarcodes = null,
     string? StartTime = null,
     string? EndTime = null,
-    string? Description = null
+    string? Description = null,
+    bool? SharesMetadata = null
 )
 {
     internal const int MaxGatesOrMetadataKeys = 64;

@@ -165,20 +165,27 @@ public sealed class AttendanceStore(Tables tables)
             where += $" AND (lower(@contact) IN (lower(a.email), lower(a.reference)) OR {BookingStore.HasContactSql})";
         }
 
-        var searched = "a.search_key";
-        if (filter.SearchesNamesOnly)
+        var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = "a.search_key" };
+        if (filter.SearchedFields is { } visible)
         {
-            var bought = await new BookingStore(tables).FindByBuyerNameAsync(
-                campaign,
-                query.Search ?? "",
-                cancellationToken
-            );
-            sql.Parameters["ids"] = ColumnTypes.ToJson(bought.Select(wanted => new { wanted }));
-            searched =
-                $"(CASE WHEN a.certificate IN (SELECT wanted FROM {WantedIdsSql}) THEN a.search_key ELSE a.name_key END)";
+            var search = new NameQuery(query.Search);
+            var others = await new VisibleFieldSearch(tables).FindAsync(campaign, search, visible, cancellationToken);
+            sql.Parameters["ids"] = ColumnTypes.ToJson(others.Select(wanted => new { wanted }));
+            foreach (var (name, value) in search.Parameters)
+            {
+                sql.Parameters[name] = value;
+            }
+
+            // These callers get only one short page, so the names that are spelt as typed come first.
+            var hasName = search.ToSql(tables, "a.name_key");
+            query = query with { Search = null };
+            list = list with
+            {
+                Where = $"{where} AND ({hasName} OR a.certificate IN (SELECT wanted FROM {WantedIdsSql}))",
+                Order = $"{search.ToLiteralSql("a.name_key")} DESC, {hasName} DESC, {list.Order}",
+            };
         }
 
-        var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = searched };
         return await tables.PageAsync<AttendeeLine>(list, query, sql.Parameters, cancellationToken);
     }
 

@@ -18,8 +18,8 @@ public sealed record AttendeeFilter(
     string? Type = null
 )
 {
-    /// <summary>Whether a list's search words match only names, instead of all data and metadata.</summary>
-    public bool SearchesNamesOnly { get; init; }
+    /// <summary>The fields to which a list's search is limited, or null to search all data and metadata.</summary>
+    public VisibleFields? SearchedFields { get; init; }
 
     /// <summary>The whole email address or ticket number that the attendees in a list must have, or null.</summary>
     public string? EmailOrReference { get; init; }

@@ -86,13 +86,14 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
     /// </summary>
     public async IAsyncEnumerable<ImmutableArray<CertificateChange>> ReadCertificatesAsync(
         string campaign,
+        ShownDetails details,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         var page = new CertificateChanges(Cursor: 0, More: true, []);
         while (page.More)
         {
-            page = await certificates.ReadChangesAsync(campaign, page.Cursor, RowsPerRead, cancellationToken);
+            page = await certificates.ReadChangesAsync(campaign, page.Cursor, RowsPerRead, details, cancellationToken);
             yield return page.Certificates;
             await Task.Yield();
         }

@@ -38,13 +38,14 @@ internal sealed record CampaignState(
             next = next with { Capacity = capacity == 0 ? null : capacity };
         }
 
-        if (change.Doors is { } doors && doors is not (null, null, null, null))
+        if (change.Doors is { } doors && doors is not (null, null, null, null, null))
         {
             var merged = new DoorSettings(
                 doors.Gates ?? Doors?.Gates,
                 doors.ReadableMetadata ?? Doors?.ReadableMetadata,
                 doors.OfflineRoster ?? Doors?.OfflineRoster,
-                doors.OfflineGuessableBarcodes ?? Doors?.OfflineGuessableBarcodes
+                doors.OfflineGuessableBarcodes ?? Doors?.OfflineGuessableBarcodes,
+                doors.SharesMetadata ?? Doors?.SharesMetadata
             );
             next = next with { Doors = merged };
         }

@@ -83,7 +83,7 @@ internal static class ReaderWithdrawals
             }
 
             var doors = campaign.Doors ?? new(Gates: null, ReadableMetadata: null, OfflineRoster: null);
-            var next = doors with
+            var next = ShownDetails.KeepHidden(doors, later) with
             {
                 OfflineRoster = later.OfflineRoster is false ? false : doors.OfflineRoster,
                 OfflineGuessableBarcodes = later.OfflineGuessableBarcodes is true

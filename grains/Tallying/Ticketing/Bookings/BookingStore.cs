@@ -43,41 +43,6 @@ public sealed class BookingStore(Tables tables)
         ];
     }
 
-    /// <summary>
-    /// Returns the attendees whose buyer's name contains all words of a search, among the first candidates.
-    /// </summary>
-    internal async Task<IEnumerable<Guid>> FindByBuyerNameAsync(
-        string campaign,
-        string search,
-        CancellationToken cancellationToken
-    )
-    {
-        var words = Array.ConvertAll(search.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries), NameKey.From);
-
-        // The inner query reads only an index. Its LIMIT keeps the planner from starting with the certificates.
-        var candidates = await tables.ListAsync<BuyerNameRow>(
-            $"""
-            SELECT c.certificate, c.buyer_name FROM tally_certificate c
-            WHERE c.buyer_name IS NOT NULL AND c.certificate IN (
-              SELECT a.certificate FROM tally_attendee a
-              WHERE a.campaign = @campaign AND replace(a.search_key, @first, '') <> a.search_key
-                AND replace(a.search_key, @last, '') <> a.search_key LIMIT {RowsPerRead})
-            """,
-            new
-            {
-                campaign,
-                first = words.FirstOrDefault(""),
-                last = words.LastOrDefault(""),
-            },
-            cancellationToken
-        );
-        return candidates
-            .Where(row =>
-                Array.TrueForAll(words, word => NameKey.From(row.BuyerName).Contains(word, StringComparison.Ordinal))
-            )
-            .Select(row => row.Certificate);
-    }
-
     /// <summary>Returns the copies of a booking's buyer, including those on revoked tickets.</summary>
     internal ValueTask<ImmutableArray<BuyerCopy>> ListBuyerCopiesAsync(
         string campaign,
@@ -160,8 +125,6 @@ public sealed class BookingStore(Tables tables)
             cancellationToken
         );
     }
-
-    private sealed record BuyerNameRow(Guid Certificate, string BuyerName);
 
     private sealed record FormerTicketRow(
         Guid ImportId,

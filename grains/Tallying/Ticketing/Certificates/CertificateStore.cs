@@ -94,12 +94,14 @@ public class CertificateStore : IDisposable
         string campaign,
         long after,
         int limit,
+        ShownDetails details,
         CancellationToken cancellationToken
     )
     {
+        var metadata = details.IsEmpty ? "'[]'" : "metadata";
         var rows = await _tables.ListAsync<ChangeRow>(
             $"""
-            SELECT change, {ReaderCertificateRow.ReaderColumns} FROM tally_certificate
+            SELECT change, {ReaderCertificateRow.ReaderColumns}, {metadata} AS metadata FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
             new
@@ -115,7 +117,7 @@ public class CertificateStore : IDisposable
         return new CertificateChanges(
             rows is [.., var last] ? last.Change : after,
             more,
-            [.. rows.Select(row => row.ToChange())]
+            [.. rows.Select(row => row.ToChange(details))]
         );
     }
 
@@ -205,6 +207,14 @@ public class CertificateStore : IDisposable
     private sealed record ChangeRow : ReaderCertificateRow
     {
         public required long Change { get; init; }
+
+        public required string Metadata { get; init; }
+
+        public CertificateChange ToChange(ShownDetails details)
+        {
+            var shown = details.IsEmpty ? [] : details.SelectFrom(TextPairColumn.Parse(Metadata));
+            return shown.IsEmpty ? ToChange() : ToChange() with { Details = [.. shown] };
+        }
     }
 
     /// <summary>

@@ -60,7 +60,7 @@ public abstract partial class AttendanceConformance<THarness> : StorageConforman
                 "ABCD1234"
             );
         await UpdateIndexAsync(Index);
-        var byName = Everybody with { SearchesNamesOnly = true };
+        var byName = Everybody with { SearchedFields = new(ShownDetails.None) };
 
         Assert.Equal(1, await CountAsync(new("love"), byName));
         Assert.Equal(0, await CountAsync(new("example"), byName));

@@ -142,7 +142,7 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         var attendees = Storage.GetService<AttendanceStore>();
         var byName = new AttendeeFilter(EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch)
         {
-            SearchesNamesOnly = true,
+            SearchedFields = new(ShownDetails.None),
         };
 
         Assert.Equal(booking, Assert.Single(await bookings.ListTicketsAsync("expo", booking.Id, Cancellation)).Booking);

@@ -19,7 +19,10 @@ public abstract partial class CertificateStoreConformance<THarness>
 
         BarcodeHash[] expected = [_strong, _guessable];
         Assert.Equal(expected, (await Store.FindAsync(_certificateId)).Content!.Barcodes);
-        Assert.Equal(expected, (await Store.ReadChangesAsync("expo", 0, 9, Cancellation)).Certificates[0].Barcodes);
+        Assert.Equal(
+            expected,
+            (await Store.ReadChangesAsync("expo", 0, 9, ShownDetails.None, Cancellation)).Certificates[0].Barcodes
+        );
         Assert.Equal(_certificateId, await FindOwnerAsync(_strong));
         Assert.Equal(other.Id, await BarcodeIndex.FindOwnerAsync("gala", _strong, Cancellation));
         Assert.Null(await BarcodeIndex.FindOwnerAsync("gala", _guessable, Cancellation));
@@ -77,7 +80,10 @@ public abstract partial class CertificateStoreConformance<THarness>
         var errors = await Task.WhenAll(barcodes.Select(TrySaveAsync));
 
         Assert.Equal(2, errors.Count(error => error is RowRefusedException));
-        Assert.Equal(10, (await Store.ReadChangesAsync("expo", 0, 99, Cancellation)).Certificates.Length);
+        Assert.Equal(
+            10,
+            (await Store.ReadChangesAsync("expo", 0, 99, ShownDetails.None, Cancellation)).Certificates.Length
+        );
         Assert.Equal(new BarcodeCounts(10, 0), await BarcodeIndex.CountAsync("expo", Cancellation));
 
         async Task<Exception?> TrySaveAsync(BarcodeHash barcode) =>

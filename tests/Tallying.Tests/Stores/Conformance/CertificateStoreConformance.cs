@@ -71,7 +71,7 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
     {
         var original = CreateCertificate(_certificateId, 10);
         await Store.SaveAsync(original, "ABCD1234");
-        var cursor = (await Store.ReadChangesAsync("expo", 0, 10, Cancellation)).Cursor;
+        var cursor = (await Store.ReadChangesAsync("expo", 0, 10, ShownDetails.None, Cancellation)).Cursor;
         var changed = original with
         {
             Revision = 11,
@@ -86,7 +86,9 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
         Assert.False(await Store.SaveAsync(changed with { Revision = 12, Version = 9 }, "ABCD1234"));
 
         Assert.Equal(ToJson(changed), ToJson((await Store.FindAsync(_certificateId)).Content!));
-        var listed = Assert.Single((await Store.ReadChangesAsync("expo", cursor, 10, Cancellation)).Certificates);
+        var listed = Assert.Single(
+            (await Store.ReadChangesAsync("expo", cursor, 10, ShownDetails.None, Cancellation)).Certificates
+        );
         Assert.Equal(("vip", true, changed.Note), (listed.Type, listed.Blocked, listed.Note));
         Assert.Equal(11, listed.Revision);
     }
@@ -113,8 +115,8 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
         }
 
         await Store.SaveAsync(CreateCertificate(certificates[0], 11), "ABCD1234");
-        var first = await Store.ReadChangesAsync("expo", 0, 3, Cancellation);
-        var second = await Store.ReadChangesAsync("expo", first.Cursor, 3, Cancellation);
+        var first = await Store.ReadChangesAsync("expo", 0, 3, ShownDetails.None, Cancellation);
+        var second = await Store.ReadChangesAsync("expo", first.Cursor, 3, ShownDetails.None, Cancellation);
 
         Assert.Equal((true, false), (first.More, second.More));
         Assert.Equal(
@@ -122,8 +124,11 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
             first.Certificates.Concat(second.Certificates).Select(change => (change.Id, change.Version))
         );
         Assert.Equal(CreateCertificate(_certificateId, 10).Data, first.Certificates[0].Data);
-        Assert.Equal(second.Cursor, (await Store.ReadChangesAsync("expo", second.Cursor, 3, Cancellation)).Cursor);
-        Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, Cancellation)).Certificates);
+        Assert.Equal(
+            second.Cursor,
+            (await Store.ReadChangesAsync("expo", second.Cursor, 3, ShownDetails.None, Cancellation)).Cursor
+        );
+        Assert.Empty((await Store.ReadChangesAsync("gala", 0, 3, ShownDetails.None, Cancellation)).Certificates);
     }
 
     [Fact]
@@ -136,7 +141,7 @@ public abstract partial class CertificateStoreConformance<THarness> : StorageCon
             await Task.WhenAll(certificates.Select(id => Store.SaveAsync(CreateCertificate(id, 10), "ABCD1234")))
         );
 
-        var changes = await Store.ReadChangesAsync("expo", 0, 1_000, Cancellation);
+        var changes = await Store.ReadChangesAsync("expo", 0, 1_000, ShownDetails.None, Cancellation);
         Assert.Equal(certificates.Order(), changes.Certificates.Select(change => change.Id).Order());
     }
 

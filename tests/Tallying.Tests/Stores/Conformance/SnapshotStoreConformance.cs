@@ -17,7 +17,11 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
 
         Assert.Equal(new SnapshotCursors(0, 0), await Store.GetCursorsAsync("gala", Cancellation));
         Assert.Empty((await Store.ReadScansAsync("gala", long.MaxValue, Cancellation)).ByCertificate);
-        Assert.Empty(Assert.Single(await Store.ReadCertificatesAsync("gala", Cancellation).ToListAsync(Cancellation)));
+        Assert.Empty(
+            Assert.Single(
+                await Store.ReadCertificatesAsync("gala", ShownDetails.None, Cancellation).ToListAsync(Cancellation)
+            )
+        );
     }
 
     [Fact]
@@ -64,7 +68,7 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
         await SaveAsync(_ticket);
 
         var read = new List<CertificateChange>();
-        await foreach (var page in Store.ReadCertificatesAsync(Campaign, Cancellation))
+        await foreach (var page in Store.ReadCertificatesAsync(Campaign, ShownDetails.None, Cancellation))
         {
             read.AddRange(page);
             await SaveAsync(_ticket, revision: 2);

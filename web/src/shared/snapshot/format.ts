@@ -97,9 +97,14 @@ export function getWords(page: SnapshotPage): string {
   return words;
 }
 
+export const getSearchedValues = ({ data, details }: StoredCertificate): string[] => [
+  ...Object.values(data ?? {}),
+  ...Object.values(details ?? {}),
+];
+
 /** Returns a ticket's normalised words, each after a space, as its search key begins. */
-export const createSearchWords = ({ data }: StoredCertificate): string =>
-  splitNameIntoWords(Object.values(data ?? {}).join(' '))
+export const createSearchWords = (certificate: StoredCertificate): string =>
+  splitNameIntoWords(getSearchedValues(certificate).join(' '))
     .map((word) => ` ${word}`)
     .join('');
 

@@ -4,7 +4,7 @@ import type { JsonObject } from '../json';
 import { parseBarcodes, toBarcodeToken } from './format';
 
 /**
- * Returns the page without the data and the search words of some tickets.
+ * Returns the page without the data, the details and the search words of some tickets.
  * @param getChanges Returns the other properties to overwrite in a ticket, or null to leave the ticket as it is.
  */
 export function redactPage(
@@ -17,7 +17,7 @@ export function redactPage(
     const [certificate = '', json] = line.split('\t');
     const changes = json && getChanges(certificate);
     if (!changes) continue;
-    const ticket = { ...(JSON.parse(json) as JsonObject), ...changes, data: undefined };
+    const ticket = { ...(JSON.parse(json) as JsonObject), ...changes, data: undefined, details: undefined };
     const barcodes = parseBarcodes(keys[index] ?? '');
     tickets[index] = `${certificate}\t${JSON.stringify(ticket)}`;
     keys[index] = barcodes.map(toBarcodeToken).join('');

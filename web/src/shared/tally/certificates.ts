@@ -153,12 +153,14 @@ async function removeErasedAttendees(
   await processInSteps(certificates, removeBatch, priority);
 }
 
-export const hasPersonalData = ({ data, note }: StoredCertificate): boolean => Boolean(data ?? note);
+export const hasPersonalData = ({ data, details, note }: StoredCertificate): boolean =>
+  Boolean(data ?? details ?? note);
 
 export const withoutNames = (certificate: StoredCertificate): StoredCertificate => ({
   ...certificate,
   data: null,
   dataVersion: 0,
+  details: undefined,
 });
 
 export const withoutPersonalData = (certificate: StoredCertificate): StoredCertificate => ({
@@ -210,6 +212,8 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
   const hasNewestData =
     entry.data !== null && (known.data === null || entry.dataVersion >= known.dataVersion);
   const hasNewestAliases = entry.aliases && entry.aliases.revision >= (known.aliases?.revision ?? 0);
+  // The snapshot and the feed omit empty details. Other sources without details say nothing about them.
+  const statesDetails = entry.details !== undefined || (entry.aliases !== undefined && entry.data !== null);
   const { version, validityStart, validityEnd } = hasNewestValidity ? entry : known;
   const { data, dataVersion } = hasNewestData ? entry : known;
   const merged = {
@@ -219,6 +223,7 @@ function merge(known: StoredCertificate, entry: StoredCertificate): StoredCertif
     validityEnd,
     data,
     dataVersion,
+    details: hasNewestRevision && statesDetails ? entry.details : known.details,
     aliases: hasNewestAliases ? entry.aliases : known.aliases,
     revoked: known.revoked || entry.revoked,
   };

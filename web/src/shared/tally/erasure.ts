@@ -52,7 +52,8 @@ export async function saveConfigurationReply(
 function outdatesNames(previous: StoredReader, next: StoredReader): boolean {
   const hasLostNames = previous.holdsNames && !next.holdsNames;
   const hasLostSearch = previous.searchesOnline === true && !next.searchesOnline && !next.holdsNames;
-  return hasLostNames || hasLostSearch || next.dataGeneration > previous.dataGeneration;
+  const hasLostDetails = (previous.shownDetails ?? []).some((key) => !next.shownDetails?.includes(key));
+  return hasLostNames || hasLostSearch || hasLostDetails || next.dataGeneration > previous.dataGeneration;
 }
 
 /** Removes the names of every reader on this device that has ended or whose names are outdated. Works offline. */
