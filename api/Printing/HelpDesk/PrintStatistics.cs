@@ -13,4 +13,9 @@ public sealed record PrintStatistics(
     long Prints,
     long Sheets,
     bool IsCut
-);
+)
+{
+    /// <summary>Returns the rows as the console and its export list them: latest day or most sheets first.</summary>
+    internal IEnumerable<PrintStatisticsRow> SortRows() =>
+        By is PrintSumBy.Day ? Rows.Reverse() : Rows.OrderByDescending(row => row.Sheets);
+}

@@ -26,7 +26,7 @@ internal static class PrintStatisticsEndpoints
     )
     {
         var statistics = await ReadAsync(query, caller, service, time, organisation, cancellationToken);
-        return Results.Text(ToCsv(statistics.Rows), "text/csv", Encoding.UTF8);
+        return Results.Text(ToCsv(statistics.SortRows()), "text/csv", Encoding.UTF8);
     }
 
     private static async Task<PrintStatistics> ReadAsync(
@@ -83,7 +83,7 @@ internal static class PrintStatisticsEndpoints
     }
 
     /// <summary>Formats the rows as CSV (RFC 4180), escaping text that a spreadsheet would run as a formula.</summary>
-    private static string ToCsv(ImmutableArray<PrintStatisticsRow> rows)
+    private static string ToCsv(IEnumerable<PrintStatisticsRow> rows)
     {
         var csv = new StringBuilder("key,label,prints,sheets\r\n");
         foreach (var row in rows)

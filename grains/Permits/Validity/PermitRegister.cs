@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Actors.Importing;
 
 namespace Actors.Permits;
@@ -5,6 +6,7 @@ namespace Actors.Permits;
 /// <summary>Lists and searches the permits of every origin for staff. <see cref="DossierStore"/> writes them.</summary>
 public sealed class PermitRegister(Tables tables)
 {
+    private const string ListOrder = "saved_at DESC, key DESC";
     private const int PageSize = 1_000;
 
     /// <summary>Limits the size of an index entry, which PostgreSQL restricts to about 2,700 bytes.</summary>
@@ -26,7 +28,7 @@ public sealed class PermitRegister(Tables tables)
             PermitStatus.Withdrawn => "AND withdrawn",
             _ => "",
         };
-        var list = new ListSql("record", "permit_case", "saved_at DESC, key DESC")
+        var list = new ListSql("record", "permit_case", ListOrder)
         {
             Where = $"search_text IS NOT NULL {condition}",
             NameSearchSql = "search_text",
@@ -69,20 +71,30 @@ public sealed class PermitRegister(Tables tables)
         return [.. rows.Select(row => Decode(row.Record)).OfType<RegisteredPermit>()];
     }
 
-    public IAsyncEnumerable<RegisteredPermit> ReadAllAsync(CancellationToken cancellationToken) =>
-        KeysetPaging
-            .ReadAsync<RecordRow>(last =>
-                tables.ListAsync<RecordRow>(
-                    """
-                    SELECT key, record FROM permit_case
-                    WHERE key > @after AND permit_number IS NOT NULL ORDER BY key LIMIT @PageSize
-                    """,
-                    new { after = last?.Key ?? "", PageSize },
-                    cancellationToken
-                )
-            )
-            .SelectMany(page => page.Select(row => Decode(row.Record)))
-            .OfType<RegisteredPermit>();
+    /// <summary>Reads all permits, in the default order of the list.</summary>
+    public async IAsyncEnumerable<RegisteredPermit> ReadAllAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        // One query fixes the order. Paging by time would omit a permit that is saved between two pages.
+        var keys = await tables.ListAsync<string>(
+            $"SELECT key FROM permit_case WHERE search_text IS NOT NULL ORDER BY {ListOrder}",
+            parameters: null,
+            cancellationToken
+        );
+        foreach (var page in keys.Chunk(PageSize))
+        {
+            var records = await tables.ListAsync<byte[]>(
+                $"SELECT record FROM permit_case WHERE key IN {tables.JsonValuesSql("@keys")} ORDER BY {ListOrder}",
+                new { keys = ColumnTypes.ToJson(page) },
+                cancellationToken
+            );
+            foreach (var permit in records.Select(Decode).OfType<RegisteredPermit>())
+            {
+                yield return permit;
+            }
+        }
+    }
 
     /// <summary>Reads the permits that staff have entered or imported, without samples.</summary>
     public IAsyncEnumerable<RegisteredPermit> ReadManualAsync(CancellationToken cancellationToken) =>

@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace Actors.Tallying.Attendees;
 
 /// <summary>
-/// The attendees of a campaign who matched a filter at one moment, ordered by name. Reading it does not use the
-/// database.
+/// The attendees of a campaign who matched a filter at one moment, ordered by surname like the list. Reading it does
+/// not use the database.
 /// </summary>
 /// <remarks>
 /// The certificates are read once, in order of change, because reading them by name would cost three random database
@@ -111,7 +111,7 @@ public sealed class AttendeeSnapshot : IDisposable
         $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
               a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name
-            FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.name_key, a.certificate
+            FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.surname_key, a.certificate
             """;
 
     /// <summary>

@@ -120,6 +120,7 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal([manual.Key, fetched.Key], await SearchAsync("ZOE"));
         Assert.Equal([manual.Key], await SearchAsync("lefevre at-26/7"));
         Assert.Equal([manual.Key], await SearchAsync("lefevre puffin"));
+        Assert.Equal([fetched.Key], await SearchAsync("roeux"));
         Assert.Equal([fetched.Key], await SearchAsync("N° 100 002"));
         Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Valid));
         Assert.Equal([manual.Key], await SearchAsync("", PermitStatus.Expired, daysLater: 1));
@@ -129,7 +130,10 @@ public abstract class PermitStoreConformance<THarness> : StorageConformance<THar
         Assert.Equal([manual.Key], await SearchAsync("lefevre 123 456 789"));
         Assert.Equal(2, (await register.ListByReferenceAsync("AT267", Cancellation)).Count);
         Assert.Empty(await register.ListByReferenceAsync("26", Cancellation));
-        Assert.Equal(2, await register.ReadAllAsync(Cancellation).CountAsync(Cancellation));
+        var listed = await register.SearchAsync(status: null, today: default, new(), Cancellation);
+        var exported = await register.ReadAllAsync(Cancellation).ToListAsync(Cancellation);
+        Assert.Equal(2, exported.Count);
+        Assert.Equal(listed.Items.Select(permit => permit.Number), exported.Select(permit => permit.Number));
         Assert.Equal(100_001, (await register.ReadManualAsync(Cancellation).SingleAsync(Cancellation)).Number);
         Assert.Equal(100_002, Assert.Single(await register.FindSourceNumbersAsync([100_001, 100_002], Cancellation)));
         Assert.Equal(

@@ -51,6 +51,17 @@ public abstract partial class AttendanceConformance<THarness>
         Assert.Equal(["Noël", "Arnold", "Ada"], await SearchNamesAsync("noel", AtDesk));
     }
 
+    [Fact]
+    public async Task Export_IsSortedBySurnameLikeTheList()
+    {
+        await AddListedAsync([new("name", "Tom Lang")]);
+        await AddListedAsync([new("name", "Ute Großmüller")]);
+
+        using var export = await Store.TakeSnapshotAsync("expo", Everybody, Cancellation);
+
+        Assert.Equal(["Ute Großmüller", "Tom Lang"], export.Read(Cancellation).Select(attendee => attendee.Name));
+    }
+
     private async Task AddListedAsync(ImmutableArray<TextPair> data, params ImmutableArray<TextPair> metadata)
     {
         var ticket = new CertificateInfo(Guid.NewGuid(), "expo", data, metadata, null, null, 1, Revoked: false, "AC1:");
