@@ -38,6 +38,47 @@ public sealed class SearchTests
     }
 
     [Fact]
+    public async Task Search_ByAnImportedDetail_WorksAtTheDeskAndOffline()
+    {
+        var api = await SharedServer.GetAsync();
+        using var door = await api.CreateCampaignAsync("zephyr");
+        await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/zephyr/readers");
+        await desk.ClickAsync("Add scanner");
+        await desk.Field("Name").FillAsync("Door");
+        await desk.Field("Search by name").SelectOptionAsync("offline");
+        await desk.SubmitDialogAsync();
+        var link = new Uri(await desk.Dialog.Locator("code").InnerTextAsync());
+
+        await using var organiser = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/campaigns/zephyr/import");
+        await organiser.ChooseFileAsync("list.csv", [.. "Name,Company\nUte Großmüller,Zephyrwerk\nTom Lang,Other"u8]);
+        await organiser.ClickAsync("Import", organiser.MainContent.Locator("form"));
+        await Expect(organiser.MainContent).ToContainTextAsync("Shown at the desk and on scanners: Company");
+        await organiser.ClickAsync("Choose the details to show");
+        await Expect(organiser.Field("Company")).ToBeCheckedAsync();
+        await organiser.Page.AssertAccessibleAndResponsiveAsync("console-shown-details");
+        await organiser.SubmitDialogAsync();
+        await Expect(organiser.StatusNotice).ToContainTextAsync("applies to the desk and all scanners");
+
+        await using var reception = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console/desk/zephyr");
+        await reception.Field("Name, email or ticket number").FillAsync("grossmueller zephyr");
+        await reception.ClickAsync("Find attendee");
+        await Expect(reception.DetailValue("Company")).ToHaveTextAsync("Zephyrwerk");
+        await reception.Page.AssertAccessibleAndResponsiveAsync("console-desk-details");
+
+        await using var phone = await Phone.CreateAsync();
+        await phone.OpenAsync("en-GB", cameras: 0);
+        var page = new ReaderPage(phone);
+        await page.OpenAsync(link);
+        await page.WaitUntilReadyForOfflineUseAsync();
+        await phone.Page.Context.SetOfflineAsync(true);
+        await page.SearchAsync("grossmueller zephyr");
+        await page.ExpectTextAsync("#search-results", "Zephyrwerk");
+        await page.SearchResults.Locator("button").ClickAsync();
+        await page.ExpectTextAsync("#answer-metadata", "Zephyrwerk");
+        await page.SaveScreenshotAsync("answer-details-offline");
+    }
+
+    [Fact]
     public async Task Search_ListsANewlyScannedCertificate_WhichCanBeSelectedByKeyboard()
     {
         var api = await SharedServer.GetAsync();
