@@ -33,7 +33,6 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<BulkLimiter>();
         services.AddSingleton<PeopleImport>();
         services.AddSingleton<ImportSteps>();
-        services.AddSingleton<ImportMemory>();
         services.AddSingleton<ImportUndoService>();
         services.AddSingleton<WithdrawalService>();
         services.AddSingleton<GuessableBarcodeService>();

@@ -159,22 +159,6 @@ public sealed partial record ImportTable(
     public string GetCell(SheetRow row, ImportField field) =>
         field.IsSecret ? row.GetExactText(Columns[field]) : row[Columns[field]];
 
-    /// <summary>Returns a column's header or, if the file has no headers, its first value.</summary>
-    public string DescribeColumn(int column)
-    {
-        if (HeaderLine > 0 || Rows is not [var first, ..])
-        {
-            return Headers[column - 1];
-        }
-
-        var secret = first[SecretColumn];
-        var text =
-            secret.Length == 0
-                ? first[column]
-                : first[column].Replace(secret, Mask(secret), StringComparison.OrdinalIgnoreCase);
-        return ColumnText.Truncate(text);
-    }
-
     /// <summary>
     /// Checks a row for oversized or extra cells and rounded numbers. Returns the error, or null if the row is valid.
     /// </summary>

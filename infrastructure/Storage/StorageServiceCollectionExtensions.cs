@@ -1,3 +1,4 @@
+using Actors.Importing;
 using Actors.Jobs;
 using Actors.Mail;
 using Actors.Operations;
@@ -148,6 +149,7 @@ public static class StorageServiceCollectionExtensions
             .AddSingleton<PasskeyStore>()
             .AddSingleton<AuditStore>()
             .AddSingleton<SettingStore>()
+            .AddSingleton<ImportMemory>()
             .AddSingleton<EpochStore>()
             .AddSingleton<DateGuard>()
             .AddSingleton<DataLossTexts>()

@@ -9,10 +9,13 @@ internal sealed class PermitImportService(
     PermitRegister register,
     PermitNumbers permitNumbers,
     WorkCalendar calendar,
+    ImportMemory memory,
     StaffActions actions,
     TimeProvider time
 )
 {
+    public static ImportTarget Target { get; } = new("permits");
+
     /// <remarks>It needs the scope for reading too, because it shows the stored values that would change.</remarks>
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
@@ -20,7 +23,12 @@ internal sealed class PermitImportService(
         var access = actions.Authorize(caller, PermitScopes.Read);
         var plan = await PlanAsync(table, cancellationToken);
         await access.RecordReadAsync();
-        return new ImportResult(table, [.. plan.Permits.Select(permit => permit.Row)]) { Questions = plan.Questions };
+        return new ImportResult(table, [.. plan.Permits.Select(permit => permit.Row)])
+        {
+            Questions = plan.Questions,
+            ColumnReadings = ExportedPermitColumns.Find(table)?.DescribeReadings()
+                ?? ImmutableDictionary<int, LocalizableText>.Empty,
+        };
     }
 
     /// <summary>Stores the valid rows. The import continues if the caller disconnects.</summary>
@@ -71,6 +79,7 @@ internal sealed class PermitImportService(
                 await grain.StartAsync(keys.Length);
             }
 
+            await memory.ForgetAsync(Target, id);
             return keys.Length;
         });
         if (total == 0)

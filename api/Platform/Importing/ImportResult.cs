@@ -26,6 +26,19 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     /// <summary>The guessable barcodes of the rows that are imported, or null if there are none.</summary>
     public GuessableBarcodes? GuessableBarcodes { get; init; }
 
+    /// <summary>How the import reads the columns whose fields do not say so, by column number.</summary>
+    public IReadOnlyDictionary<int, LocalizableText> ColumnReadings { get; init; } =
+        ImmutableDictionary<int, LocalizableText>.Empty;
+
+    /// <summary>Masks a text of a row if it repeats a secret, as the link to a ticket does.</summary>
+    public Func<SheetRow, string, string> MaskSecrets { get; init; } = (_, text) => text;
+
+    /// <summary>Returns a cell as the console may show it.</summary>
+    internal string ShowCell(SheetRow row, int column) =>
+        column == Table.SecretColumn
+            ? ImportTable.Mask(row[column])
+            : ColumnText.Truncate(MaskSecrets(row, row[column]));
+
     /// <summary>
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike
     /// CSV, XLSX keeps leading zeros and does not turn text into formulas.

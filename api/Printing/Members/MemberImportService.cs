@@ -4,8 +4,15 @@ using Actors.Importing;
 namespace Actors.Api.Printing;
 
 /// <summary>Previews, runs and undoes imports of members from spreadsheets.</summary>
-internal sealed class MemberImportService(IGrainFactory grains, MemberImportStore imports, StaffActions actions)
+internal sealed class MemberImportService(
+    IGrainFactory grains,
+    MemberImportStore imports,
+    ImportMemory memory,
+    StaffActions actions
+)
 {
+    public static ImportTarget Target { get; } = new("members");
+
     /// <summary>Returns what an import would do. Nothing is stored.</summary>
     public async Task<ImportResult> PreviewAsync(Caller caller, ImportTable table, CancellationToken cancellationToken)
     {
@@ -66,6 +73,7 @@ internal sealed class MemberImportService(IGrainFactory grains, MemberImportStor
                 await grain.StartAsync(units.Length);
             }
 
+            await memory.ForgetAsync(Target, id);
             return units.Length;
         });
         if (total > 0)

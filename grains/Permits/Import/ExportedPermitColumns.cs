@@ -40,6 +40,11 @@ public sealed record ExportedPermitColumns(ImportTable Table)
             ) + 1;
     }
 
+    public IReadOnlyDictionary<int, LocalizableText> DescribeReadings() =>
+        new[] { Table.Columns[Status], Table.Columns[Source] }
+            .Where(column => column > 0)
+            .ToDictionary(column => column, _ => Translatable("Filters rows"));
+
     public bool IsFromSource(SheetRow row) => Table.GetCell(row, Source).Length > 0;
 
     public bool IsWithdrawn(SheetRow row) => s_statuses[Table.GetCell(row, Status)].Contains(PermitStatus.Withdrawn);

@@ -36,4 +36,7 @@ public sealed record ImportQuestion(
 
     /// <summary>The query parameter that answers the question, up to the place of the answer.</summary>
     public string Parameter => Id is SheetId or HeaderLineId ? $"{Id}=" : $"answers={Id}:";
+
+    /// <summary>Returns whether the question asks if the rows with some value in a column are valid.</summary>
+    public bool IsAboutStatusIn(int column) => Id.StartsWith($"status-{column}-", StringComparison.Ordinal);
 }

@@ -32,7 +32,7 @@ public sealed class CodesConsoleTests
         await desk.Page.ReloadAsync();
         await desk.ChooseFileAsync("gala.csv", file);
         await Expect(desk.Row("Zoé Müller")).ToContainTextAsync("→ 2036-04-03");
-        await Expect(desk.Field("Company")).ToBeHiddenAsync();
+        await Expect(desk.Field("A – Invité")).ToHaveValueAsync("lastName");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-import");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         var refused = await desk.DownloadAsync("Download refused rows");
@@ -40,8 +40,8 @@ public sealed class CodesConsoleTests
 
         await desk.ClickAsync("Import another file");
         await desk.ChooseFileAsync("refused-rows.xlsx", refused);
-        await desk.Field("Full name").SelectOptionAsync("C – Invité");
-        await desk.Field("Valid until").SelectOptionAsync("(none)");
+        await desk.Field("C – Invité").SelectOptionAsync("Surname");
+        await desk.Field("H – Valable jusqu’au").SelectOptionAsync("Not imported");
         await Expect(desk.Row("Inès")).ToContainTextAsync("New");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
 
@@ -64,7 +64,7 @@ public sealed class CodesConsoleTests
         async Task ChooseAndMapAsync(string name, byte[] content)
         {
             await desk.ChooseFileAsync(name, content);
-            await desk.Field("Full name").SelectOptionAsync("A – Invité");
+            await desk.Field("A – Invité").SelectOptionAsync("Surname");
             await desk.Field("What comes first in 03/04/2036?").SelectOptionAsync("The day");
         }
     }

@@ -125,7 +125,7 @@ public sealed class PermitRegisterConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/permits/import");
 
         await page.ChooseFileAsync("autorisations.xlsx", file.ToArray());
-        page.ShouldHaveRow("Kerbrat", "730011", "1955-11-12", "2095-11-12");
+        page.ShouldHaveRow("Kerbrat", "730011", "1955-11-12", "2095-11-12", "New");
         page.ShouldShow("Columns that are not imported: G – Quartier");
         await page.SubmitAsync();
 

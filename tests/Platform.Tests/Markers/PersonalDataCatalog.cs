@@ -31,6 +31,7 @@ public static class PersonalDataCatalog
         new("webhook", NotPlanted, "The operator's contact address, which no request erases"),
         new("setting", NotPlanted, "Keys, and the staff member who last recorded a backup"),
         new("retention_period", NotPersonal, "Chosen periods"),
+        new("import_choices", NotPersonal, "The uses of columns, and hashes of headers and categories"),
         new("retention_setting", NotPersonal, "Configured periods"),
         new("organisation_setting", NotPersonal, "The organisation's profile, logo, modules and mail server"),
         new("cluster_process", NotPersonal, "Heartbeats and settings of processes"),

@@ -99,6 +99,7 @@ public sealed class UpgradeTests : IDisposable
         }
 
         var reminders = installation.Query(ListReminders);
+        var importChoices = Assert.Single(installation.Query("SELECT campaign || choices FROM tally_import"));
         var oldOutputLength = api.Output.Length;
         installation.Execute(PassTimeSql);
         await servers.RecoverAsync();
@@ -111,6 +112,7 @@ public sealed class UpgradeTests : IDisposable
         await api.RestartWithCurrentBuildAsync(Cancellation, [.. apiSettings, RemindEarly]);
 
         await fair.ContinueAsync();
+        Assert.Contains(importChoices, installation.Query("SELECT campaign || choices FROM import_choices"));
         await club.ContinueAsync();
         await errands.FinishAsync();
         await emails.FinishAsync();

@@ -65,8 +65,9 @@ public sealed class ConsoleBrowser : IAsyncDisposable
     public ILocator Field(string label) =>
         ActiveArea.GetByLabel(label, new() { Exact = true }).And(Page.Locator("input, select, textarea"));
 
-    /// <summary>Locates the table rows that contain a text.</summary>
-    public ILocator Row(string text = "") => MainContent.Locator("tbody tr").Filter(new() { HasText = text });
+    /// <summary>Locates the table rows that contain a text, except those that show an imported file as it is.</summary>
+    public ILocator Row(string text = "") =>
+        MainContent.Locator("tbody tr:not(.import-sheet *)").Filter(new() { HasText = text });
 
     /// <summary>Locates the entries of an attendee's history that contain a text.</summary>
     public ILocator HistoryEntry(string text) => MainContent.Locator(".history > li").Filter(new() { HasText = text });

@@ -170,10 +170,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/campaigns/dinner-list/import");
         await page.ChooseFileAsync("list.csv", "Name;Dinner\nAda;Yes\nBob;Yes\nCy;No"u8.ToArray());
 
-        await page.SelectAsync(
-            "Does “Dinner” decide which rows are valid? It contains: Yes (2), No (1).",
-            "No, it is not a status"
-        );
+        await page.TickRowAsync("Keep B – Dinner");
 
         page.ShouldShow("Only the ticket type decides which zones");
     }
@@ -185,7 +182,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await host.PutAsync("/api/campaigns/second-list", new { name = "Second list" });
         await using var page = await host.OpenPageAsync("/console/campaigns/second-list/import");
         await page.ChooseFileAsync("first.csv", Encoding.UTF8.GetBytes(Rows));
-        await page.SelectAsync("Full name", "A – Invité");
+        await page.SelectAsync("A – Invité", "Full name");
         await page.SelectAsync("“Status” is “Shortlisted”", "No ticket");
         await page.SubmitAsync();
 
@@ -246,10 +243,10 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await host.PutAsync("/api/campaigns/shop", new { name = "Shop" });
         await using var page = await host.OpenPageAsync("/console/campaigns/shop/import");
         await page.ChooseFileAsync("shop.csv", Encoding.UTF8.GetBytes("Barcode;Product\n73914628;Regular"));
-        page.ShouldHaveRow("••••", "Regular");
+        page.ShouldHaveRow("••••", "Regular", "New");
         page.ShouldShow("1 barcode is short enough to be guessed.");
         Assert.False(page.ShowsText("73914628"));
-        Assert.False(page.FindField("Full name").HasAttribute("required"));
+        Assert.False(page.ShowsText("Which column holds the names?"));
 
         await page.SelectAsync("Short barcodes", "Also check offline, and accept the risk");
         await page.SubmitAsync();
@@ -327,7 +324,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             "gala.csv",
             Encoding.UTF8.GetBytes("Invité;Courriel\nZoé Müller;zoe@example.org\nInès Roy;at home")
         );
-        await page.SelectAsync("Full name", "A – Invité");
+        await page.SelectAsync("A – Invité", "Full name");
         page.ShouldHaveRow("Inès Roy", "The email address is not valid");
         Assert.Empty(await host.ListItemsAsync("/api/campaigns/gala/certificates"));
 

@@ -10,12 +10,13 @@ internal sealed class PeopleImport(
     ImportSteps steps,
     ImportJournal journal,
     ImportProgressStore progressStore,
-    ImportMemory memory,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
     CampaignActions actions
 )
 {
+    public static ImportTarget GetTarget(string slug) => new("attendees", slug);
+
     /// <summary>Returns what an import would do, without saving anything.</summary>
     public async Task<ImportResult> PreviewAsync(
         Caller caller,
@@ -99,7 +100,6 @@ internal sealed class PeopleImport(
                 }
 
                 var applied = await steps.ApplyAsync(caller, slug, id, plan, progress);
-                await memory.RememberAsync(slug, RememberedImport.Create(id, table, plan.Questions));
                 return CreateResult(table, applied, isOffline) with { Id = id };
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))
@@ -115,6 +115,8 @@ internal sealed class PeopleImport(
         {
             GuessableBarcodes = count == 0 ? null : new GuessableBarcodes(count, isOffline),
             Missing = plan.Missing,
+            ColumnReadings = plan.File.Names.DescribeReadings(),
+            MaskSecrets = plan.File.Context.ShowCell,
             Questions = plan.Questions,
         };
     }

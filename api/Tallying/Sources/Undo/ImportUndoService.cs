@@ -1,3 +1,5 @@
+using Actors.Importing;
+
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Undoes a campaign's latest import, and shows the consequences first.</summary>
@@ -99,7 +101,7 @@ internal sealed class ImportUndoService(
 
         // The new state stops an import that is still running, so it is stored before the tickets are listed.
         await journal.SetStateAsync(id, ImportState.Undoing, CancellationToken.None);
-        await memory.ForgetAsync(slug, id);
+        await memory.ForgetAsync(PeopleImport.GetTarget(slug), id);
         var items = await undoer.ListTicketsAsync(id, CancellationToken.None);
         var command = new BulkCommand(BulkActionKind.UndoImport, Import: import);
         return await client.StartAsync(

@@ -46,6 +46,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_sign_up_page", "campaign"),
         new("tally_letter", "campaign"),
         new("tally_import", "campaign"),
+        new("import_choices", "campaign"),
         new("tally_data_generation", "campaign"),
     ];
 

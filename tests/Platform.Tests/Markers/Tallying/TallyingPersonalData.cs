@@ -44,7 +44,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_campaign_details", NotPersonal, "Dates and places of events"),
             new("tally_campaign_lifecycle", NotPersonal, "Stages of events"),
             new("tally_data_generation", NotPersonal, "A counter per event"),
-            new("tally_import", NotPersonal, "How many rows the latest import has saved, and the chosen columns"),
+            new("tally_import", NotPersonal, "How many rows the latest import has saved"),
             new("tally_letter", NotPersonal, "The template of ticket emails"),
             new("tally_attendee_cursor", NotPersonal, "Log positions"),
         ];

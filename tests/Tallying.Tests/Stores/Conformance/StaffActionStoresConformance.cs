@@ -118,8 +118,6 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
         Assert.Null(await store.FindAsync(Campaign, cancellation));
         var earlier = await store.StartAsync(Campaign, rowCount: 900, cancellation);
         await store.UpdateAsync(Campaign, earlier, processedRows: 400, cancellation);
-        Assert.Null(await store.FindChoicesAsync(Campaign, cancellation));
-        await store.SaveChoicesAsync(Campaign, "[]", cancellation);
 
         var startedAt = Storage.Clock.GetUtcNow();
         var latest = await store.StartAsync(Campaign, rowCount: 500, cancellation);
@@ -130,7 +128,6 @@ public abstract class StaffActionStoresConformance<THarness> : StorageConformanc
         await store.UpdateAsync(Campaign, earlier, processedRows: 600, cancellation);
         var expected = new ImportProgress(500, 200, startedAt, Storage.Clock.GetUtcNow());
         Assert.Equal(expected, await store.FindAsync(Campaign, cancellation));
-        Assert.Equal("[]", await store.FindChoicesAsync(Campaign, cancellation));
     }
 
     [Fact]

@@ -1,26 +1,12 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Stores the progress of each campaign's latest file import, and the user's choices.</summary>
+/// <summary>Stores the progress of each campaign's latest file import.</summary>
 public sealed class ImportProgressStore(Tables tables, TimeProvider time)
 {
     public ValueTask<ImportProgress?> FindAsync(string campaign, CancellationToken cancellationToken) =>
         tables.FindAsync<ImportProgress>(
             "SELECT row_count, processed_rows, started_at, updated_at FROM tally_import WHERE campaign = @campaign",
             new { campaign },
-            cancellationToken
-        );
-
-    public ValueTask<string?> FindChoicesAsync(string campaign, CancellationToken cancellationToken) =>
-        tables.FindAsync<string>(
-            "SELECT choices FROM tally_import WHERE campaign = @campaign AND choices IS NOT NULL",
-            new { campaign },
-            cancellationToken
-        );
-
-    public async Task SaveChoicesAsync(string campaign, string choices, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            "UPDATE tally_import SET choices = @choices WHERE campaign = @campaign",
-            new { campaign, choices },
             cancellationToken
         );
 

@@ -75,6 +75,33 @@ public sealed class NameColumns
         return hasParts ? new PersonName(given, surname, full) : _inverted.Find(full) ?? new PersonName("", "", full);
     }
 
+    /// <summary>Describes the columns that are read as another part of the name than their field says.</summary>
+    public IReadOnlyDictionary<int, LocalizableText> DescribeReadings()
+    {
+        var readings = new Dictionary<int, LocalizableText>();
+        if (_surnameColumn > 0)
+        {
+            readings[_particleColumn] = Translatable("Part of the surname");
+            readings[_secondSurnameColumn] = Translatable("Part of the surname");
+        }
+
+        if (_nameColumn == _surnameColumn)
+        {
+            readings[_nameColumn] = Translatable("Read as the surname");
+        }
+        else if (_nameColumn == _givenColumn)
+        {
+            readings[_nameColumn] = Translatable("Read as the given name");
+        }
+        else if (!_hasFullNames)
+        {
+            readings[_nameColumn] = Translatable("Not imported");
+        }
+
+        readings.Remove(0);
+        return readings;
+    }
+
     private static int FindUnmappedColumn(ImportTable table, params string[] headers) =>
         Enumerable
             .Range(1, table.Headers.Length)

@@ -6,9 +6,8 @@ namespace Actors.Tallying.Sources;
 /// <param name="hasBalances">Whether the file has balances. A new card type then gets the entries in its name.</param>
 public sealed class TicketTypeMatcher(EntryRulesHistory history, bool hasBalances = false)
 {
-    public const string QuestionPrefix = "type";
-    public const string Create = "create";
-
+    private const string QuestionPrefix = RememberedImport.TypeQuestionPrefix;
+    private const string Create = RememberedImport.CreateAnswer;
     private const string NoType = "none";
     private const string ExistingPrefix = "type.";
 
