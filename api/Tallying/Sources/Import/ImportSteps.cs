@@ -19,15 +19,15 @@ internal sealed class ImportSteps(
     );
 
     public async Task<ImportPlan> PlanAsync(
-        Caller caller,
-        string slug,
+        CampaignAccess access,
         ImportTable table,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await loader.PlanAsync(slug, table, caller.HasScope(TallyScopes.Read, slug), cancellationToken)
+            var mayShowTickets = access.Caller.HasScope(TallyScopes.Read, access.Slug);
+            return await loader.PlanAsync(access.Slug, table, mayShowTickets, cancellationToken)
                 ?? throw new ProblemException(TallyProblems.CampaignUnknown);
         }
         catch (TooManyTicketsException)
@@ -51,19 +51,13 @@ internal sealed class ImportSteps(
         }
     }
 
-    /// <exception cref="ProblemException">An outage interrupted the import. The problem says what was saved.</exception>
-    public async Task<ImportPlan> ApplyAsync(
-        Caller caller,
-        string slug,
-        Guid id,
-        ImportPlan plan,
-        IProgress<int>? progress
-    )
+    /// <exception cref="ProblemException">An outage or an undo interrupted the import.</exception>
+    public async Task<ImportPlan> ApplyAsync(CampaignAccess access, Guid id, ImportPlan plan, IProgress<int>? progress)
     {
-        var supervisor = new ImportSupervisor(caller, slug, progress, tickets, replacements, actions);
+        var supervisor = new ImportSupervisor(access, progress, tickets, replacements, actions);
         try
         {
-            return await writer.ApplyAsync(slug, id, plan, supervisor);
+            return await writer.ApplyAsync(access.Slug, id, plan, supervisor);
         }
         catch (ImportUndoneException)
         {

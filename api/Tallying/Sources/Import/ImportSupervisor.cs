@@ -4,8 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Guards and audits the transfers and revocations of one import, like those that staff make.</summary>
 internal sealed class ImportSupervisor(
-    Caller caller,
-    string slug,
+    CampaignAccess access,
     IProgress<int>? progress,
     Tickets tickets,
     ReplacementService replacements,
@@ -29,7 +28,12 @@ internal sealed class ImportSupervisor(
     {
         try
         {
-            var id = await replacements.TransferCertificateAsync(caller, slug, row.CertificateId, row.ToEdit());
+            var id = await replacements.TransferCertificateAsync(
+                access.Caller,
+                access.Slug,
+                row.CertificateId,
+                row.ToEdit()
+            );
             return row with { CertificateId = id };
         }
         catch (ProblemException exception) when (FindSaveProblem(exception.Problem.Code) is { } problem)
@@ -40,11 +44,11 @@ internal sealed class ImportSupervisor(
 
     public Task RevokeAsync(Guid certificate) =>
         actions.RunAsync(
-            caller,
-            slug,
+            access.Caller,
+            access.Slug,
             Needs.Write | Needs.AnyState,
             $"{certificate}",
-            _ => tickets.RevokeAsync(slug, certificate),
+            _ => tickets.RevokeAsync(access.Slug, certificate),
             action: "Revoke"
         );
 

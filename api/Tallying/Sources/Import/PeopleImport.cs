@@ -28,7 +28,7 @@ internal sealed class PeopleImport(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Write);
         using var lease = await limiter.AcquireAsync(caller, QuantityColumn.EstimateTickets(table), cancellationToken);
         await access.RequireAsync(Needs.Exists | Needs.Editable);
-        var plan = await steps.PlanAsync(caller, slug, table, cancellationToken);
+        var plan = await steps.PlanAsync(access, table, cancellationToken);
         var isOffline = await guessable.IsCheckedOfflineAsync(slug);
         if (table.OfflineGuessableBarcodes is { } requested && requested != isOffline)
         {
@@ -76,7 +76,7 @@ internal sealed class PeopleImport(
                     cancellationToken
                 );
                 await access.RequireAsync(Needs.Exists | Needs.Editable);
-                var plan = await steps.PlanAsync(caller, slug, table, cancellationToken);
+                var plan = await steps.PlanAsync(access, table, cancellationToken);
                 plan.Questions.ThrowIfOpen();
 
                 var isOffline = await guessable.IsCheckedOfflineAsync(slug);
@@ -99,7 +99,7 @@ internal sealed class PeopleImport(
                     await steps.AddTicketTypesAsync(slug, plan.TypesToAdd);
                 }
 
-                var applied = await steps.ApplyAsync(caller, slug, id, plan, progress);
+                var applied = await steps.ApplyAsync(access, id, plan, progress);
                 return CreateResult(table, applied, isOffline) with { Id = id };
             },
             result => string.Join(", ", result.Counts.Select(count => $"{count.Value} {count.Key}".ToLowerInvariant()))

@@ -26,9 +26,6 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
     public string[]? Barcodes { get; set; }
 
-    /// <summary>The booking, or null to keep it. It is not part of the JSON body.</summary>
-    internal Booking? Booking { get; init; }
-
     /// <summary>Converts a valid body to an edit, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
     public async ValueTask<TicketEdit> ToEditAsync(
@@ -49,7 +46,6 @@ internal sealed class CertificateBody : ValidityBody
             Blocked,
             Note?.Trim(),
             hashes,
-            Booking,
             Fields: new(Data, Metadata),
             Validity: new(ValidityStart, ValidityEnd),
             Expected: expected

@@ -1,4 +1,3 @@
-using Actors.Api.Auth;
 using Actors.Api.Importing;
 using Actors.Api.Problems;
 using Microsoft.AspNetCore.Http;
@@ -38,13 +37,13 @@ internal sealed class GoldenImports(TallyApi api)
 
     private async Task<string> DescribePlanAsync(string slug, HttpContext http, ImportQuery options)
     {
-        var steps = api.Services.GetRequiredService<ImportSteps>();
+        var loader = api.Services.GetRequiredService<ImportPlanLoader>();
         var secret = await api.Services.GetRequiredService<CertificateSecrets>().FindAsync(slug);
         try
         {
             var table = await ImportEndpoints.ReadTableAsync(http, options, AttendeeFields.All);
-            var caller = new Caller("test", "Test", [TallyScopes.Read, TallyScopes.Write]);
-            return _writer.Write(await steps.PlanAsync(caller, slug, table, http.RequestAborted), secret!);
+            var plan = await loader.PlanAsync(slug, table, mayShowTickets: true, http.RequestAborted);
+            return _writer.Write(plan!, secret!);
         }
         catch (ProblemException exception)
         {

@@ -30,7 +30,7 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
             .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id)
             .Concat(List(row.Identity));
 
-    /// <summary>Skips deleted certificates, so that their attendees get new codes and the old ones stay refused.</summary>
+    /// <summary>Skips deleted certificates: their attendees get new codes and the old ones stay refused.</summary>
     private IEnumerable<Guid> List(string identity) =>
         Enumerable
             .Range(0, int.MaxValue)

@@ -26,8 +26,8 @@ internal static class EarlierImportRules
         );
 
     /// <summary>
-    /// Gives a row the ticket that an interrupted import created for it but has no baseline for. Rows with the same name
-    /// would otherwise take each other's tickets, and one of them would get a second ticket.
+    /// Gives a row the ticket that an interrupted import created for it but has no baseline for. Rows with the same
+    /// name would otherwise take each other's tickets, and one of them would get a second ticket.
     /// </summary>
     public static IEnumerable<PlannedRow> CreatedByInterruptedImport(PlanDraft draft)
     {
