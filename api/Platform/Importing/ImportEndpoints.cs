@@ -30,6 +30,12 @@ public static class ImportEndpoints
             RequestBodies.GetCharset(http),
             http.RequestAborted
         );
+        return CreateTable(sheets, query, fields);
+    }
+
+    /// <summary>Applies the options of a request to the sheets of its file.</summary>
+    internal static ImportTable CreateTable(Sheet[] sheets, ImportQuery query, IReadOnlyList<ImportField> fields)
+    {
         var isSheetKnown = query.Sheet is null || Array.Exists(sheets, sheet => sheet.Name == query.Sheet);
         var isHeaderLineValid = query.HeaderLine is null or (>= 0 and <= SheetLimits.MaxHeaderLine);
         if (!isSheetKnown || !isHeaderLineValid)
