@@ -221,21 +221,15 @@ internal sealed class TicketReplacementGrain(
         await GrainFactory.GetCertificateGrain(Id).RevokeAsync(campaign);
         var old = await GrainFactory.GetCertificateGrain(Id).GetAsync()
             ?? throw new InvalidOperationException("The certificate to replace does not exist.");
+        var ticket = TicketChange.CopyFrom(old);
         if (newHolder is not null)
         {
             await attendance.SaveTransferAsync(Id, replacementId, CancellationToken.None);
+            var booking = await bookings.ChooseBookingAsync(old, replacementId, newHolder, CancellationToken.None);
+            ticket = TicketCommands.CompleteTransfer(change, old, booking);
         }
 
         var content = newHolder ?? TicketCommands.Copy(old);
-        var ticket = newHolder is null
-            ? TicketChange.CopyFrom(old)
-            : change with
-            {
-                Type = change.Type ?? old.Type,
-                Blocked = change.Blocked ?? old.Blocked,
-                Booking = await bookings.ChooseBookingAsync(old, replacementId, newHolder, CancellationToken.None),
-            };
-
         var currentRules = (await rules.GetAsync(campaign)).GetCurrent();
         content = PassPeriods.ApplyToReplacement(content with { Ticket = ticket }, old, currentRules, GetNow());
         CampaignHint.Set(replacementId, content.Campaign);

@@ -24,6 +24,15 @@ internal static class TicketCommands
     public static SaveCertificate Transfer(string campaign, Holder current, TicketEdit newHolder) =>
         Create(campaign, current.WithoutPerson().Content, newHolder);
 
+    /// <summary>A transferred ticket keeps its type and its block, unless the transfer states others.</summary>
+    public static TicketChange CompleteTransfer(TicketChange stated, CertificateInfo old, Booking booking) =>
+        stated with
+        {
+            Type = stated.Type ?? old.Type,
+            Blocked = stated.Blocked ?? old.Blocked,
+            Booking = booking,
+        };
+
     /// <summary>The former holder gets everything back, but only the barcodes that never stopped working.</summary>
     public static SaveCertificate TransferBack(CertificateInfo current, CertificateInfo former)
     {
