@@ -57,16 +57,6 @@ public sealed partial class ImportTests
         Assert.Equal("4 unchanged, 1 cancelled", await ImportAsync(upgraded));
     }
 
-    [Fact]
-    public async Task Import_WithMoreTicketTypesThanAllowed_ImportsEveryRowAndWarns()
-    {
-        var rows = Enumerable.Range(1, EntryRules.MaxTypes + 1).Select(number => $"Guest {number},Seat {number}");
-
-        var summary = await ImportAsync(string.Join('\n', rows.Prepend("Name,Ticket type")));
-
-        Assert.Equal("65 new, line 66 too_many_ticket_types", summary);
-    }
-
     [Theory]
     [InlineData("text/csv", "data.name,type\nAda,vip")]
     [InlineData("application/json", """[{"data":{"name":"Ada"},"type":"vip"}]""")]

@@ -1,9 +1,10 @@
 using ClosedXML.Excel;
 using static Actors.ApiKit.ImportReports;
+using static Actors.Tallying.Tests.Rules.ImportedFields;
 
 namespace Actors.Tallying.Tests.Api;
 
-/// <summary>Tests importing attendees from files, and printing and mailing their codes.</summary>
+/// <summary>Tests the import routes and what they store. Cases of planning are in ImportPlannerTests.</summary>
 public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>, IAsyncLifetime
 {
     private const string PretixCsv = """
@@ -74,23 +75,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         Assert.Equal(expected, (await ListAttendeesAsync()).Select(JoinFieldValues));
     }
 
-    [Theory]
-    [InlineData(
-        "Ticket Full Name,Order Email,Void Status,Ticket Reference\nAda Roy,a@example.org,,A-1\nBob,,voided,A-2",
-        "Ada Roy|a@example.org|A-1"
-    )]
-    [InlineData(
-        "name,first_name,last_name,approval_status,ticket_name\nAda Roy,Ada,Roy,approved,VIP\nBob Li,Bob,Li,declined,VIP",
-        "Ada Roy|VIP"
-    )]
-    [InlineData("Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur\nRoy;Ada;Li;Bob", "Ada Roy")]
-    [InlineData("Nom participant;Supprimé;Statut du billet\nAda;Non;Payé\nBob;Oui;Payé", "Ada")]
-    public async Task Import_OfOtherTicketShopFormats_CreatesTicketsOnlyForValidOrders(string file, string person)
-    {
-        await ImportAsync(file);
-        Assert.Equal([person], (await ListAttendeesAsync()).Select(JoinFieldValues));
-    }
-
     [Fact]
     public async Task Import_Workbook_FindsTheSheetAndReadsNumbersAndDates()
     {
@@ -140,32 +124,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         );
     }
 
-    [Theory]
-    [InlineData("03/04/2036", "dates=dayFirst", "2036-04-04 00:00")]
-    [InlineData("3/4/36 6:30 PM", "dates=monthFirst", "2036-03-04 18:30")]
-    [InlineData("03.04.2036 à 9h30", "dates=dayFirst", "2036-04-03 09:30")]
-    [InlineData("2036-04-03 18:30", "", "2036-04-03 18:30")]
-    [InlineData("03/04/2036", "", null)]
-    [InlineData("13/04/2036", "dates=monthFirst", null)]
-    public async Task Import_Date_UsesTheGivenDayMonthOrderAndNeverGuesses(string date, string query, string? end)
-    {
-        Assert.Equal(
-            end is null ? "1 refused, line 2 date_invalid" : "1 new",
-            await ImportAsync($"Name;Valid until\nAda;{date}", query)
-        );
-        Assert.Equal(end, FormatLocalTime((await ListAttendeesAsync()).SingleOrDefault()?.ValidityEnd));
-    }
-
-    [Fact]
-    public async Task Import_InvalidRows_AreReportedWithTheirLineNumbers() =>
-        Assert.Equal(
-            "3 new, 4 refused, line 4 duplicate, line 5 name_missing, line 7 number_rounded, line 8 too_many_cells, "
-                + "line 6 email_invalid",
-            await ImportAsync(
-                "Name;Email;Ticket #\nAda;;1\n\nBob;;01\n;;2\nCy;cy at home;3\nDi;;1,23457E+12\nEd;;4;5\nJo \"Jojo\" Roy"
-            )
-        );
-
     [Fact]
     public async Task Reimport_WithOtherColumns_UpdatesTheSameCertificateAndKeepsItsOtherFields()
     {
@@ -194,52 +152,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     }
 
     [Theory]
-    [InlineData("Ada;a@example.org\nAda;b@example.org", "Ada", "1 refused, line 2 ambiguous")]
-    [InlineData("Ada", "Ada;a@example.org\nAda;b@example.org", "2 refused, line 2 ambiguous, line 3 ambiguous")]
-    [InlineData("Ada;;1\nAda;;2", "Ada;;;refunded", "1 refused, line 2 ambiguous")]
-    [InlineData("Ada", "Ada;a@example.org\nAda", "1 new, 1 unchanged")]
-    public async Task Import_WithAnAmbiguousMatchByName_RefusesTheRow(string first, string second, string summary)
-    {
-        await ImportAsync($"Name;Email;Ticket #;Status\n{first}");
-        Assert.Equal(summary, await ImportAsync($"Name;Email;Ticket #;Status\n{second}", "revoke=true"));
-    }
-
-    [Fact]
-    public async Task Reimport_UpdatesReplacementTickets_AndDoesNotRestoreRevokedOnes()
-    {
-        await ImportAsync("Name;Ticket #\nAda;1\nBob;2\nCy;");
-        var people = await ListAttendeesAsync();
-        await Task.WhenAll(people[1..].Select(person => _campaign.RevokeAsync($"{person.Id}")));
-        using var replaced = await _campaign.StaffClient.PostAsync(
-            GetCampaignUri($"certificates/{people[0].Id}/replace"),
-            content: null,
-            Cancellation
-        );
-        var replacement = (await replaced.ReadJsonAsync())["id"];
-
-        Assert.Equal(
-            "1 updated, 2 refused, line 3 certificate_revoked, line 4 certificate_revoked, line 2 renamed",
-            await ImportAsync("Name;Ticket #\nAda King;1\nBob;2\nCy;3")
-        );
-        Assert.Equal(
-            [$"{replacement} Ada King"],
-            (await ListAttendeesAsync()).Select(person => $"{person.Id} {person.Name}")
-        );
-    }
-
-    [Fact]
-    public async Task Import_TicketCancelledLater_IsBlockedAndRevokedOnlyOnRequest()
-    {
-        const string Later = "Name;Status\nAda;refunded\nBob;cancelled\nBob;paid";
-        await ImportAsync("Name\nAda\nBob");
-
-        Assert.Equal("1 unchanged, 1 cancelled, 1 blocked, line 2 cancelled_blocked", await ImportAsync(Later));
-        Assert.True((await ListAttendeesAsync())[0].Blocked);
-        Assert.Equal("1 unchanged, 1 cancelled, 1 revoked", await ImportAsync(Later, "revoke=true"));
-        Assert.Equal("Bob", Assert.Single(await ListAttendeesAsync()).Name);
-    }
-
-    [Theory]
     [InlineData("", "", "file_unreadable")]
     [InlineData("PK\u0003\u0004 no archive", "", "file_unreadable")]
     [InlineData("Name\n\"Ada\nBob\nCy", "", "file_unreadable")]
@@ -260,16 +172,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
         await response.ShouldBeProblemAsync(HttpStatusCode.BadRequest, code);
     }
 
-    private static string JoinFieldValues(Holder person) =>
-        string.Join(
-            '|',
-            person
-                .Data.Concat(Holder.SetField([], HolderKeys.Email, person.Email is "" ? person.Recipient : ""))
-                .Concat(person.Metadata)
-                .Where(entry => entry.Key is not (HolderKeys.GivenName or HolderKeys.Surname))
-                .Select(entry => entry.Value)
-        );
-
     private string? FormatLocalTime(DateTimeOffset? time) =>
         time is { } known
             ? $"{api.Services.GetRequiredService<PublicOptions>().Zone.ToLocalTime(known):yyyy-MM-dd HH:mm}"
@@ -283,44 +185,6 @@ public sealed partial class ImportTests(TallyApi api) : IClassFixture<TallyApi>,
     /// <summary>Skips the golden file, because the plans of concurrent imports depend on their order.</summary>
     private Task<HttpResponseMessage> PostConcurrentImportAsync(string file, string query) =>
         _campaign.StaffClient.PostAsync(GetCampaignUri($"import?{query}"), new StringContent(file), Cancellation);
-
-    [Fact]
-    public async Task Import_RowOfAnErasedAttendee_IsRejectedUntilAddedByHand()
-    {
-        const string Rows = "Name;Email\nZoé Roy;zoe@example.org";
-        await ImportAsync(Rows);
-        var id = Assert.Single(await ListAttendeesAsync()).Id;
-        await api
-            .Services.GetRequiredService<CertificateEraser>()
-            .EraseAsync(_campaign.Slug, id, revoke: true, TestContext.Current.CancellationToken);
-
-        Assert.Contains("line 2 certificate_erased", await ImportAsync(Rows), StringComparison.Ordinal);
-
-        await _campaign.NewCertificateAsync(
-            new { data = new { name = "Zoé Roy" }, metadata = new { email = "zoe@example.org" } }
-        );
-        Assert.DoesNotContain("certificate_erased", await ImportAsync(Rows), StringComparison.Ordinal);
-        Assert.NotEqual(id, Assert.Single(await ListAttendeesAsync(), holder => !holder.Erased).Id);
-    }
-
-    [Theory]
-    [InlineData("Name;Email\nZoé Roy;zoe@example.org")]
-    [InlineData("Name;Barcode\nZoé Roy;qqndgffgyw4tdgcacx6bb3bgemq69cxj")]
-    public async Task Import_RowOfALapsedMember_CreatesOneNewTicket(string rows)
-    {
-        await ImportAsync(rows);
-        var lapsed = Assert.Single(await ListAttendeesAsync());
-        await api
-            .Services.GetRequiredService<CertificateEraser>()
-            .EraseAsync(_campaign.Slug, lapsed.Id, revoke: false, TestContext.Current.CancellationToken);
-
-        await ImportAsync(rows);
-        await ImportAsync(rows);
-
-        var renewed = Assert.Single(await ListAttendeesAsync(), holder => !holder.Erased);
-        Assert.NotEqual(lapsed.Id, renewed.Id);
-        Assert.Equal(lapsed.Barcodes?.Length, renewed.Barcodes?.Length);
-    }
 
     /// <summary>Imports a file with the suggested answers, as a user of the console does by default.</summary>
     private async Task<string> ImportAsync(string file, string query = "", string charset = "utf-8")

@@ -107,19 +107,6 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
     }
 
     [Fact]
-    public async Task Import_OfTheFileFromBeforeATransfer_AsksAndSuggestsLeavingTheTicketAlone()
-    {
-        const string OldFile = $"{Header}\nT-1,Ada Veld,ada@example.org";
-        await ImportAsync(OldFile);
-        await ImportAsync($"{Header}\nT-1,Bo Kern,bo@example.org");
-
-        using var unanswered = await SendImportAsync(OldFile, query: "");
-
-        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
-        Assert.Equal("1 skipped, other_holder", await ImportAsync(OldFile, "suggestions=true"));
-    }
-
-    [Fact]
     public async Task Import_OfTheFormerHolderWithANewBarcode_DoesNotAddItToTheNewHoldersTicket()
     {
         await TransferAsync((await ImportAdaAsync()).Uuid, "Bo Kern");
@@ -192,16 +179,6 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
 
         var owner = await TallyCampaign.ReadDataAsync(await _campaign.LookUpBarcodeAsync(_door.Reader, Barcode));
         Assert.Equal(answer, await _door.AskAsync((string)owner["certificate"]!));
-    }
-
-    [Fact]
-    public async Task Import_CorrectedSpelling_KeepsTheCodeWithoutAQuestion()
-    {
-        var ada = await ImportAdaAsync();
-
-        Assert.Equal("1 updated, renamed", await ImportAsync($"{Header}\nT-1,Ada Velt,ada@example.org"));
-
-        Assert.Equal([$"{ada.Uuid} Ada Velt"], await ListAsync("id", "name"));
     }
 
     [Theory]
@@ -324,38 +301,6 @@ public sealed class WithdrawnTicketTests(WalkInApi api) : IClassFixture<WalkInAp
         await PostAsync($"readers/{reader}/void");
 
         Assert.Equal("admitted", await _door.AskAsync(walkIn));
-    }
-
-    [Theory]
-    [InlineData("separate", 2)]
-    [InlineData("same", 1)]
-    public async Task Import_OfABuyerWithTheNameOfAnAttendeeAddedByHand_Asks(string choice, int attendees)
-    {
-        const string File = $"{Header}\n,Ada Veld,,{Barcode}";
-        await _campaign.NewCertificateAsync(new { data = new { name = "Ada Veld" } });
-
-        using var unanswered = await SendImportAsync(File, query: "");
-        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
-        await ImportAsync(File, $"answers=namesakes:{choice}");
-
-        Assert.Equal("1 unchanged", await ImportAsync(File));
-        Assert.Equal(attendees, (await ListAsync("name")).Length);
-    }
-
-    [Theory]
-    [InlineData("", Barcode)]
-    [InlineData(Barcode, "")]
-    public async Task Import_OfAGuestListAndAShopsFileThatShareOnlyAName_Asks(string first, string second)
-    {
-        var file = $"{Header}\n,Ada Veld,,{second}";
-        await ImportAsync($"{Header}\n,Ada Veld,,{first}");
-
-        using var unanswered = await SendImportAsync(file, query: "");
-        await unanswered.ShouldBeProblemAsync(HttpStatusCode.BadRequest, "questions_open");
-        await ImportAsync(file, "answers=imported-namesakes:separate");
-
-        Assert.Equal("1 unchanged", await ImportAsync(file));
-        Assert.Equal(2, (await ListAsync("name")).Length);
     }
 
     [Fact]

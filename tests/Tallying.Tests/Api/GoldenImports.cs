@@ -1,5 +1,6 @@
 using Actors.Api.Importing;
 using Actors.Api.Problems;
+using Actors.Tallying.Tests.Rules;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Tallying.Tests.Api;

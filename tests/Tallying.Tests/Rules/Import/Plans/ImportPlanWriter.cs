@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Actors.Importing;
 
-namespace Actors.Tallying.Tests.Api;
+namespace Actors.Tallying.Tests.Rules;
 
 /// <summary>Writes the import plans of one test as text that is the same in every run.</summary>
 /// <remarks>
