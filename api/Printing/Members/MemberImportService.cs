@@ -8,9 +8,13 @@ internal sealed class MemberImportService(
     IGrainFactory grains,
     MemberImportStore imports,
     ImportMemory memory,
+    PollCache cache,
     StaffActions actions
 )
 {
+    /// <summary>Listing compares the whole journal with the members, so a longer journal is polled less often.</summary>
+    private static readonly TimeSpan s_cacheTimePerChange = TimeSpan.FromMilliseconds(0.3);
+
     public static ImportTarget Target { get; } = new("members");
 
     /// <summary>Returns what an import would do. Nothing is stored.</summary>
@@ -56,7 +60,15 @@ internal sealed class MemberImportService(
     )
     {
         Authorize(caller);
-        return await imports.ListAsync(cancellationToken);
+        return await cache.ReadAsync<ImmutableArray<UndoableImport>>(
+            caller,
+            Target,
+            list =>
+                PollCache.DefaultLifetime
+                + (s_cacheTimePerChange * list.Sum(import => import.Count + import.KeptCount)),
+            token => imports.ListAsync(token).AsTask(),
+            cancellationToken
+        );
     }
 
     /// <summary>Undoes an import, and returns the number of members that were removed or restored.</summary>
@@ -79,6 +91,7 @@ internal sealed class MemberImportService(
         if (total > 0)
         {
             await WorkPolling.WaitUntilDoneAsync(grain.GetProgressAsync, progress);
+            cache.Invalidate(caller);
         }
 
         return total;
