@@ -15,7 +15,7 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
 
     [Theory]
     [InlineData("ZOLA;9; WEBER;;19", "absent:keep", "AUBRY;1;11;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;; WEBER;;19;")]
-    [InlineData("AUBREY;1;", "surname:same", "AUBREY;1;;5 BLANC;2;12;0 AUBRY;;13;")]
+    [InlineData("AUBREY;1;19", "surname:same", "AUBREY;1;19;5 BLANC;2;12;0 AUBRY;;13;")]
     [InlineData("AUBRY;1;12 BLANC;2;11", "blocked:unblock", "AUBRY;1;12;5 BLANC;2;11; AUBRY;;13;")]
     [InlineData("ZOLA;9;11 AUBRY;1;", "absent:keep", "AUBRY;1;;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;11;")]
     [InlineData("AUBRY;1;13", "absent:keep", "AUBRY;1;13;5 BLANC;2;12;0")]
