@@ -42,14 +42,14 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
                 if (!stored.HasJumped)
                 {
                     // Otherwise a restart could pass the jump off as a stop.
-                    await TrySaveAsync(stored with { HasJumped = true }, cancellationToken);
+                    await TryReplaceAsync(stored, stored with { HasJumped = true }, cancellationToken);
                 }
 
                 return expected;
             }
 
             var isSaveDue = stored.HasJumped || (now - stored.Time).Duration() >= s_saveInterval;
-            if (isSaveDue && await TrySaveAsync(new(now), cancellationToken))
+            if (isSaveDue && await TryReplaceAsync(stored, new(now), cancellationToken))
             {
                 _anchor = new(now, now, timestamp);
             }
@@ -67,7 +67,7 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
 
     /// <summary>Trusts the clock's current date, in all processes.</summary>
     public Task ConfirmAsync(CancellationToken cancellationToken) =>
-        SaveAsync(new(time.GetUtcNow()), cancellationToken);
+        settings.SaveAsync(TrustedSetting, Serialize(new(time.GetUtcNow())), cancellationToken);
 
     /// <summary>Returns the last time that the clock was set back, or null.</summary>
     public async Task<ClockSetBack?> FindSetBackAsync(CancellationToken cancellationToken) =>
@@ -94,23 +94,25 @@ public sealed class DateGuard(Tables tables, SettingStore settings, TimeProvider
             cancellationToken
         );
         var first = new TrustedTime(lastRun ?? time.GetUtcNow());
-        await TrySaveAsync(first, cancellationToken);
+        await TryReplaceAsync(former: null, first, cancellationToken);
         return first;
     }
 
-    private Task SaveAsync(TrustedTime trusted, CancellationToken cancellationToken) =>
-        settings.SaveAsync(TrustedSetting, JsonSerializer.SerializeToUtf8Bytes(trusted), cancellationToken);
+    private static byte[] Serialize(TrustedTime trusted) => JsonSerializer.SerializeToUtf8Bytes(trusted);
 
-    /// <summary>A full disk must not stop the status page, or the deletions that could make room.</summary>
-    private async Task<bool> TrySaveAsync(TrustedTime trusted, CancellationToken cancellationToken)
+    /// <summary>Saves only over the value that was read, so that a check never undoes a confirmation.</summary>
+    private async Task<bool> TryReplaceAsync(TrustedTime? former, TrustedTime next, CancellationToken cancellationToken)
     {
+        var value = Serialize(next);
         try
         {
-            await SaveAsync(trusted, cancellationToken);
-            return true;
+            return former is null
+                ? (await settings.GetOrCreateAsync(TrustedSetting, () => value, cancellationToken)).SequenceEqual(value)
+                : await settings.TryReplaceAsync(TrustedSetting, Serialize(former), value, cancellationToken);
         }
         catch (DependencyUnavailableException)
         {
+            // A full disk must not stop the status page, or the deletions that could make room.
             return false;
         }
     }

@@ -108,6 +108,21 @@ public abstract class RetentionConformance<THarness> : StorageConformance<THarne
     }
 
     [Fact]
+    public async Task Date_ConfirmedDuringACheck_StaysConfirmed()
+    {
+        var clock = new OffsetClock();
+        using var dates = CreateDateGuard(clock);
+        await dates.ConfirmAsync(Cancellation);
+
+        for (var round = 0; round < 20; round++)
+        {
+            clock.Offset += TimeSpan.FromDays(100);
+            await Task.WhenAll(dates.ConfirmAsync(Cancellation), dates.IsInDoubtAsync(Cancellation));
+            Assert.False(await dates.IsInDoubtAsync(Cancellation));
+        }
+    }
+
+    [Fact]
     public async Task Date_AtTheFirstStartAfterAnUpgrade_IsComparedWithTheLastJob()
     {
         var clock = new OffsetClock();
