@@ -61,7 +61,7 @@ internal sealed class ColumnFinder(
     private NameLayout FindByValues()
     {
         var texts = _free.FindAll(column => Mostly(column, IsText));
-        var varied = texts.FindAll(column => _sample.DistinctBy(row => row[column]).Count() * 2 > _sample.Count);
+        var varied = texts.FindAll(IsVaried);
         var fullNames = varied.FindAll(column => Mostly(column, IsFullName));
         foreach (var column in texts)
         {
@@ -101,6 +101,7 @@ internal sealed class ColumnFinder(
             .SelectMany(other => (NameLayout[])[new(0, column, other), new(0, other, column)])
             .FirstOrDefault(pair =>
                 Mentions(pair.Given, FieldContent.GivenName)
+                && IsVaried(pair.Given)
                 && !Mentions(pair.Surname, FieldContent.GivenName)
                 && (
                     Mentions(pair.Surname, FieldContent.Surname)
@@ -109,14 +110,14 @@ internal sealed class ColumnFinder(
             );
     }
 
-    /// <summary>Returns whether a column's header contains a known one. "First" alone also begins "First aid".</summary>
+    /// <summary>Returns whether a column's header contains a known one.</summary>
     private bool Mentions(int column, FieldContent content)
     {
         var header = NameKey.From(headers[column - 1]);
         return recognised
             .Keys.Where(field => field.Content == content)
             .SelectMany(field => field.GetKnownHeaders().Select(NameKey.From))
-            .Any(key => key is not ("FIRST" or "LAST") && header.Contains(key, StringComparison.Ordinal));
+            .Any(key => header.Contains(key, StringComparison.Ordinal));
     }
 
     /// <summary>Returns whether a column holds the rest of the names, and not the full ones.</summary>
@@ -128,6 +129,9 @@ internal sealed class ColumnFinder(
             ) * 2
             > filled.Count;
     }
+
+    /// <summary>Names differ from row to row, unlike the values under "First aid".</summary>
+    private bool IsVaried(int column) => _sample.DistinctBy(row => row[column]).Count() * 2 > _sample.Count;
 
     private int Get(FieldContent content) => recognised.FirstOrDefault(pair => pair.Key.Content == content).Value;
 

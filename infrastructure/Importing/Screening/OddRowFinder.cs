@@ -15,7 +15,7 @@ internal static class OddRowFinder
             .. FindFooter(table.Rows)
                 .Concat(FindHeadings(table.Rows))
                 .Concat(FindNamesWithDigits(table))
-                .Where(row => !IsDatedRecord(table, row))
+                .Where(row => !IsRecord(table, row))
                 .Select(row => row.Line),
         ];
 
@@ -47,10 +47,16 @@ internal static class OddRowFinder
         }
     }
 
-    /// <summary>A row with several values and a date in a date column is a record, even if it is incomplete.</summary>
-    private static bool IsDatedRecord(ImportTable table, SheetRow row) =>
-        row.FilledCount >= MinRecordCells
-        && table.Columns.Any(pair => pair.Key.IsDate && row[pair.Value].Count(char.IsAsciiDigit) >= MinDateDigits);
+    /// <summary>A row with several values is a record, even if incomplete, if it has its date or a full name.</summary>
+    private static bool IsRecord(ImportTable table, SheetRow row)
+    {
+        var mapped = table.Columns.Where(pair => pair.Value > 0).OrderBy(pair => pair.Value).ToList();
+        var name = string.Join(' ', mapped.Where(pair => pair.Key.IsPartOfName).Select(pair => row[pair.Value]));
+        var isDated = mapped.Exists(pair =>
+            pair.Key.IsDate && row[pair.Value].Count(char.IsAsciiDigit) >= MinDateDigits
+        );
+        return row.FilledCount >= MinRecordCells && (isDated || CellKinds.IsFullName(name));
+    }
 
     /// <summary>Returns the lone cells below an empty row, such as "Waiting list".</summary>
     private static IEnumerable<SheetRow> FindHeadings(IReadOnlyList<SheetRow> rows)

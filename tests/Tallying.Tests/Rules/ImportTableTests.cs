@@ -31,7 +31,8 @@ public sealed class ImportTableTests
     [InlineData("Name;First name|Ada King;Ada", "name:1 firstName:2")]
     [InlineData("Nom;Prénoms|Hervin;Tom", "lastName:1 firstName:2")]
     [InlineData("Nom de l’enfant;Prénom de l’enfant|Hervin;Tom", "lastName:1 firstName:2")]
-    [InlineData("Name;First aid|Ada;trained", "name:1")]
+    [InlineData("Name;First aid|Ada;trained|Bo;trained", "name:1")]
+    [InlineData("Student Last;Student First;Parent Name|King;Ada;Bo King", "lastName:1 firstName:2")]
     [InlineData("Card number;Household|1000;Hugo Lormel", "name:2")]
     [InlineData("Instrument;Player|Bass trombone;Ada King|Horn;Bo Li", "name:2")]
     [InlineData("Pupil name;Parent first name;Parent surname|Ada King;Bo;King", "name:1")]
@@ -53,6 +54,16 @@ public sealed class ImportTableTests
         var table = Parse($"{first}|Ada King;5A|Bo Li;5B|Cy Roy;5A|Di Orr;5B", headerLine: null);
 
         Assert.Equal((line, isAsked), (table.HeaderLine, table.PossibleHeader is not null));
+    }
+
+    [Theory]
+    [InlineData("Ed Fox;5A;0639;", false)]
+    [InlineData("Endbetrag;4;36;", true)]
+    public void LastRow_WithoutTheAddressThatAllOthersHave_IsOddUnlessItNamesAPerson(string last, bool isOdd)
+    {
+        var rows = string.Concat(Enumerable.Repeat("Ada King;5A;0639;a@example.org|", 5));
+
+        Assert.Equal(isOdd, OddRowFinder.FindLines(Parse($"Name;Class;Phone;Email|{rows}{last}", 1)).Contains(7));
     }
 
     private static ImportTable Parse(string file, int? headerLine)
