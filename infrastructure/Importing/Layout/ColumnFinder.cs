@@ -3,7 +3,7 @@ using static Actors.Importing.CellKinds;
 namespace Actors.Importing;
 
 /// <summary>Finds the names and addresses that the headers do not give away, by the values below them.</summary>
-/// <remarks>The same rules apply with and without a header row, so that confirming the header loses no column.</remarks>
+/// <remarks>It runs with and without a header row, so that confirming the header does not lose the names.</remarks>
 /// <param name="headers">The headers, which are empty if the file has none.</param>
 /// <param name="recognised">The columns whose whole header is known. They are never used for another field.</param>
 internal sealed class ColumnFinder(
@@ -63,6 +63,10 @@ internal sealed class ColumnFinder(
         var texts = _free.FindAll(column => Mostly(column, IsText));
         var varied = texts.FindAll(IsVaried);
         var fullNames = varied.FindAll(column => Mostly(column, IsFullName));
+
+        // Schools and streets look like names too, but repeat more often.
+        var mostValues = fullNames.Select(CountValues).DefaultIfEmpty().Max();
+        fullNames.RemoveAll(column => CountValues(column) * 5 < mostValues * 4);
         foreach (var column in texts)
         {
             if (FindLabelledPair(column) is { } pair)
@@ -75,11 +79,8 @@ internal sealed class ColumnFinder(
                 return new(column, 0, 0);
             }
 
-            if (
-                IsPartOfName(column)
-                && IsPartOfName(column + 1)
-                && (headers[column].Length == 0 || fullNames.Count == 0)
-            )
+            // Under headers that name no given name, the second column could as well be an allergy.
+            if (IsPartOfName(column) && IsPartOfName(column + 1) && headers[column].Length == 0)
             {
                 return new(0, column, column + 1);
             }
@@ -102,6 +103,7 @@ internal sealed class ColumnFinder(
             .FirstOrDefault(pair =>
                 Mentions(pair.Given, FieldContent.GivenName)
                 && IsVaried(pair.Given)
+                && CountWords(pair.Given) <= CountWords(pair.Surname) + 1
                 && !Mentions(pair.Surname, FieldContent.GivenName)
                 && (
                     Mentions(pair.Surname, FieldContent.Surname)
@@ -131,7 +133,12 @@ internal sealed class ColumnFinder(
     }
 
     /// <summary>Names differ from row to row, unlike the values under "First aid".</summary>
-    private bool IsVaried(int column) => _sample.DistinctBy(row => row[column]).Count() * 2 > _sample.Count;
+    private bool IsVaried(int column) => CountValues(column) * 2 > _sample.Count;
+
+    private int CountValues(int column) => _sample.DistinctBy(row => row[column]).Count();
+
+    /// <summary>"Parent first name" is too long to be about the same person as "Name".</summary>
+    private int CountWords(int column) => headers[column - 1].Split(' ').Length;
 
     private int Get(FieldContent content) => recognised.FirstOrDefault(pair => pair.Key.Content == content).Value;
 

@@ -15,6 +15,8 @@ public sealed record ImportQuestion(
     public const string SheetId = "sheet";
     public const string HeaderLineId = "headerLine";
 
+    private readonly bool? _holdsForNextFile;
+
     /// <summary>The likely answer, or null. It counts only if <see cref="ImportTable.AcceptsSuggestions"/>.</summary>
     public string? Suggestion { get; init; }
 
@@ -24,11 +26,11 @@ public sealed record ImportQuestion(
     /// <summary>The number of the column that the question is about, or null.</summary>
     public int? Column { get; init; }
 
-    /// <summary>Whether the answer is about the meaning of columns or values, and not about particular rows.</summary>
+    /// <summary>Whether the answer is about a column or a named value, and not about particular rows.</summary>
     public bool HoldsForNextFile
     {
-        get => field || Column is not null;
-        init;
+        get => _holdsForNextFile ?? Column is not null;
+        init => _holdsForNextFile = value;
     }
 
     /// <summary>The cell value that the question is about, or null.</summary>

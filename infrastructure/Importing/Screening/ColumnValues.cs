@@ -26,7 +26,7 @@ internal sealed partial class ColumnValues
                 .OrderByDescending(value => value.Count),
         ];
         Filled = All.FindAll(value => value.Text.Length > 0);
-        var known = Filled.Take(MaxSearchedValues).Where(value => StatusWords.IsEvidence(value.Text)).ToList();
+        var known = Filled.Take(MaxSearchedValues).Where(value => IsKnown(value.Text)).ToList();
         _knownCount = CountRows(known);
         Refusals = known.FindAll(value => StatusWords.ReadValue(value.Text) > RowStatus.Valid);
     }
@@ -52,8 +52,8 @@ internal sealed partial class ColumnValues
     public bool ConsistsOfStatuses =>
         HasSeveralStatuses && (_knownCount * 2 > RowCount || (Filled.Count == All.Count && Splits));
 
-    /// <summary>Whether every row has an amount or a date, so that a header such as "Paid" excludes nobody.</summary>
-    public bool HasFigureInEveryRow => All.TrueForAll(value => value.Text != "0" && IsFigure(value.Text));
+    /// <summary>Whether every row has a date or an amount above 0, so that "Paid" excludes nobody.</summary>
+    public bool HasFigureInEveryRow => All.TrueForAll(value => IsFigure(value.Text));
 
     /// <summary>Whether a few words or codes fill most rows, or only some rows have a date.</summary>
     public bool HasFewValues
@@ -76,16 +76,20 @@ internal sealed partial class ColumnValues
     public bool Splits =>
         HasFewValues && (HasOnlyDates ? CountRows(Filled) * 2 <= RowCount : All.Count is > 1 and <= MaxFewValues);
 
-    /// <summary>Whether the column says "no" to some rows, or divides them by a date or a short code.</summary>
-    public bool IsFlag =>
-        (Filled.Count <= 2 && Filled.Exists(value => StatusWords.IsNo(value.Text)))
-        || (Splits && (HasOnlyDates || Filled.TrueForAll(value => value.Text.Length <= MaxCodeLength)));
+    /// <summary>A text that is the same for a later export, unless the column gains or loses a kind of value.</summary>
+    public string Signature =>
+        HasOnlyDates ? "dates" : string.Join('|', Filled.Select(value => value.Text).Order(StringComparer.Ordinal));
 
     private bool HasOnlyDates => Filled.TrueForAll(value => DateRegex().IsMatch(value.Text));
 
     private static int CountRows(IEnumerable<CellValue> values) => values.Sum(value => value.Count);
 
-    private static bool IsFigure(string text) => text.Any(char.IsDigit) && !WordRegex().IsMatch(text);
+    private static bool IsFigure(string text) =>
+        text.AsSpan().ContainsAnyInRange('1', '9') && !WordRegex().IsMatch(text);
+
+    /// <summary>An ambiguous word, such as "void", counts where it is the only mark in its column.</summary>
+    private bool IsKnown(string text) =>
+        Filled.Count == 1 && All.Count == 2 ? StatusWords.ReadValue(text) is not null : StatusWords.IsEvidence(text);
 
     /// <summary>Returns whether a cell is a word, a flag, or a short number that does not just count rows.</summary>
     private bool IsLabel(string text)

@@ -13,14 +13,17 @@ internal static class ShopExports
     private static readonly string[] s_orderStems = StatusWords.ToKeys(
         "order, ordre, ordin, booking, ticket, barcode, command, billet, bestel, bestil, buchung, pedido, encomenda, "
             + "zamówie, objedná, tilaus, rendelés, comand, comenzi, sipariş, narudž, παραγγελ, заказ, замовлен, "
-            + "注文, 订单, 訂單, 주문, طلب, הזמנה"
+            + "reference, transaction, 注文, 订单, 訂單, 주문, طلب, הזמנה"
     );
 
-    /// <summary>Words in the columns that shops add to every export. A missing one costs no extra question.</summary>
-    private static readonly string[] s_standardWords = StatusWords.ToKeys(
-        "name, nom, title, gender, city, ville, stadt, country, pays, land, language, langue, locale, currency, "
-            + "devise, price, prix, preis, total, quantity, id, seat, checked, attention, created, updated"
+    /// <summary>The usual columns of an export. This list need not grow: any other joins the shared question.</summary>
+    private static readonly string[] s_standardHeaders = StatusWords.ToKeys(
+        "id, title, job title, gender, city, ville, stadt, country, pays, land, language, langue, locale, currency, "
+            + "devise, price, prix, preis, total, total paid, seat, workshop, dietary needs, product id, event id, "
+            + "checked in, checked out, automatically checked in, requires special attention"
     );
+
+    public static bool IsStandardHeader(string header) => s_standardHeaders.Contains(NameKey.From(header));
 
     /// <summary>Returns whether a file has order numbers or barcodes, and was not exported from here.</summary>
     public static bool IsOne(ImportTable table)
@@ -34,8 +37,6 @@ internal static class ShopExports
         return shopColumns.Exists(pair => pair.Value > 0)
             || Enumerable.Range(1, table.Headers.Length).Any(column => HoldsCodes(table, column));
     }
-
-    public static bool IsStandardHeader(string header) => StatusWords.GetWords(header).Intersect(s_standardWords).Any();
 
     private static bool HoldsCodes(ImportTable table, int column)
     {

@@ -24,7 +24,8 @@ internal sealed class StatusColumn(
     public RowStatus GetStatus(SheetRow row) => _statuses.GetValueOrDefault(row[values.Column], _statusOfOtherValues);
 
     /// <summary>Asks about every value, unless the user says that the column is no status after all.</summary>
-    public void AskAboutAllValues()
+    /// <returns>Whether the column is used as a status.</returns>
+    public bool AskAboutAllValues()
     {
         var text = Translatable("Does “{name}” decide which rows are valid?", values.Header);
         ImportChoice[] uses =
@@ -34,7 +35,7 @@ internal sealed class StatusColumn(
         ];
         if (Ask(new(GetQuestionId(values.Column), Topic, text, values.RowCount, uses) { Answer = Use }) != Use)
         {
-            return;
+            return false;
         }
 
         var listed = ListValuesToAsk();
@@ -43,9 +44,13 @@ internal sealed class StatusColumn(
         if (otherCount > 0)
         {
             var other = Translatable("“{name}” has any other value", values.Header);
-            var answer = Ask(new($"status-{values.Column}-other", Topic, other, otherCount, choices.All));
+            var answer = Ask(
+                new($"status-{values.Column}-other", Topic, other, otherCount, choices.All) { HoldsForNextFile = false }
+            );
             _statusOfOtherValues = StatusChoices.ToStatus(answer);
         }
+
+        return true;
     }
 
     /// <summary>Asks only about cells such as "cancelled" among remarks. The other rows are valid.</summary>
@@ -61,7 +66,9 @@ internal sealed class StatusColumn(
         {
             var text = Translatable("“{name}” has another value like “{value}”", values.Header, show(others[0]));
             var count = others.Sum(value => value.Count);
-            var answer = Ask(new($"status-{values.Column}-similar", Topic, text, count, choices.All));
+            var answer = Ask(
+                new($"status-{values.Column}-similar", Topic, text, count, choices.All) { HoldsForNextFile = false }
+            );
             others.ForEach(value => _statuses[value.Text] = StatusChoices.ToStatus(answer));
         }
     }

@@ -16,7 +16,7 @@ internal sealed class StatusScreening
     private readonly StatusChoices _choices;
     private readonly Func<SheetRow, string, string> _show;
     private readonly List<StatusColumn> _columns = [];
-    private readonly Dictionary<int, ImportProblem> _warningsByLine = [];
+    private readonly List<ColumnValues> _unasked = [];
 
     /// <param name="show">Returns the text that may be shown for a cell of a row.</param>
     public StatusScreening(
@@ -37,7 +37,11 @@ internal sealed class StatusScreening
             var isStatus = IsStatus(table, values, isShopExport);
             if (isStatus && _columns.Count < MaxStatusColumns)
             {
-                Add(values).AskAboutAllValues();
+                if (!Add(values).AskAboutAllValues())
+                {
+                    _unasked.Add(values);
+                }
+
                 continue;
             }
 
@@ -58,7 +62,7 @@ internal sealed class StatusScreening
             }
             else
             {
-                values.Refusals.ForEach(value => Warn(values.Header, value));
+                _unasked.Add(values);
             }
         }
     }
@@ -66,7 +70,26 @@ internal sealed class StatusScreening
     public RowStatus GetStatus(SheetRow row) =>
         _columns.Count == 0 ? RowStatus.Valid : _columns.Max(column => column.GetStatus(row));
 
-    public ImportProblem? FindWarning(SheetRow row) => _warningsByLine.GetValueOrDefault(row.Line);
+    /// <summary>Returns a warning if a row has a value such as "cancelled" that no question covers.</summary>
+    public ImportProblem? FindWarning(SheetRow row)
+    {
+        foreach (var values in _unasked.Where(values => values.Refusals.Count > 0))
+        {
+            if (values.Refusals.Find(value => value.Text == row[values.Column]) is { } refusal)
+            {
+                return new(
+                    "status_ignored",
+                    Translatable(
+                        "“{name}” says “{value}”, but the row is imported unless you leave it out.",
+                        values.Header,
+                        Show(refusal)
+                    )
+                );
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Returns the columns that have values, and are not stored as a field.</summary>
     private static IEnumerable<ColumnValues> ReadCandidates(ImportTable table) =>
@@ -114,9 +137,8 @@ internal sealed class StatusScreening
 
     private ImportQuestion CreateSharedQuestion(List<ColumnValues> columns)
     {
-        // The first cancellation turns a constant column into one that splits the rows. That changes the ID, so that
-        // an answer for an earlier export does not cover it.
-        var shape = string.Join(',', columns.Select(values => $"{values.Column}:{values.Splits}"));
+        // A new value may be the first cancellation. It changes the ID, so that an earlier answer does not cover it.
+        var shape = string.Join(',', columns.Select(values => $"{values.Column}:{values.Signature}"));
         var text = Translatable(
             "Does one of these columns mark orders as cancelled, unpaid or waiting? {columns}",
             string.Join(" · ", columns.Take(MaxStatusColumns).Select(Describe))
@@ -129,10 +151,7 @@ internal sealed class StatusScreening
                 Translatable("Yes, “{name}”", values.Header)
             )),
         ];
-
-        // Beside a known status, other words are usually a meal or a workshop. A flag can still mean "unpaid".
-        var lacksStatus = _columns.Count == 0;
-        var mayRefuse = columns.Exists(values => values.IsFlag || (lacksStatus && values.Splits));
+        var mayRefuse = columns.Exists(values => values.Splits || StatusWords.IsNo(values.Filled[0].Text));
         var topic = Translatable("Columns that were not recognised");
         return new(QuestionList.CreateId("columns", shape), topic, text, columns[0].RowCount, answers)
         {
@@ -146,16 +165,6 @@ internal sealed class StatusScreening
         var examples = string.Join(", ", values.Filled.Take(MaxExamples).Select(Show));
         return values.Filled.Count > MaxExamples ? $"{values.Header} ({examples}, …)" : $"{values.Header} ({examples})";
     }
-
-    private void Warn(string header, CellValue value) =>
-        _warningsByLine[value.FirstRow.Line] = new(
-            "status_ignored",
-            Translatable(
-                "“{name}” says “{value}”, but the row is imported unless you leave it out.",
-                header,
-                Show(value)
-            )
-        );
 
     private StatusColumn Add(ColumnValues values)
     {

@@ -36,6 +36,9 @@ public sealed class ImportTableTests
     [InlineData("Card number;Household|1000;Hugo Lormel", "name:2")]
     [InlineData("Instrument;Player|Bass trombone;Ada King|Horn;Bo Li", "name:2")]
     [InlineData("Pupil name;Parent first name;Parent surname|Ada King;Bo;King", "name:1")]
+    [InlineData("Child;Allergy|Emma;Peanuts|Liam;Gluten", "name:1")]
+    [InlineData("Name;Parent first name|Emma;John", "name:1")]
+    [InlineData("School;Pupil|Oak Park;Ada King|Oak Park;Bo Li|Elm Road;Cy Roy", "name:2")]
     [InlineData("Who;Contact|Ada King;a@example.org", "name:1 email:2")]
     [InlineData("Barcode;Block|A7K2;North Stand", "barcode:1")]
     public void NameColumns_BelowAConfirmedHeader_AreFoundByHeadersAndValues(string file, string expected)

@@ -44,6 +44,8 @@ public sealed class StatusScreeningTests
 
     [Theory]
     [InlineData("Zahlungsstatus", "offen,erledigt", "offen,erledigt")]
+    [InlineData("Paid", "25.00,25.00,0.00", "25.00,0.00")]
+    [InlineData("Note", "void,,void,,", "void")]
     [InlineData("Paid?", "yes,no", "yes,no")]
     [InlineData("Cancelled on", ",2026-01-02", ",2026-01-02")]
     [InlineData("Réponse", "ok,ok,annulée,annulée", "ok,annulée")]
@@ -66,6 +68,26 @@ public sealed class StatusScreeningTests
     }
 
     [Fact]
+    public void Cancellations_InAColumnThatTheUserIgnores_AreWarnings()
+    {
+        var table = Read(("Remark", "cancelled,,cancelled"), ("Order #", "1,2,3"));
+        table = table with { Answers = table.Answers.Add("column-2", "ignore") };
+        var screening = new RowScreening(table, new(table), StatusChoices.ForTickets, (_, text) => text);
+
+        Assert.Equal([true, false, true], table.Rows.Select(row => screening.FindWarning(row) is not null));
+    }
+
+    [Fact]
+    public void AnswerForAnyOtherValue_DoesNotHoldForTheNextFile()
+    {
+        var cells = string.Join(',', Enumerable.Range(1, 30).Select(day => $"betaald {day}"));
+
+        var (questions, _) = Screen(Read(("Status", cells)));
+
+        Assert.False(Assert.Single(questions, question => question.Id == "status-2-other").HoldsForNextFile);
+    }
+
+    [Fact]
     public void OneCancellation_InAShopExport_IsAQuestion()
     {
         var (questions, _) = Screen(Read(("Seat", "A1,cancelled,A3"), ("Order #", "1,2,3")));
@@ -85,6 +107,7 @@ public sealed class StatusScreeningTests
 
     [Theory]
     [InlineData("Tilausnumero", "1001,1002,1003", true)]
+    [InlineData("Transaction", "A1001,A1002,A1003", true)]
     [InlineData("Kod", "7KQ2M,AB3XZ,Q9R41", true)]
     [InlineData("Viivakoodi", "640123456789,640123456790,640123456791", true)]
     [InlineData("Member", "M-0012,M-0013,M-0014", false)]
@@ -94,14 +117,14 @@ public sealed class StatusScreeningTests
         Assert.Equal(isAsked, Screen(Read(("Tila", "Maksettu,Peruttu,Maksettu"), (header, cells))).Questions.Count > 0);
 
     [Theory]
-    [InlineData("Workshop", "Pottery,Drawing,Pottery", "ignore")]
-    [InlineData("Betaald", "Ja,Nee,Ja", null)]
-    [InlineData("Geannuleerd op", ",2026-01-02,", null)]
-    public void BesideAKnownStatus_NoneIsSuggestedUnlessAColumnIsAFlag(string header, string cells, string? suggestion)
+    [InlineData("Zahlung", "erhalten,offen,erhalten")]
+    [InlineData("Payment checked", "yes,no,yes")]
+    [InlineData("Geannuleerd op", ",2026-01-02,")]
+    public void BesideAKnownStatus_AnUnknownOneNeedsAnAnswerToo(string header, string cells)
     {
         var (questions, _) = Screen(Read((header, cells), ("Status", "paid,paid,paid"), ("Order #", "1,2,3")));
 
-        Assert.Equal(suggestion, Assert.Single(questions, question => question.Column is null).Suggestion);
+        Assert.Null(Assert.Single(questions, question => question.Column is null).Suggestion);
     }
 
     [Fact]
@@ -122,7 +145,7 @@ public sealed class StatusScreeningTests
     [Fact]
     public void SharedAnswer_DoesNotCoverTheFirstCancellationOfALaterExport()
     {
-        var earlier = Assert.Single(Screen(Read(("Tila", "Maksettu,Maksettu"), ("Order #", "1,2"))).Questions);
+        var earlier = Assert.Single(Screen(Read(("Tila", "Maksettu,Lasku"), ("Order #", "1,2"))).Questions);
         var later = Read(("Tila", "Maksettu,Peruttu"), ("Order #", "1,2"));
 
         var (questions, _) = Screen(later with { Answers = later.Answers.Add(earlier.Id, "ignore") });
