@@ -9,10 +9,11 @@ public sealed class ImportBaselines
     private const string IdentityKey = ImportBaselineStore.IdentityKey;
 
     private readonly CertificateSecret _secret;
+    private readonly IReadOnlyList<Holder> _tickets;
     private readonly IReadOnlyDictionary<Guid, string> _stored;
     private readonly Dictionary<Guid, string> _inherited = [];
     private readonly Dictionary<Guid, string?> _identities = [];
-    private ILookup<string?, string?>? _typesByIdentity;
+    private ILookup<string?, LastRow>? _rowsByIdentity;
 
     internal ImportBaselines(EventTickets known)
     {
@@ -20,6 +21,7 @@ public sealed class ImportBaselines
         var stored = known.Baselines;
         _secret = secret;
         _stored = stored;
+        _tickets = known.Tickets;
 
         // The replacement of a lost ticket continues its history.
         var revoked = known.Tickets.Where(holder => holder.Revoked).Select(holder => holder.Id).ToHashSet();
@@ -34,6 +36,8 @@ public sealed class ImportBaselines
             }
         }
     }
+
+    private string NoTypeHash => field ??= Hash(ImportedValue.TypeKey, "");
 
     internal string HashIdentity(string identity) => Hash(IdentityKey, identity);
 
@@ -55,6 +59,9 @@ public sealed class ImportBaselines
         return identity;
     }
 
+    /// <summary>Returns whether a ticket's row was cancelled or on hold in the last import.</summary>
+    internal bool WasWithdrawn(Guid certificate) => Read(certificate).ContainsKey(ImportedValue.BlockedKey);
+
     /// <summary>Returns the hash by which a resumed import is recognised.</summary>
     internal string HashFile(IEnumerable<PlannedRow> rows) =>
         _secret.HashImportedValue(
@@ -63,17 +70,22 @@ public sealed class ImportBaselines
 
     internal string HashType(PlannedRow row) => Hash(ImportedValue.TypeKey, row.Type?.Id ?? "");
 
-    /// <summary>Returns the hashed ticket type with which an identity was last imported, or null.</summary>
-    internal string? FindType(string identity)
+    /// <summary>Returns how an identity was last imported, or null if it never was.</summary>
+    internal LastRow? FindLastRow(string identity)
     {
-        _typesByIdentity ??= _stored
-            .Keys.Select(Read)
+        // A replaced certificate keeps the baseline that it had then, so its replacement must come first.
+        _rowsByIdentity ??= _tickets
+            .OrderBy(ticket => ticket.Revoked)
+            .Select(ticket => Read(ticket.Id))
             .ToLookup(
                 baseline => baseline.GetValueOrDefault(IdentityKey),
-                baseline => baseline.GetValueOrDefault(ImportedValue.TypeKey),
+                baseline => new LastRow(
+                    baseline.GetValueOrDefault(ImportedValue.TypeKey, NoTypeHash),
+                    IsValid: !baseline.ContainsKey(ImportedValue.BlockedKey)
+                ),
                 StringComparer.Ordinal
             );
-        return _typesByIdentity[HashIdentity(identity)].FirstOrDefault();
+        return _rowsByIdentity[HashIdentity(identity)].FirstOrDefault();
     }
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
@@ -120,6 +132,8 @@ public sealed class ImportBaselines
     }
 
     private string Hash(string key, string value) => _secret.HashImportedValue($"{key}\n{value}");
+
+    internal sealed record LastRow(string TypeHash, bool IsValid);
 
     /// <summary>Parses the stored form only when asked, because most rows agree with their ticket.</summary>
     private sealed class TicketBaseline(ImportBaselines all, Guid certificate) : IBaseline<string>

@@ -15,6 +15,8 @@ public static class ImportPlanner
         IdentifierRules.SameExportedUuid,
         PersonRules.SameNameAndPersonalNumber,
         EarlierImportRules.SameRowAsLastTime,
+        EarlierImportRules.SameCancellationAsLastTime,
+        EarlierImportRules.SameWithheldBarcodeAsLastTime,
         EarlierImportRules.CreatedByInterruptedImport,
         NumberAndNameRules.SameTicketNumber,
         // The tickets of one booking.

@@ -128,13 +128,15 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
                 or ImportOutcome.Transferred
                 or ImportOutcome.Unchanged;
 
-    public bool HasTicketAfterImport =>
+    /// <summary>Whether the next import compares the ticket with this row.</summary>
+    public bool BecomesBaseline =>
         Result.Outcome
             is ImportOutcome.New
                 or ImportOutcome.Updated
                 or ImportOutcome.Transferred
                 or ImportOutcome.Unchanged
-                or ImportOutcome.Blocked;
+                or ImportOutcome.Blocked
+                or ImportOutcome.Revoked;
 
     /// <summary>What the import does to the existing ticket.</summary>
     public ImportAction Action =>

@@ -36,7 +36,7 @@ internal sealed class SimulatedEvent
         ChangeRules(new(TypesToAdd: plan.TypesToAdd));
 
         var saved = plan.Rows.Select(row => row with { CertificateId = Apply(row) }).ToList();
-        foreach (var (id, baseline) in plan.Baselines.GetChanges(saved.Where(row => row.HasTicketAfterImport)))
+        foreach (var (id, baseline) in plan.Baselines.GetChanges(saved.Where(row => row.BecomesBaseline)))
         {
             _baselines[id] = baseline;
         }

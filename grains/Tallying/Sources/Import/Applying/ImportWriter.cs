@@ -30,7 +30,7 @@ public sealed class ImportWriter(
             await TransferAndRevokeAsync(batch, supervisor);
 
             // If this write is lost, the tickets agree with the file, so the next import only repeats it.
-            var saved = batch.Where(row => row.HasTicketAfterImport && !withBaseline.Contains(row.CertificateId));
+            var saved = batch.Where(row => row.BecomesBaseline && !withBaseline.Contains(row.CertificateId));
             await baselineStore.SaveAsync(plan.Baselines.GetChanges(saved), CancellationToken.None);
             done.AddRange(batch);
             await progressStore.UpdateAsync(slug, import, done.Count, CancellationToken.None);

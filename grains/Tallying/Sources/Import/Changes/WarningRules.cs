@@ -11,16 +11,22 @@ internal static class WarningRules
             .Known.Tickets.Where(holder => !holder.Revoked)
             .ExceptBy(draft.Rows.Select(row => row.CertificateId), holder => holder.Id)
             .ToList();
-        var absent = notInFile.ToLookup(holder => draft.Tickets.GetKey(holder).Name, holder => holder.Id);
+
+        // A row without the ticket's name or address may have taken it from the row that has both.
+        var takenByOthers = draft
+            .Rows.Where(row => row is { HasUniqueKey: false, Ticket.Revoked: false })
+            .Where(row => row.Key != draft.Tickets.GetKey(row.Ticket!))
+            .Select(row => row.Ticket!);
+        var absent = notInFile.Concat(takenByOthers).ToLookup(holder => draft.Tickets.GetKey(holder).Name);
         var similar = new SimilarNames(notInFile.Select(holder => holder.NameOrEmpty));
         return draft.AcceptedRows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
     }
 
     /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
-    /// <param name="notInFile">The tickets that have no row in the file, by their normalised name.</param>
+    /// <param name="notInFile">The tickets that no row describes, by their normalised name.</param>
     private static ImportProblem? GetWarning(
         PlannedRow row,
-        ILookup<string, Guid> notInFile,
+        ILookup<string, Holder> notInFile,
         TicketIndex tickets,
         SimilarNames similar
     )
@@ -57,11 +63,11 @@ internal static class WarningRules
         {
             warning = GetMatchWarning(row, known, tickets.GetKey(known));
         }
-        else if (notInFile[row.Key.Name].Any(tickets.WalkIns.Contains))
+        else if (notInFile[row.Key.Name].Any(ticket => tickets.WalkIns.Contains(ticket.Id)))
         {
             warning = AttendeeRowProblems.WalkInWithSameName;
         }
-        else if (row.Key is { TicketNumber: "", Name: not "" } && notInFile.Contains(row.Key.Name))
+        else if (row.Key.Name.Length > 0 && notInFile[row.Key.Name].Any(ticket => MayBeSameTicket(row, ticket)))
         {
             warning = AttendeeRowProblems.SameNameExists;
         }
@@ -72,6 +78,10 @@ internal static class WarningRules
 
         return warning ?? (row.Incoming.HasOmittedCell ? AttendeeRowProblems.BarcodeInCell : null);
     }
+
+    /// <summary>A new ticket number shows a second purchase only if the first has a number too.</summary>
+    private static bool MayBeSameTicket(PlannedRow row, Holder ticket) =>
+        row.Key.TicketNumber.Length == 0 || ticket.Reference.Length == 0;
 
     private static ImportProblem? GetMatchWarning(PlannedRow row, Holder known, PersonKey old)
     {

@@ -25,6 +25,26 @@ internal static class EarlierImportRules
             MatchEvidence.LastImport
         );
 
+    /// <summary>A cancelled row keeps the ticket that it withdrew, and does not go on to a namesake's.</summary>
+    public static IEnumerable<PlannedRow> SameCancellationAsLastTime(PlanDraft draft) =>
+        MatchByBaseline(
+            draft,
+            draft.UnmatchedRows.Where(row => !row.IsValid),
+            draft.FreeTickets.Where(ticket => draft.Baselines.WasWithdrawn(ticket.Id)),
+            draft.Baselines.HashIdentity,
+            MatchEvidence.LastImport
+        );
+
+    /// <summary>A former holder's barcode is not stored on the ticket, and must not become a new ticket.</summary>
+    public static IEnumerable<PlannedRow> SameWithheldBarcodeAsLastTime(PlanDraft draft) =>
+        MatchByBaseline(
+            draft,
+            draft.UnmatchedRows.Where(row => row.Barcode is not null),
+            draft.FreeTickets.Where(ticket => !TicketIndex.HasBarcode(ticket)),
+            draft.Baselines.HashIdentity,
+            MatchEvidence.LastImport
+        );
+
     /// <summary>
     /// Gives a row the ticket that an interrupted import created for it but has no baseline for. Rows with the same
     /// name would otherwise take each other's tickets, and one of them would get a second ticket.

@@ -39,7 +39,12 @@ internal static class NumberAndNameRules
                 (ticket.Revoked, draft.FindRow(ticket.Id)?.Evidence is null or MatchEvidence.Booking)
             )
             .DistinctBy(ticket => (draft.Tickets.GetKey(ticket), ticket.Barcodes?.FirstOrDefault()))
-            .Where(ticket => draft.IsFree(ticket.Id));
+            .Where(ticket => draft.IsFree(ticket.Id) && !IsTakenThroughReplacement(draft, ticket));
+
+    /// <summary>Further rows of a former holder stand for other tickets than the one that was passed on.</summary>
+    private static bool IsTakenThroughReplacement(PlanDraft draft, Holder ticket) =>
+        draft.FindRow(draft.Tickets.GetLatest(ticket).Id) is { HasUniqueKey: false } row
+        && row.Key == draft.Tickets.GetKey(ticket);
 
     /// <summary>Matches by address and name, and then by name alone unless both sides have an address.</summary>
     private static IEnumerable<PlannedRow> MatchByName(

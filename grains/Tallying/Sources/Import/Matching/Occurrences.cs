@@ -10,34 +10,40 @@ internal static class Occurrences
     )
     {
         var inOrder = same.Select((row, index) => (Row: row, Number: index)).ToList();
-        if (inOrder.TrueForAll(pair => KeepsType(pair.Row, pair.Number)))
+        if (inOrder.TrueForAll(pair => IsAsBefore(pair.Row, pair.Number)))
         {
             return inOrder;
         }
 
-        var types = Enumerable
+        var earlier = Enumerable
             .Range(0, int.MaxValue)
-            .Select(FindType)
-            .TakeWhile((type, number) => type is not null || number < inOrder.Count)
+            .Select(FindLastRow)
+            .TakeWhile((last, number) => last is not null || number < inOrder.Count)
             .ToList();
-        var free = new SortedSet<int>(Enumerable.Range(0, types.Count));
+        var free = new SortedSet<int>(Enumerable.Range(0, earlier.Count));
         var numbers = new Dictionary<PlannedRow, int>(ReferenceEqualityComparer.Instance);
         foreach (var rows in same.GroupBy(row => row.IsValid))
         {
-            var freeByType = free.ToLookup(number => types[number], StringComparer.Ordinal);
+            // A valid row and a cancelled one must not swap their tickets, which would leave both blocked.
+            var offered = free.OrderBy(number => earlier[number]?.IsValid != rows.Key).ToList();
+            var freeByType = offered.ToLookup(number => earlier[number]?.TypeHash, StringComparer.Ordinal);
             Take(
                 rows.GroupBy(baselines.HashType, StringComparer.Ordinal)
                     .SelectMany(ofType => ofType.Zip(freeByType[ofType.Key]))
             );
-            Take(rows.Where(row => !numbers.ContainsKey(row)).Zip(free));
+            Take(rows.Where(row => !numbers.ContainsKey(row)).Zip(offered.Where(free.Contains)));
         }
 
-        return numbers.Select(pair => (pair.Key, pair.Value));
+        // The next import numbers rows of one type in their order. Do so now, or they would then swap their tickets.
+        return same.GroupBy(row => (row.IsValid, row.Type?.Id))
+            .SelectMany(equal => equal.Zip(equal.Select(row => numbers[row]).Order()));
 
-        string? FindType(int number) => baselines.FindType(PlannedRow.AddOccurrence(same.Key, number));
+        ImportBaselines.LastRow? FindLastRow(int number) =>
+            baselines.FindLastRow(PlannedRow.AddOccurrence(same.Key, number));
 
-        bool KeepsType(PlannedRow row, int number) =>
-            row.Type is null || FindType(number) is not { } type || type == baselines.HashType(row);
+        bool IsAsBefore(PlannedRow row, int number) =>
+            FindLastRow(number) is not { } last
+            || (last.IsValid == row.IsValid && (row.Type is null || last.TypeHash == baselines.HashType(row)));
 
         void Take(IEnumerable<(PlannedRow, int)> pairs)
         {

@@ -134,10 +134,15 @@ internal static class RepeatedRows
             .ToDictionary();
         return repeated
             .Where(row => !imported.Contains(baselines.HashIdentity(row)))
-            .Where(row => ticketCounts.GetValueOrDefault(row.Key.Identity) <= row.Occurrence)
-            .Any(row =>
-                ticketCounts.ContainsKey(row.Key.Identity) || imported.Contains(baselines.HashNameAndEmail(row))
-            );
+            .Any(row => HasFewerTicketsThanRows(row) || WasImportedInSameOrder(row));
+
+        bool HasFewerTicketsThanRows(PlannedRow row) =>
+            ticketCounts.GetValueOrDefault(row.Key.Identity) <= row.Occurrence
+            && (ticketCounts.ContainsKey(row.Key.Identity) || imported.Contains(baselines.HashNameAndEmail(row)));
+
+        // The count includes the attendee's tickets in other orders, which these rows cannot take.
+        bool WasImportedInSameOrder(PlannedRow row) =>
+            row.HasBookingReference && imported.Contains(baselines.HashIdentity(row.IdentityWithoutNumber));
     }
 
     /// <summary>
