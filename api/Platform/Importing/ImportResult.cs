@@ -34,10 +34,23 @@ public sealed record ImportResult(ImportTable Table, IReadOnlyList<ImportRow> Ro
     public Func<SheetRow, string, string> MaskSecrets { get; init; } = (_, text) => text;
 
     /// <summary>Returns a cell as the console may show it.</summary>
-    internal string ShowCell(SheetRow row, int column) =>
-        column == Table.SecretColumn
-            ? ImportTable.Mask(row[column])
-            : ColumnText.Truncate(MaskSecrets(row, row[column]));
+    /// <remarks>A column that was detected as secret stays masked when it is not imported.</remarks>
+    internal string ShowCell(SheetRow row, int column)
+    {
+        var detected = Table.DetectedColumns.FirstOrDefault(pair => pair.Key.IsSecret).Value;
+        if (column == Table.SecretColumn || column == detected)
+        {
+            return ImportTable.Mask(row[column]);
+        }
+
+        var text = MaskSecrets(row, row[column]);
+        if (detected != Table.SecretColumn && row[detected] is { Length: > 0 } secret)
+        {
+            text = text.Replace(secret, ImportTable.Mask(secret), StringComparison.OrdinalIgnoreCase);
+        }
+
+        return ColumnText.Truncate(text);
+    }
 
     /// <summary>
     /// Writes the rejected rows and their errors to an XLSX file that the user can correct and import again. Unlike

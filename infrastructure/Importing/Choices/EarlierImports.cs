@@ -26,8 +26,10 @@ public sealed class EarlierImports(IReadOnlyList<RememberedImport> own, IReadOnl
             ?? Apply(foreign, isFromOtherCampaign: true);
 
         RecalledTable? Apply(RememberedImport? import, bool isFromOtherCampaign) =>
-            import?.ApplyTo(table) is { } changed ? new RecalledTable(changed, isFromOtherCampaign) : null;
+            import?.ApplyTo(table) is { } changed
+                ? new RecalledTable(changed, isFromOtherCampaign, import.LeftOut is { IsIncomplete: true })
+                : null;
     }
 }
 
-public sealed record RecalledTable(ImportTable Table, bool IsFromOtherCampaign);
+public sealed record RecalledTable(ImportTable Table, bool IsFromOtherCampaign, bool LacksLeftOutValues);

@@ -1,11 +1,12 @@
 namespace Actors.Importing;
 
 /// <summary>The stored form of a <see cref="RowFilter"/>.</summary>
-public sealed record RememberedFilter(int Column, string[] Hashes)
+/// <param name="IsIncomplete">Whether some values were not stored, because they could identify a person.</param>
+public sealed record RememberedFilter(int Column, string[] Hashes, bool IsIncomplete)
 {
     private const int MaxValues = 100;
 
-    /// <summary>Returns null if the table has no filter that may be stored.</summary>
+    /// <summary>Returns null if the table has no filter.</summary>
     public static RememberedFilter? Create(ImportTable table, RememberedFilter? previous)
     {
         if (table.LeftOut is not { } filter)
@@ -13,15 +14,15 @@ public sealed record RememberedFilter(int Column, string[] Hashes)
             return null;
         }
 
-        var mayIdentifyPeople = MayIdentifyPeople(table, filter.Column);
-        var chosen = filter.Values.Where(value => value.Length == 0 || !mayIdentifyPeople).Select(Hash);
+        var chosen = ListCategories(table, filter.Column).Append("").Where(filter.Values.Contains).Select(Hash);
 
         // A week without cancellations must not end the rule that leaves them out.
         var former = previous?.Column == filter.Column ? previous.Hashes : [];
         var imported = ListValues(table, filter.Column).Where(value => !filter.Values.Contains(value)).Select(Hash);
         var standing = former.Except(imported, StringComparer.Ordinal);
         string[] hashes = [.. chosen.Union(standing, StringComparer.Ordinal).Take(MaxValues)];
-        return hashes.Length == 0 ? null : new RememberedFilter(filter.Column, hashes);
+        var isIncomplete = filter.Values.Any(value => !hashes.Contains(Hash(value)));
+        return hashes.Length > 0 || isIncomplete ? new RememberedFilter(filter.Column, hashes, isIncomplete) : null;
     }
 
     /// <param name="column">The number that the column has in this table, or 0 if it is missing.</param>
@@ -31,14 +32,18 @@ public sealed record RememberedFilter(int Column, string[] Hashes)
             : new RowFilter(column, [.. ListValues(table, column).Where(value => Hashes.Contains(Hash(value)))]);
 
     /// <summary>The hash of a name or a phone number can be guessed. Unlike these, categories repeat.</summary>
-    private static bool MayIdentifyPeople(ImportTable table, int column)
+    private static IEnumerable<string> ListCategories(ImportTable table, int column)
     {
         var isPersonalField = table.Columns.Any(pair =>
             pair.Value == column
             && (pair.Key.Content is not FieldContent.Other || pair.Key.ReplacesName || pair.Key.IsSecret)
         );
         var cells = table.Rows.Select(row => row[column]).Where(cell => cell.Length > 0).ToList();
-        return isPersonalField || cells.Distinct(StringComparer.Ordinal).Count() * 2 > cells.Count + 1;
+        var repeated = cells.CountBy(cell => cell, StringComparer.Ordinal).Where(count => count.Value > 1).ToList();
+
+        // Siblings share a phone number, but most numbers in its column are unique.
+        var isMostlyUnique = repeated.Sum(count => count.Value) * 2 < cells.Count;
+        return isPersonalField || isMostlyUnique ? [] : repeated.Select(count => count.Key);
     }
 
     private static IEnumerable<string> ListValues(ImportTable table, int column) =>

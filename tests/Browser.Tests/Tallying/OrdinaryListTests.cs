@@ -29,19 +29,19 @@ public sealed class OrdinaryListTests
     public async Task Import_OfTheNextFile_KeepsTheSameDetailsAndLeavesOutTheSameRows()
     {
         const string Rows =
-            "Name;Section;Seat;Product\nAda King;Choir;A1;Gala\nBo Kern;Choir;A2;Gala\nCy Lund;Brass;A3;Gala";
+            "Name;Section;Seat;Product\nAda King;Choir;A1;Gala\nBo Kern;Brass;A2;Gala\nCy Lund;Brass;A3;Gala";
         await using var desk = await OpenImportAsync();
         await desk.ChooseFileAsync("first.csv", Encoding.UTF8.GetBytes(Rows));
         await desk.Field("Keep C – Seat").CheckAsync();
         await desk.Field("Leave out rows where column").SelectOptionAsync("B – Section");
-        await desk.Field("Brass (1)").CheckAsync();
-        await Expect(desk.DetailValue("Left out")).ToHaveTextAsync("1");
+        await desk.Field("Brass (2)").CheckAsync();
+        await Expect(desk.DetailValue("Left out")).ToHaveTextAsync("2");
         await ImportAsync(desk);
 
         await desk.ClickAsync("Import another file");
         await desk.ChooseFileAsync("second.csv", Encoding.UTF8.GetBytes($"{Rows}\nDi Roy;Brass;A4;Gala"));
 
-        await Expect(desk.DetailValue("Left out")).ToHaveTextAsync("2");
+        await Expect(desk.DetailValue("Left out")).ToHaveTextAsync("3");
         await Expect(desk.Field("Keep C – Seat")).ToBeCheckedAsync();
         await Expect(desk.MainContent).ToContainTextAsync("an earlier import are preselected");
         await desk.Page.AssertAccessibleAndResponsiveAsync("import-recalled", savesWholePage: true);

@@ -29,6 +29,13 @@ public sealed class ImportColumnsConsoleTests(ConsoleHost host)
 
         Assert.Equal(["Ada", "••••bt9", "••••"], page.GetTexts(".import-sheet tbody td"));
         Assert.False(page.ShowsText("rs8a3p67"));
+
+        await page.SelectAsync("B – Barcode", "Not imported");
+        Assert.DoesNotContain(
+            "rs8a3p67",
+            string.Concat(page.GetTexts(".import-sheet, .import-filter")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

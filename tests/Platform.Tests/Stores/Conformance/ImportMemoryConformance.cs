@@ -5,7 +5,7 @@ namespace Actors.Platform.Tests.Stores;
 public abstract class ImportMemoryConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
-    private const string List = "Name;Group;Day\nAda;Choir;03/04/2027\nBob;Choir;03/04/2027\nCy;Staff;03/04/2027";
+    private const string List = "Name;Group;Day\nAda;Choir;03/04/2027\nBob;Staff;03/04/2027\nCy;Staff;03/04/2027";
 
     private readonly ImportTarget _gala = new("attendees", "gala");
     private readonly ImportTarget _fair = new("attendees", "fair");
@@ -70,12 +70,16 @@ public abstract class ImportMemoryConformance<THarness> : StorageConformance<THa
     [Theory]
     [InlineData(1, "Ada")]
     [InlineData(2, "0601")]
-    public async Task Remember_LeftOutValueThatIdentifiesAPerson_IsNotStored(int column, string value)
+    [InlineData(3, "0700")]
+    public async Task Remember_LeftOutValueThatIdentifiesAPerson_IsReportedAsNotStored(int column, string value)
     {
-        const string Phones = "Name;Phone\nAda;0601\nAda;0602\nAda;0603";
+        const string Phones = "Name;Phone;Note\nAda;0601;0700\nAda;0602\nAda;0603";
         await RememberAsync(Read(Phones) with { LeftOut = new(column, [value]) });
 
-        Assert.Null(await RecallAsync(_gala, Phones));
+        var recalled = (await Memory.LoadAsync(_gala, _ => true, Cancellation)).Recall(Read(Phones));
+
+        Assert.Empty(recalled!.Table.LeftOut!.Values);
+        Assert.True(recalled.LacksLeftOutValues);
     }
 
     [Fact]
