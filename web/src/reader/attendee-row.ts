@@ -29,7 +29,7 @@ export function createAttendeeRow(
   const fields = readHolder(certificate.data).entries.filter(
     (entry) => !isReplacedByTicketType(entry, context),
   );
-  const values = new Set([...fields.map(([, value]) => value), ...Object.values(certificate.details ?? {})]);
+  const values = new Set([...fields, ...Object.entries(certificate.details ?? {})].map(formatDetail));
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
   const details = create('p', 'row-detail', ...parts.flatMap((part) => [' · ', part]).slice(1));
   const { tone, icon, text } = describeAttendee(attendee, direction, context);
@@ -40,6 +40,10 @@ export function createAttendeeRow(
   row.dataset.key = certificate.certificate;
   return row;
 }
+
+/** A value such as "3", "12B" or "Yes" means nothing without its label. */
+export const formatDetail = ([label, value]: [string, string]): string =>
+  /\p{L}{4}/u.test(value) || ['company', 'category'].includes(label) ? value : `${label} ${value}`;
 
 /** Returns what a scan would do, or null if it would be refused. */
 function getActionLabel({ answer, isInside }: FoundAttendee, direction: Direction | null): string | null {

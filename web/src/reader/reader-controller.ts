@@ -152,7 +152,10 @@ export class ReaderController {
       notices.hide('database');
       this.reviewList.scheduleRefresh();
       this.searchPanel.isDownloadComplete = this.status.isComplete;
-      if (this.status.isComplete === previous?.isComplete) this.searchPanel.scheduleRefresh();
+      // Scans can wait for the next redraw, but the operator may be reading details that have just changed.
+      const hasSameTickets = cursor.certificatesAt === previous?.cursor.certificatesAt;
+      if (hasSameTickets && this.status.isComplete === previous?.isComplete)
+        this.searchPanel.scheduleRefresh();
       else this.searchPanel.refresh();
       if (cursor.refusal) showUploadRefusedNotice(cursor.refusal.code);
       else notices.hide('refused');

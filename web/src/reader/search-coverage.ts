@@ -15,6 +15,9 @@ const minLetters = 3;
 
 export const isEmailOrNumber = (text: string): boolean => /[@\d]/.test(text);
 
+/** Returns whether a text looks like "table 4". Only the values of details are searched. */
+export const isLabelledNumber = (text: string): boolean => /^\p{L}{3,} +\d{1,3}$/u.test(text.trim());
+
 /** Returns whether the API looks for a text in the names. The rule follows `SearchTerms` in the C# code. */
 function isSpecific(text: string): boolean {
   const words = new Set(splitQuery(text).map(toKey));

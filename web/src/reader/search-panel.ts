@@ -10,6 +10,7 @@ import type { BarcodeProblem, ShortCodeProblem } from './scan-result';
 import {
   describeSearchLimit,
   isEmailOrNumber,
+  isLabelledNumber,
   needsOnlineSearch,
   type SearchCoverage,
 } from './search-coverage';
@@ -166,6 +167,7 @@ export class SearchPanel {
     const count = attendees.length;
     if (hasMore) return L('Showing the first {count}. Keep typing to find the others.', { count });
     if (count > 0) return N('{count} attendee found', '{count} attendees found', count);
+    if (isLabelledNumber(coverage.text)) return L('Labels such as “Table” are not searched. Try a name.');
     if (coverage.hasSearchedOnline) return L('No attendee matches. Check the spelling.');
     // This phone holds no addresses or numbers, so it cannot say that there is no match.
     if (isEmailOrNumber(coverage.text) && coverage.maySearchOnline)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeSearchLimit, needsOnlineSearch } from '../../src/reader/search-coverage';
+import { formatDetail } from '../../src/reader/attendee-row';
+import { describeSearchLimit, isLabelledNumber, needsOnlineSearch } from '../../src/reader/search-coverage';
 
 const newScanner = {
   text: 'durand',
@@ -25,4 +26,13 @@ describe('the coverage of a search', () => {
     expect(needsOnlineSearch(coverage)).toBe(asks);
     expect(describeSearchLimit(coverage)).toMatch(limit);
   });
+});
+
+it('tells a label with a number from a ticket number', () => {
+  expect(['table 4', 'AB-1234', '1234 567', 'a4@example.org'].filter(isLabelledNumber)).toEqual(['table 4']);
+});
+
+it('shows only short details with their label', () => {
+  const details = Object.entries({ Table: '3', Diet: 'Vegan', company: 'IBM' });
+  expect(details.map(formatDetail)).toEqual(['Table 3', 'Vegan', 'IBM']);
 });

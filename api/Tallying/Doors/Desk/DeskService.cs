@@ -53,7 +53,10 @@ internal sealed class DeskService(
         {
             throw ProblemException.ForField(
                 "search",
-                Translatable("Enter at least three letters of the name, or a whole email address or ticket number.")
+                Translatable(
+                    "Enter at least three letters of a name or a shown detail, "
+                        + "or a whole email address or ticket number."
+                )
             );
         }
 

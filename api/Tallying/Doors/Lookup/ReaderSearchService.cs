@@ -32,7 +32,10 @@ internal sealed class ReaderSearchService(
         {
             throw new ProblemException(
                 Problem.Invalid,
-                Translatable("Enter at least three letters of the name, or a whole email address or ticket number.")
+                Translatable(
+                    "Enter at least three letters of a name or a shown detail, "
+                        + "or a whole email address or ticket number."
+                )
             );
         }
 

@@ -7,11 +7,11 @@ namespace Actors.Tallying.Attendees;
 /// </remarks>
 internal sealed class VisibleFieldSearch(Tables tables)
 {
-    /// <summary>Bounds the work for a word that most tickets have, such as the domain of their addresses.</summary>
-    private const int MaxCandidates = 5_000;
-
     /// <summary>The metadata of one ticket can take 32 KB.</summary>
     private const int RowsPerRead = 500;
+
+    /// <summary>Bounds the work for a word that most tickets have, such as the domain of their addresses.</summary>
+    public int MaxCandidates { get; init; } = 5_000;
 
     public async Task<List<Guid>> FindAsync(
         string campaign,
@@ -20,12 +20,16 @@ internal sealed class VisibleFieldSearch(Tables tables)
         CancellationToken cancellationToken
     )
     {
+        // The key starts with the name and the address. Addresses are rarely visible and share a few domains, so
+        // tickets that match only there must not use up the limit.
+        var withoutEmail = $"a.name_key || ' ' || {SkipValueSql(SkipValueSql("a.search_key || ' '"))}";
         var candidates = await tables.ListAsync<Guid>(
             $"""
             SELECT a.certificate FROM tally_attendee a
             WHERE a.campaign = @campaign AND {search.ToSql(tables, "a.search_key")}
               AND NOT {search.ToSql(tables, "a.name_key")}
-            ORDER BY a.name_key, a.certificate LIMIT {MaxCandidates}
+            ORDER BY CASE WHEN a.email IS NULL OR {search.ToSql(tables, withoutEmail)} THEN 0 ELSE 1 END,
+              a.name_key, a.certificate LIMIT {MaxCandidates}
             """,
             new Dictionary<string, object>(search.Parameters, StringComparer.Ordinal) { ["campaign"] = campaign },
             cancellationToken
@@ -46,6 +50,9 @@ internal sealed class VisibleFieldSearch(Tables tables)
 
         return found;
     }
+
+    private string SkipValueSql(string keysSql) =>
+        $"substr({keysSql}, {(tables.IsPostgres ? "strpos" : "instr")}({keysSql}, ' ') + 1)";
 
     private sealed record CandidateRow(Guid Certificate, string Data, string Metadata, string? BuyerName)
     {

@@ -4,6 +4,16 @@ public abstract partial class AttendanceConformance<THarness>
 {
     private AttendeeFilter AtDesk => Everybody with { SearchedFields = new(ShownDetails.For(doors: null)) };
 
+    [Fact]
+    public async Task Search_WordInMoreAddressesThanAreCompared_StillFindsTheCompany()
+    {
+        await AddListedAsync([new("name", "Ada King")], new TextPair("email", "ada@orange.example"));
+        await AddListedAsync([new("name", "Zoe Zimmer")], new("email", "zoe@orange.example"), new("company", "Orange"));
+        var search = new VisibleFieldSearch(Storage.GetService<Tables>()) { MaxCandidates = 1 };
+
+        Assert.Single(await search.FindAsync("expo", new("orange"), AtDesk.SearchedFields!, Cancellation));
+    }
+
     /// <summary>Runs the cases in <c>tests/search/cases.json</c>, which the scanner page must pass too.</summary>
     [Fact]
     public async Task Search_SharedCases_MatchAlikeInMemoryInTheConsoleAndAtTheDesk()
