@@ -165,7 +165,8 @@ public sealed class PermitImportPlanner
         {
             var outcome = status is RowStatus.Undecided ? ImportOutcome.Undecided : ImportOutcome.Skipped;
             var isStillListed = outcome is ImportOutcome.Skipped && known is { IsWithdrawn: false };
-            row = row.WarnIfProblem(screening.FindReason(source)).WarnIfProblem(isStillListed ? s_notWithdrawn : null);
+            row = row.WarnIfProblem(screening.FindReasonOrStatus(source))
+                .WarnIfProblem(isStillListed ? s_notWithdrawn : null);
             row = row.WarnIfProblem(known is { IsWithdrawn: true } ? s_staysWithdrawn : null);
             return new(row with { Outcome = outcome }, number, entry);
         }

@@ -41,7 +41,7 @@ public static class MemberImportPlanner
                 return (Compare(row, stored, members[row.Source.Line]), stored);
             }
 
-            var problem = conflicts.TryGetValue(row.Source.Line, out var holder) ? NumberTaken(holder) : null;
+            var problem = conflicts.GetValueOrDefault(row.Source.Line);
             return (row.RejectIfProblem(problem), matcher.Find(ReadMember(table, row.Source)));
         }
     }
@@ -96,15 +96,6 @@ public static class MemberImportPlanner
         };
     }
 
-    private static ImportProblem NumberTaken(PrintOwner holder) =>
-        new(
-            "number_taken",
-            Translatable(
-                "A number in this row belongs to {name}. Correct it, or remove that member first.",
-                holder.Surname
-            )
-        );
-
     private static List<ImportRow> ValidateRows(ImportTable table, QuestionList questions, MemberMatcher matcher)
     {
         var linesByNumber = new Dictionary<(ImportField, string?), int>();
@@ -118,7 +109,7 @@ public static class MemberImportPlanner
             if (status is not RowStatus.Valid)
             {
                 var outcome = status is RowStatus.Undecided ? ImportOutcome.Undecided : ImportOutcome.Skipped;
-                rows.Add(result.WarnIfProblem(screening.FindReason(row)) with { Outcome = outcome });
+                rows.Add(result.WarnIfProblem(screening.FindReasonOrStatus(row)) with { Outcome = outcome });
                 continue;
             }
 

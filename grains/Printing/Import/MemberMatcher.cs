@@ -47,11 +47,11 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
             .DistinctBy(match => match.Member)
             .ToDictionary(match => match.Line, match => match.Member!);
 
-    /// <summary>Returns the lines that would take another person's number, each with that person.</summary>
-    public Dictionary<int, PrintOwner> FindConflicts(Dictionary<int, NewMember> rowsByLine, QuestionList questions)
+    /// <summary>Returns the lines that would take another person's number, each with its refusal.</summary>
+    public Dictionary<int, ImportProblem> FindConflicts(Dictionary<int, NewMember> rowsByLine, QuestionList questions)
     {
         var listed = rowsByLine.Values.Select(FindByUnionNumber).ToHashSet();
-        var conflicts = new Dictionary<int, PrintOwner>();
+        var conflicts = new Dictionary<int, ImportProblem>();
         var renamed = new List<Rename>();
         var handovers = new Dictionary<PrintOwner, int>();
         foreach (var (line, row) in rowsByLine)
@@ -70,7 +70,7 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
                 }
                 else if (student.UnionNumber is not null || !NameKey.AreSame(student.Surname, row.Surname))
                 {
-                    conflicts[line] = student;
+                    conflicts[line] = NumberTaken(student);
                     continue;
                 }
             }
@@ -83,7 +83,7 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
 
         foreach (var rename in AskWhichAreOtherPeople(renamed, questions))
         {
-            conflicts[rename.Line] = rename.Member;
+            conflicts[rename.Line] = SurnameDiffers(rename.Member);
         }
 
         // A member whose row is refused keeps the student number, so the row that wanted it is refused too.
@@ -92,13 +92,32 @@ internal sealed class MemberMatcher(IReadOnlyList<PrintOwner> known)
         {
             if (FindByUnionNumber(rowsByLine[refusedLine]) is { } kept && handovers.Remove(kept, out var next))
             {
-                conflicts[next] = kept;
+                conflicts[next] = NumberTaken(kept);
                 refused.Enqueue(next);
             }
         }
 
         return conflicts;
     }
+
+    private static ImportProblem NumberTaken(PrintOwner holder) =>
+        new(
+            "number_taken",
+            Translatable(
+                "A number in this row belongs to {name}. Correct it, or remove that member first.",
+                holder.Surname
+            )
+        );
+
+    private static ImportProblem SurnameDiffers(PrintOwner holder) =>
+        new(
+            "number_taken",
+            Translatable(
+                "A number in this row belongs to {name}. Correct it, or answer “The same person” "
+                    + "if the surname has changed.",
+                holder.Surname
+            )
+        );
 
     private static IEnumerable<Rename> AskWhichAreOtherPeople(List<Rename> renamed, QuestionList questions)
     {

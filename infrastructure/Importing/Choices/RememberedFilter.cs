@@ -39,7 +39,7 @@ public sealed record RememberedFilter(int Column, string[] Hashes, bool IsIncomp
             && (pair.Key.Content is not FieldContent.Other || pair.Key.ReplacesName || pair.Key.IsSecret)
         );
         var cells = table.Rows.Select(row => row[column]).Where(cell => cell.Length > 0).ToList();
-        var repeated = cells.CountBy(cell => cell, StringComparer.Ordinal).Where(count => count.Value > 1).ToList();
+        var repeated = cells.CountBy(cell => cell, RowFilter.Comparer).Where(count => count.Value > 1).ToList();
 
         // Siblings share a phone number, but most numbers in its column are unique.
         var isMostlyUnique = repeated.Sum(count => count.Value) * 2 < cells.Count;
@@ -47,7 +47,7 @@ public sealed record RememberedFilter(int Column, string[] Hashes, bool IsIncomp
     }
 
     private static IEnumerable<string> ListValues(ImportTable table, int column) =>
-        table.Rows.Select(row => row[column]).Distinct(StringComparer.Ordinal);
+        table.Rows.Select(row => row[column]).Distinct(RowFilter.Comparer);
 
-    private static string Hash(string value) => QuestionList.CreateId("value", value);
+    private static string Hash(string value) => QuestionList.CreateId("value", value.ToUpperInvariant());
 }

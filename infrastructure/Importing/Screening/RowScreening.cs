@@ -69,6 +69,18 @@ public sealed class RowScreening
     public ImportProblem? FindWarning(SheetRow row) =>
         GetStatus(row) is RowStatus.Valid ? _statuses.FindWarning(row) : null;
 
+    /// <summary>Returns the mark for which a row is skipped, if there is one.</summary>
+    public RowMark GetSkipMark(SheetRow row) => IsSkipped(row) ? _excludedLines[row.Line].Mark : RowMark.None;
+
+    /// <summary>Like <see cref="FindReason"/>, for imports that also skip the rows whose status is not valid.</summary>
+    public ImportProblem? FindReasonOrStatus(SheetRow row) =>
+        FindReason(row)
+        ?? (
+            GetStatus(row) is RowStatus.Valid or RowStatus.Undecided
+                ? null
+                : new ImportProblem("row_status", Translatable("The row is left out because of its status."))
+        );
+
     /// <summary>Returns why a row is skipped, or null for any other row.</summary>
     public ImportProblem? FindReason(SheetRow row) =>
         _excludedLines.GetValueOrDefault(row.Line).Mark switch

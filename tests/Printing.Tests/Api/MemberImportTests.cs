@@ -93,10 +93,19 @@ public sealed class MemberImportTests(PrintApi shared)
         );
 
         Assert.Equal("3 new: 10 10 10", await ImportAndListLimitsAsync(All));
-        Assert.Equal("1 unchanged, 1 skipped, line 3 still_member: 10 10 10", await ImportAndListLimitsAsync(Later));
-        Assert.Equal("1 unchanged, 1 blocked: 10 0 10", await ImportAndListLimitsAsync(Later, "leftOut:block"));
+        Assert.Equal(
+            "1 unchanged, 1 skipped, line 3 row_status, line 3 still_member: 10 10 10",
+            await ImportAndListLimitsAsync(Later)
+        );
+        Assert.Equal(
+            "1 unchanged, 1 blocked, line 3 row_status: 10 0 10",
+            await ImportAndListLimitsAsync(Later, "leftOut:block")
+        );
         Assert.Equal("3 unchanged, line 3 still_blocked: 10 0 10", await ImportAndListLimitsAsync(All));
-        Assert.Equal("1 unchanged, 1 skipped: 10 0 0", await ImportAndListLimitsAsync(Later, "absent:block"));
+        Assert.Equal(
+            "1 unchanged, 1 skipped, line 3 row_status: 10 0 0",
+            await ImportAndListLimitsAsync(Later, "absent:block")
+        );
         Assert.Equal("2 updated, 1 unchanged: 10 10 10", await ImportAndListLimitsAsync(All, "blocked:unblock"));
 
         // The right list takes back a wrong one, even after its members were blocked.

@@ -167,12 +167,25 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     public async Task Import_WithAYesNoColumn_SaysThatItOpensNoZone()
     {
         await host.PutAsync("/api/campaigns/dinner-list", new { name = "Dinner list" });
+        await host.PutAsync("/api/campaigns/dinner-list/zones/lounge", new { });
         await using var page = await host.OpenPageAsync("/console/campaigns/dinner-list/import");
         await page.ChooseFileAsync("list.csv", "Name;Dinner\nAda;Yes\nBob;Yes\nCy;No"u8.ToArray());
 
         await page.TickRowAsync("Keep B – Dinner");
 
         page.ShouldShow("Only the ticket type decides which zones");
+    }
+
+    [Fact]
+    public async Task Import_InAnEventWithOneZone_DoesNotMentionZones()
+    {
+        await host.PutAsync("/api/campaigns/one-room", new { name = "One room" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/one-room/import");
+        await page.ChooseFileAsync("list.csv", "Name;Dinner\nAda;Yes\nBob;Yes\nCy;No"u8.ToArray());
+
+        await page.TickRowAsync("Keep B – Dinner");
+
+        Assert.False(page.ShowsText("Only the ticket type decides which zones"));
     }
 
     [Fact]

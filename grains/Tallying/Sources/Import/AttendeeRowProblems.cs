@@ -21,6 +21,16 @@ public static class AttendeeRowProblems
         Translatable("An earlier row has the same name and email address.")
     );
 
+    public static readonly ImportProblem RepeatedName = new(
+        RepeatedRow.Code,
+        Translatable("An earlier row has the same name.")
+    );
+
+    public static readonly ImportProblem TicketStaysValid = new(
+        "ticket_stays_valid",
+        Translatable("This attendee already has a ticket, which stays valid unless you revoke it.")
+    );
+
     public static readonly ImportProblem TicketRevoked = new(
         "certificate_revoked",
         Translatable(

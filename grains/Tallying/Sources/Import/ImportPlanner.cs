@@ -54,6 +54,7 @@ public static class ImportPlanner
         OutcomeRules.DecideOutcomes,
         TransferRules.WarnAboutTransfers,
         WarningRules.WarnAboutDoubtfulRows,
+        WarningRules.WarnIfSkippedRowKeepsTicket,
         OutcomeRules.DescribeChanges,
         BalanceRules.SetOpeningBalances,
         NewTypeRules.WarnIfNoRoom,

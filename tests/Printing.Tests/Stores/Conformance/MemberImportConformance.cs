@@ -13,6 +13,17 @@ public abstract class MemberImportConformance<THarness> : StorageConformance<THa
 
     private DateTimeOffset Now => Storage.Clock.GetUtcNow();
 
+    [Fact]
+    public async Task Plan_KnownNumberWithAnotherSurname_NamesTheAnswerThatAcceptsIt()
+    {
+        var imports = Storage.GetService<MemberImportStore>();
+        await imports.ImportAsync("AUBRY;901;902");
+
+        var plan = await imports.PlanAsync("BLANC;901;902");
+
+        Assert.Contains("“The same person”", $"{Assert.Single(plan.Rows).Problem}", StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("ZOLA;9; WEBER;;19", "absent:keep", "AUBRY;1;11;5 BLANC;2;12;0 AUBRY;;13; ZOLA;9;; WEBER;;19;")]
     [InlineData("AUBREY;1;19", "surname:same", "AUBREY;1;19;5 BLANC;2;12;0 AUBRY;;13;")]

@@ -69,7 +69,10 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
     }
 
     /// <summary>Returns the attendees whom the file does not mention, or null if the caller may not see them.</summary>
-    /// <remarks>A row that is refused or left out still mentions its attendee, who must not be revoked.</remarks>
+    /// <remarks>
+    /// A row that is refused or hidden still mentions its attendee, who must not be revoked. A row that the user's
+    /// filter leaves out does not, because it often stands for a cancellation.
+    /// </remarks>
     public List<ExistingRecord>? ListMissing(
         IReadOnlyList<PlannedRow> rows,
         IEnumerable<Holder> known,
@@ -82,7 +85,9 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
         }
 
         var matched = rows.Select(row => row.CertificateId).ToHashSet();
-        var unmatched = rows.Where(row => row.CertificateId == Guid.Empty && row.Incoming.Quantity is not 0);
+        var unmatched = rows.Where(row =>
+            row.CertificateId == Guid.Empty && row.Incoming is { Quantity: not 0, SkipMark: not RowMark.LeftOut }
+        );
         var mentions = unmatched
             .SelectMany(row => ListKeys(row.Key).Append(row.Barcode?.Value ?? ""))
             .Where(key => key.Length > 0)

@@ -22,6 +22,31 @@ internal static class WarningRules
         return draft.AcceptedRows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
     }
 
+    /// <summary>Leaving a row out looks like a cancellation, but does nothing to an existing ticket.</summary>
+    public static IEnumerable<PlannedRow> WarnIfSkippedRowKeepsTicket(PlanDraft draft)
+    {
+        var skipped = draft
+            .AllRows.Where(row => row.Incoming.SkipMark is RowMark.LeftOut or RowMark.Hidden or RowMark.Struck)
+            .ToList();
+        if (skipped.Count == 0)
+        {
+            return [];
+        }
+
+        var valid = draft
+            .FreeTickets.Where(ticket => ticket is { Revoked: false, Blocked: false })
+            .SelectMany(ticket => ListKeys(draft.Tickets.GetKey(ticket), ticket.Barcodes ?? []))
+            .Where(key => key.Length > 0)
+            .ToHashSet(StringComparer.Ordinal);
+        return skipped
+            .Where(row => valid.Overlaps(ListKeys(row.Key, row.ListedBarcodes)))
+            .Select(row => row.Warn(AttendeeRowProblems.TicketStaysValid));
+
+        // A family often shares one address, so it identifies only a ticket without a name.
+        static string[] ListKeys(PersonKey key, BarcodeHash[] barcodes) =>
+            [key.TicketNumber, key.Name.Length > 0 ? key.Name : key.Email, .. barcodes.Select(code => code.Value)];
+    }
+
     /// <summary>Returns a warning if the row should be reviewed, otherwise null.</summary>
     /// <param name="notInFile">The tickets that no row describes, by their normalised name.</param>
     private static ImportProblem? GetWarning(

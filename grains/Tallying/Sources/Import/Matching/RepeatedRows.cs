@@ -64,10 +64,7 @@ internal static class RepeatedRows
         var question = new ImportQuestion(
             "repeated",
             Translatable("Repeated rows"),
-            Translatable(
-                "Rows with the same name and email address as an earlier row, such as {name}",
-                repeated[0].Result.Name
-            ),
+            Translatable("Rows that repeat the attendee of an earlier row, such as {name}", repeated[0].Result.Name),
             repeated.Count,
             [
                 new ImportChoice(Separate, Translatable("Each row gets a ticket")),
@@ -78,7 +75,10 @@ internal static class RepeatedRows
             Suggestion = MayHaveBeenSkipped(repeated, known, baselines) ? null : Separate,
         };
         var outcome = questions.Ask(question) == Skip ? ImportOutcome.Skipped : ImportOutcome.New;
-        return repeated.Select(row => row.Warn(AttendeeRowProblems.RepeatedRow).WithOutcome(outcome));
+        return repeated.Select(row =>
+            row.Warn(row.Key.Email.Length > 0 ? AttendeeRowProblems.RepeatedRow : AttendeeRowProblems.RepeatedName)
+                .WithOutcome(outcome)
+        );
     }
 
     /// <summary>Of several rows for one ticket, the first valid one applies.</summary>

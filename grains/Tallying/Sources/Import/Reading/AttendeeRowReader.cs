@@ -169,7 +169,11 @@ internal sealed partial class AttendeeRowReader(
     {
         var outcome = ticket.Status is RowStatus.Skipped ? ImportOutcome.Skipped : ImportOutcome.Undecided;
         var result = ticket.Result.WarnIfProblem(screening.FindReason(ticket.Result.Source));
-        return ticket with { Result = result with { Outcome = outcome } };
+        return ticket with
+        {
+            Result = result with { Outcome = outcome },
+            SkipMark = screening.GetSkipMark(result.Source),
+        };
     }
 
     private IncomingTicket RefuseIfInvalid(IncomingTicket ticket, string barcode, bool hasDates)

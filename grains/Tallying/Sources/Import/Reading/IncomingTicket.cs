@@ -12,6 +12,9 @@ public sealed record IncomingTicket
 
     public required RowStatus Status { get; init; }
 
+    /// <summary>The mark for which the row is skipped, if there is one.</summary>
+    public RowMark SkipMark { get; init; }
+
     public required PersonKey Key { get; init; }
 
     public required PersonName Name { get; init; }
