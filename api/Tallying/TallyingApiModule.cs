@@ -75,6 +75,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<EventTotalsReader>();
         services.AddSingleton<VisitService>();
+        services.AddSingleton<ScheduleService>();
         services.AddSingleton<AttendanceExportService>();
         services.AddSingleton<AttendeeService>();
         services.AddSingleton<AttendeeSearchService>();
@@ -156,6 +157,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapCampaigns();
         app.MapCampaignLifecycle();
         app.MapEventMoves();
+        app.MapEventSessions();
         app.MapScanLog();
         app.MapBulkScans();
         app.MapEntryRules();

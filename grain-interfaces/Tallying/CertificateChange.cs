@@ -9,6 +9,7 @@ namespace Actors.Tallying;
 /// <param name="BookingId">The ID of its booking, or null.</param>
 /// <param name="ExtraEntries">See <see cref="Pass.ExtraEntries"/>.</param>
 /// <param name="Details">The requested metadata, or null if the certificate has none of it.</param>
+/// <param name="SessionId">The session that the ticket is for, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -25,5 +26,6 @@ public sealed record CertificateChange(
     bool Erased = false,
     Guid? BookingId = null,
     int ExtraEntries = 0,
-    TextPair[]? Details = null
+    TextPair[]? Details = null,
+    Guid? SessionId = null
 );

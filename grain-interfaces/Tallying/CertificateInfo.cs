@@ -16,6 +16,7 @@ namespace Actors.Tallying;
 /// <param name="Booking">The booking that the certificate belongs to, or null.</param>
 /// <param name="Pass">The top-ups, renewals and period, or null if the certificate has never had any.</param>
 /// <param name="Deleted">Whether the ticket, which is then revoked and erased, is ignored by lists and imports.</param>
+/// <param name="SessionId">The session that the ticket is for, or null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-info")]
 public sealed record CertificateInfo(
     Guid Id,
@@ -36,11 +37,12 @@ public sealed record CertificateInfo(
     bool Erased = false,
     Booking? Booking = null,
     Pass? Pass = null,
-    bool Deleted = false
+    bool Deleted = false,
+    Guid? SessionId = null
 )
 {
     public TicketTerms GetCurrentTerms() =>
-        new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0);
+        new(Type, ValidityStart, ValidityEnd, Revoked, Blocked, Pass?.ExtraEntries ?? 0, SessionId);
 
     public CertificateContent GetContent() => new(Data, Metadata, ValidityStart, ValidityEnd);
 
@@ -71,7 +73,8 @@ public sealed record CertificateInfo(
             Note,
             Erased: Erased,
             ExtraEntries: Pass?.ExtraEntries ?? 0,
-            BookingId: Booking?.Id
+            BookingId: Booking?.Id,
+            SessionId: SessionId
         );
 
     /// <summary>Returns a copy in which every field that can describe a person is empty.</summary>

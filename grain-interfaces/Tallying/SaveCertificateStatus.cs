@@ -24,4 +24,9 @@ public enum SaveCertificateStatus
 
     /// <summary>The campaign is being anonymised or deleted, or has been.</summary>
     CampaignClosed,
+
+    /// <summary>The campaign has no session with this ID.</summary>
+    UnknownSession,
+
+    SessionCalledOff,
 }

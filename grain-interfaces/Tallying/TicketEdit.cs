@@ -12,6 +12,9 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="Expected">The content that the edit was decided on. It is rejected if that has changed.</param>
 /// <param name="ExpectedValidity">For a change, the same check of the validity alone.</param>
+/// <param name="SessionId">
+/// The session, or <see cref="Guid.Empty"/> to leave it. A session's validity overrides any that is stated.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-edit")]
 public sealed record TicketEdit(
     string? Type = null,
@@ -24,7 +27,8 @@ public sealed record TicketEdit(
     TicketFields? Fields = null,
     OwnValidity? Validity = null,
     CertificateContent? Expected = null,
-    OwnValidity? ExpectedValidity = null
+    OwnValidity? ExpectedValidity = null,
+    Guid? SessionId = null
 );
 
 /// <summary>A ticket's key-value pairs. See <see cref="SaveCertificate"/> for their limits.</summary>

@@ -14,6 +14,7 @@ namespace Actors.Tallying;
 [GrainType("certificate")]
 internal sealed partial class CertificateGrain(
     CertificateStore store,
+    EventSessionStore sessions,
     ITallyLog tallyLog,
     EntryRulesCache entryRules,
     ScanDecider decider,
@@ -110,6 +111,14 @@ internal sealed partial class CertificateGrain(
             return Reject(problem);
         }
 
+        var sessionId = SessionTickets.GetSessionId(command, _cached.Content);
+        var session = await sessions.FindAsync(command.Campaign, sessionId, CancellationToken.None);
+        if (SessionTickets.Validate(command, _cached.Content, session) is { } refusal)
+        {
+            return Reject(refusal);
+        }
+
+        command = SessionTickets.ApplyTo(command, session);
         if (campaignExists)
         {
             command = PassPeriods.ApplyTo(command, _cached.Content, await GetRulesAsync(command.Campaign), GetNow());
@@ -270,6 +279,12 @@ internal sealed partial class CertificateGrain(
             return CertificateEdits.HaveSameValues(current, former)
                 ? SaveCertificateStatus.Saved
                 : SaveCertificateStatus.Changed;
+        }
+
+        var session = await sessions.FindAsync(former.Campaign, former.SessionId, CancellationToken.None);
+        if (session is not null && SessionTickets.IsOutdated(former, session))
+        {
+            return SaveCertificateStatus.Changed;
         }
 
         var next = CertificateEdits.Restore(current, former, time.GetUtcNow());

@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 internal sealed class CertificateIssuerGrain(
     CertificateStore store,
     BarcodeStore barcodeStore,
+    EventSessionStore sessions,
     CertificateWriter writer,
     CertificateSecrets secrets,
     EntryRulesCache entryRules,
@@ -37,7 +38,7 @@ internal sealed class CertificateIssuerGrain(
         var issued = new List<CertificateInfo>();
         foreach (var slice in candidates.Chunk(SignaturesPerCall))
         {
-            var available = await ListAvailableAsync(slice, seenBarcodes);
+            var available = await ListAvailableAsync(await ApplySessionsAsync(slice), seenBarcodes);
             foreach (
                 var signed in await writer.SignAsync(Slug, available.ConvertAll(save => CreateUnsigned(save, rules)))
             )
@@ -63,6 +64,24 @@ internal sealed class CertificateIssuerGrain(
         && save.Command.Expected is null
         && CertificateEdits.Validate(current: null, save.Command) is null
         && GetBarcodes(save).Length <= Barcodes.MaxPerCertificate;
+
+    /// <summary>Leaves out the saves whose session refuses them. Their own grains report the reason.</summary>
+    private async Task<BatchedSave[]> ApplySessionsAsync(BatchedSave[] saves)
+    {
+        var ids = Array.ConvertAll(saves, save => SessionTickets.GetSessionId(save.Command, current: null));
+        var found = await sessions.FindManyAsync(Slug, ids, CancellationToken.None);
+        var accepted = new List<BatchedSave>();
+        foreach (var (save, id) in saves.Zip(ids))
+        {
+            var session = found.GetValueOrDefault(id ?? Guid.Empty);
+            if (SessionTickets.Validate(save.Command, current: null, session) is null)
+            {
+                accepted.Add(save with { Command = SessionTickets.ApplyTo(save.Command, session) });
+            }
+        }
+
+        return [.. accepted];
+    }
 
     /// <summary>Returns the saves whose UUID and barcodes are not in use.</summary>
     private async Task<List<BatchedSave>> ListAvailableAsync(BatchedSave[] saves, HashSet<BarcodeHash> seenBarcodes)

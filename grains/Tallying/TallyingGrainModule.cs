@@ -121,6 +121,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
+            .AddSingleton<EventSessionStore>()
             .AddSingleton<Tickets>()
             .AddSingleton<PassStore>()
             .AddSingleton<TicketTimesStore>()

@@ -16,6 +16,7 @@ internal sealed class TicketReplacementGrain(
     AttendanceStore attendance,
     CertificateStore certificates,
     HolderStore holders,
+    EventSessionStore sessions,
     BarcodeStore barcodes,
     BookingTransfers bookings,
     PassageStore passages,
@@ -197,6 +198,13 @@ internal sealed class TicketReplacementGrain(
         if (newHolder.Expected is { } expected && !current.HasContent(expected))
         {
             return SaveCertificateStatus.Changed;
+        }
+
+        var sessionId = SessionTickets.GetSessionId(newHolder, current);
+        var session = await sessions.FindAsync(current.Campaign, sessionId, CancellationToken.None);
+        if (SessionTickets.Validate(newHolder, current, session) is { } refusal)
+        {
+            return refusal;
         }
 
         var wanted = newHolder.Ticket?.Barcodes ?? [];

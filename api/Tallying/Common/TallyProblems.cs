@@ -67,6 +67,18 @@ public static class TallyProblems
         404,
         Translatable("This ticket does not exist.")
     );
+    public static readonly Problem SessionUnknown = new(
+        "event_session_unknown",
+        404,
+        Translatable("This event has no such session.")
+    );
+
+    public static readonly Problem SessionCalledOff = new(
+        "session_called_off",
+        409,
+        Translatable("This session has been called off.")
+    );
+
     public static readonly Problem CodeUnknown = new("code_unknown", 404, Translatable("No ticket has this code."));
     public static readonly Problem ConflictUnknown = new(
         "conflict_unknown",
@@ -184,6 +196,8 @@ public static class TallyProblems
             SaveCertificateStatus.TooLarge => CertificateTooLarge,
             SaveCertificateStatus.Changed => CertificateChanged,
             SaveCertificateStatus.BarcodeTaken => BarcodeTaken,
+            SaveCertificateStatus.UnknownSession => SessionUnknown,
+            SaveCertificateStatus.SessionCalledOff => SessionCalledOff,
             _ => null,
         };
 

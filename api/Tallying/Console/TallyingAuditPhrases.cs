@@ -46,6 +46,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Connected a ticket shop"), "ConnectShop", "PUT /api/campaigns/*/shop"),
         new(Translatable("Synchronised a ticket shop"), "SynchroniseShop", "POST /api/campaigns/*/shop/sync"),
         new(Translatable("Disconnected a ticket shop"), "DisconnectShop", "DELETE /api/campaigns/*/shop"),
+        new(Translatable("Added sessions to an event"), "AddSessions", "POST /api/campaigns/*/sessions"),
         new(Translatable("Saved a zone"), "SaveZone", "PUT /api/campaigns/*/zones/*"),
         new(Translatable("Closed a zone"), "CloseZone", "POST /api/campaigns/*/zones/*/close"),
         new(Translatable("Reopened a zone"), "ReopenZone", "POST /api/campaigns/*/zones/*/reopen"),

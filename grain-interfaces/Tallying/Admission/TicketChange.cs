@@ -7,6 +7,8 @@ namespace Actors.Tallying;
 /// <param name="Booking">The new booking, or <see cref="Booking.None"/> to leave the current one.</param>
 /// <param name="Pass">The new state of the pass. The end of validity is then saved exactly as stated.</param>
 /// <param name="OpeningEntries">The extra entries of a new certificate. An existing one ignores them.</param>
+/// <param name="SessionId">The new session, or <see cref="Guid.Empty"/> to leave the current one.</param>
+/// <param name="IsReplacement">Whether the certificate continues an existing ticket.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-change")]
 public sealed record TicketChange(
     string? Type = null,
@@ -15,14 +17,23 @@ public sealed record TicketChange(
     BarcodeHash[]? Barcodes = null,
     Booking? Booking = null,
     Pass? Pass = null,
-    int OpeningEntries = 0
+    int OpeningEntries = 0,
+    Guid? SessionId = null,
+    bool IsReplacement = false
 )
 {
     public const int MaxNoteLength = 200;
 
     /// <summary>Returns the change that gives another certificate the same fields, except for the barcodes.</summary>
     public static TicketChange CopyFrom(CertificateInfo certificate) =>
-        new(certificate.Type, certificate.Blocked, certificate.Note, Booking: certificate.Booking);
+        new(
+            certificate.Type,
+            certificate.Blocked,
+            certificate.Note,
+            Booking: certificate.Booking,
+            SessionId: certificate.SessionId,
+            IsReplacement: true
+        );
 
     /// <summary>Applies everything but the barcodes, which must first be checked for uniqueness.</summary>
     public CertificateInfo ApplyTo(CertificateInfo certificate) =>
@@ -32,8 +43,11 @@ public sealed record TicketChange(
             Blocked = Blocked ?? certificate.Blocked,
             Note = Merge(Note, certificate.Note),
             Pass = Pass ?? certificate.Pass,
+            SessionId = MergeSession(certificate.SessionId),
             Booking = Booking == Booking.None ? null : Booking ?? certificate.Booking,
         };
+
+    public Guid? MergeSession(Guid? current) => SessionId == Guid.Empty ? null : SessionId ?? current;
 
     private static string? Merge(string? change, string? current) => change is "" ? null : change ?? current;
 }

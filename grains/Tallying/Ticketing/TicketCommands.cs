@@ -24,13 +24,15 @@ internal static class TicketCommands
     public static SaveCertificate Transfer(string campaign, Holder current, TicketEdit newHolder) =>
         Create(campaign, current.WithoutPerson().Content, newHolder);
 
-    /// <summary>A transferred ticket keeps its type and its block, unless the transfer states others.</summary>
+    /// <summary>A transferred ticket keeps its type, block and session, unless the transfer states others.</summary>
     public static TicketChange CompleteTransfer(TicketChange stated, CertificateInfo old, Booking booking) =>
         stated with
         {
             Type = stated.Type ?? old.Type,
             Blocked = stated.Blocked ?? old.Blocked,
             Booking = booking,
+            SessionId = stated.SessionId ?? old.SessionId,
+            IsReplacement = true,
         };
 
     /// <summary>The former holder gets everything back, but only the barcodes that never stopped working.</summary>
@@ -42,7 +44,8 @@ internal static class TicketCommands
             former.Note,
             [.. (former.Barcodes ?? []).Intersect(current.Barcodes ?? [])],
             former.Booking ?? Booking.None,
-            Expected: current.GetContent()
+            Expected: current.GetContent(),
+            SessionId: former.SessionId ?? Guid.Empty
         );
         return Create(former.Campaign, former.GetContent(), edit, former.Pass ?? Pass.Empty);
     }
@@ -74,7 +77,8 @@ internal static class TicketCommands
             edit.Barcodes,
             edit.Booking,
             pass,
-            openingEntries
+            openingEntries,
+            edit.SessionId
         );
         return new SaveCertificate(campaign, data, metadata, start, end, edit.Expected, change);
     }

@@ -55,7 +55,35 @@ public sealed class CampaignCertificateTests(SharedApiFactory api) : IAsyncLifet
         Assert.True((bool)ticket["blocked"]!);
     }
 
+    [Fact]
+    public async Task Patch_ToAnotherSessionOfARetriedSeries_MovesTheValidityAndThePlace()
+    {
+        await _campaign.PutAsync("", new { name = "Workshop", timeZone = "Asia/Tokyo" });
+        var sessions = $"/api/campaigns/{_campaign.Slug}/sessions";
+        var series = new
+        {
+            start = "2130-01-04T14:00",
+            end = "2130-01-04T16:00",
+            places = 12,
+            repeat = "FREQ=WEEKLY;COUNT=2",
+        };
+        using var created = await Staff.PostAsJsonAsync(sessions, series, Cancellation);
+        using var retried = await Staff.PostAsJsonAsync(sessions, series, Cancellation);
+        var ids = (await retried.ReadJsonAsync())["items"]!.AsArray().Select(item => (string?)item!["id"]).ToList();
+        var path = $"{Certificates}/{Guid.NewGuid()}";
+        using var issued = await Staff.PutAsJsonAsync(path, new { sessionId = ids[0] }, Cancellation);
+
+        using var moved = await Staff.PatchAsJsonAsync(path, new { sessionId = ids[1] }, Cancellation);
+
+        Assert.Equal(ids[0], (string?)(await issued.ReadJsonAsync())["sessionId"]);
+        var ticket = (await Staff.GetFromJsonAsync<JsonNode>(path, Cancellation))!;
+        Assert.Equal("2130-01-11T04:00:00Z", Times.Format((DateTimeOffset)ticket["validityStart"]!));
+        var list = (await Staff.GetFromJsonAsync<JsonNode>(sessions, Cancellation))!;
+        Assert.Equal([12, 11], list["items"]!.AsArray().Select(item => (int)item!["free"]!));
+    }
+
     [Theory]
+    [InlineData("""{"sessionId":"monday"}""", "sessionId")]
     [InlineData("""{"validityStart":"soon"}""", "validityStart")]
     [InlineData("""{"validityStart":"2130-01-03","validityEnd":"2130-01-01"}""", "validityEnd")]
     [InlineData("""{"validity_end":"2130-01-01"}""", "validity_end")]

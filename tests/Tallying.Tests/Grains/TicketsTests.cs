@@ -23,6 +23,38 @@ public sealed class TicketsTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
+    public async Task Session_AfterAnEditAReplacementAndATransfer_StillSetsTheValidity()
+    {
+        var session = await AddSessionAsync(isCalledOff: false);
+        await Tickets.ChangeAsync(Slug, _id, new(SessionId: session.Id));
+
+        await Tickets.ChangeAsync(Slug, _id, new(Validity: new(Start: null, End: null)));
+        var replacement = await Tickets.ReplaceAsync(Slug, _id);
+        await Tickets.TransferAsync(Slug, replacement!.Value, new(Name: "Bo Kern"));
+
+        var ticket = await GetCurrentAsync(_id);
+        Assert.Equal("Bo Kern", ticket.Name);
+        Assert.Equal(session.Id, ticket.SessionId);
+        Assert.Equal(session.Start.AddMinutes(-30), ticket.ValidityStart);
+        Assert.Equal(session.End.AddMinutes(15), ticket.ValidityEnd);
+    }
+
+    [Fact]
+    public async Task IssueMany_ForSessions_RejectsUnknownAndCalledOffOnes()
+    {
+        var open = await AddSessionAsync(isCalledOff: false);
+        var calledOff = await AddSessionAsync(isCalledOff: true);
+        Guid[] sessions = [open.Id, calledOff.Id, Guid.NewGuid()];
+        var tickets = Array.ConvertAll(sessions, id => new NewTicket(Guid.NewGuid(), new(SessionId: id)));
+
+        var outcomes = await Tickets.IssueAsync(Slug, tickets, Cancellation);
+
+        Assert.Equal(open.GetValidity().Until, outcomes[0].Certificate!.ValidityEnd);
+        Assert.Equal(SaveCertificateStatus.SessionCalledOff, outcomes[1].Status);
+        Assert.Equal(SaveCertificateStatus.UnknownSession, outcomes[2].Status);
+    }
+
+    [Fact]
     public async Task Change_ConcurrentEditsOfDifferentProperties_KeepsThemAll()
     {
         var end = DateTimeOffset.UnixEpoch.AddYears(80);
@@ -102,6 +134,14 @@ public sealed class TicketsTests : IAsyncLifetime
         await Tickets.IssueWalkInAsync(id, walkIn with { IsCancelled = true });
 
         Assert.Equal(!isPurchased, (await GetCurrentAsync(id)).Revoked);
+    }
+
+    private async Task<EventSession> AddSessionAsync(bool isCalledOff)
+    {
+        var start = DateTimeOffset.UnixEpoch.AddYears(80);
+        var session = new EventSession(Guid.NewGuid(), start, start.AddHours(1), IsCalledOff: isCalledOff);
+        await _world.Cluster.Services.GetRequiredService<EventSessionStore>().AddAsync(Slug, [session], Cancellation);
+        return session;
     }
 
     private async Task<Holder> GetCurrentAsync(Guid id) =>

@@ -1,10 +1,16 @@
 namespace Actors.Api.Tallying.Attendees;
 
-/// <summary>A change to a certificate that needs no new QR code. A property that is absent or null is kept.</summary>
+/// <summary>A change to a certificate. A property that is absent or null is kept.</summary>
 /// <param name="Type">The ID of the ticket type, or an empty string to remove the type.</param>
 /// <param name="Blocked">Whether the certificate is refused at every door.</param>
 /// <param name="Note">The text that the door must confirm, or an empty string to remove it.</param>
-public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = null, string? Note = null)
+/// <param name="SessionId">The new session, or an empty string to leave the session and keep the validity.</param>
+public sealed record ChangeTicketRequest(
+    string? Type = null,
+    bool? Blocked = null,
+    string? Note = null,
+    string? SessionId = null
+)
 {
     /// <summary>Names what is changed. The note itself is omitted, because it may contain personal data.</summary>
     internal string FormatAuditSubject(string uuid)
@@ -16,6 +22,7 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
             Blocked is true ? "block" : null,
             Blocked is false ? "unblock" : null,
             Note is null ? null : "note",
+            SessionId is null ? null : "session",
         ];
         return string.Join(' ', parts.OfType<string>());
     }
@@ -27,7 +34,7 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
         {
             throw ProblemException.ForField(
                 ProblemException.WholeBody,
-                Translatable("Set 'type', 'blocked' or 'note'. To remove the type or the note, send an empty string.")
+                Translatable("Set 'type', 'blocked', 'note' or 'sessionId'. To remove a value, send an empty string.")
             );
         }
 
@@ -48,6 +55,6 @@ public sealed record ChangeTicketRequest(string? Type = null, bool? Blocked = nu
             );
         }
 
-        return new TicketEdit(Type, Blocked, note);
+        return new TicketEdit(Type, Blocked, note, SessionId: CertificateRequest.ParseSessionId(SessionId));
     }
 }

@@ -26,7 +26,7 @@ internal sealed class TicketService(
             ScanAsync(access, uuid, TallyEventType.Exit, request)
         );
 
-    /// <summary>Changes the ticket type, the block or the note, and returns the changed certificate's UUID.</summary>
+    /// <summary>Changes the type, block, note or session, and returns the changed certificate's UUID.</summary>
     public Task<Guid> ChangeTicketAsync(Caller caller, string slug, string uuid, ChangeTicketRequest request) =>
         actions.RunAsync(caller, slug, Needs.Write | Needs.LateCheck, request.FormatAuditSubject(uuid), async access =>
         {

@@ -26,6 +26,9 @@ internal sealed class CertificateBody : ValidityBody
     /// <summary>Other ticket shops' barcodes, in clear. Null keeps them, and an empty array removes them.</summary>
     public string[]? Barcodes { get; set; }
 
+    /// <summary>See <see cref="TicketEdit.SessionId"/>. It is not part of Passerelle's protocol.</summary>
+    internal Guid? SessionId { get; set; }
+
     /// <summary>Converts a valid body to an edit, which contains only the hashes of the barcodes.</summary>
     /// <exception cref="ProblemException">The body has barcodes, and the campaign does not exist.</exception>
     public async ValueTask<TicketEdit> ToEditAsync(
@@ -48,7 +51,8 @@ internal sealed class CertificateBody : ValidityBody
             hashes,
             Fields: new(Data, Metadata),
             Validity: new(ValidityStart, ValidityEnd),
-            Expected: expected
+            Expected: expected,
+            SessionId: SessionId
         );
     }
 
@@ -79,7 +83,7 @@ internal sealed class CertificateBody : ValidityBody
                 ValidityStart,
                 ValidityEnd,
             }
-        );
+        ) + SessionId?.ToString("N");
 
     protected override IEnumerable<LocalizableText> GetErrors() => GetFieldErrors().Select(found => found.Error);
 

@@ -27,6 +27,20 @@ public record CertificateRequest
     /// <summary>Up to 5 barcodes of other ticket shops. Null keeps them, and an empty array removes them.</summary>
     public string[]? Barcodes { get; init; }
 
+    /// <summary>The session, which then sets the validity. Null keeps it, and an empty string removes it.</summary>
+    public string? SessionId { get; init; }
+
+    /// <summary>Returns the value for <see cref="TicketEdit.SessionId"/>.</summary>
+    /// <exception cref="ProblemException">The text is not a UUID.</exception>
+    internal static Guid? ParseSessionId(string? text) =>
+        text switch
+        {
+            null => null,
+            "" => Guid.Empty,
+            _ when Uuids.TryParse(text, out var id) => id,
+            _ => throw ProblemException.ForField("sessionId", TallyProblems.SessionUnknown.Title),
+        };
+
     internal static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>
         fields is null ? [] : [.. fields.Select(field => new TextPair(field.Key, field.Value ?? ""))];
 
@@ -62,6 +76,7 @@ public record CertificateRequest
             Note = Note,
             Blocked = Blocked,
             Barcodes = Barcodes,
+            SessionId = ParseSessionId(SessionId),
         };
         body.EnsureFieldsAreValid();
         return body;

@@ -24,6 +24,7 @@ namespace Actors.Api.Tallying.Ticketing;
 /// <c>offlineGuessableBarcodes</c>.
 /// </param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
+/// <param name="SessionId">The session that the ticket is for, or null.</param>
 public sealed record CertificateView(
     Guid Id,
     IReadOnlyDictionary<string, string> Data,
@@ -42,7 +43,8 @@ public sealed record CertificateView(
     Booking? Booking,
     int BarcodeCount,
     int GuessableBarcodeCount,
-    bool Erased
+    bool Erased,
+    Guid? SessionId
 )
 {
     internal static CertificateView From((CertificateInfo Certificate, CertificateLink? Link) found) =>
@@ -64,6 +66,7 @@ public sealed record CertificateView(
             found.Certificate.Booking,
             found.Certificate.Barcodes?.Length ?? 0,
             found.Certificate.Barcodes?.Count(barcode => barcode.IsGuessable) ?? 0,
-            found.Certificate.Erased
+            found.Certificate.Erased,
+            found.Certificate.SessionId
         );
 }

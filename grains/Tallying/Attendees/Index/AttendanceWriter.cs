@@ -12,7 +12,7 @@ internal sealed class AttendanceWriter(Tables tables)
         "ticket_type text, valid_from bigint, valid_until bigint, revoked boolean, blocked boolean";
     private const string AttendeeColumns =
         "certificate uuid, name text, email text, reference text, name_key text, search_key text, "
-        + $"surname_key text, inside_until bigint, {TicketColumns}";
+        + $"surname_key text, session_id uuid, inside_until bigint, {TicketColumns}";
     private const string EntryColumns =
         $"event_id uuid, certificate uuid, zone text, time bigint, gate text, {TicketColumns}";
     private const string StayColumns = "certificate uuid, zone text, inside_until bigint";
@@ -209,6 +209,7 @@ internal sealed class AttendanceWriter(Tables tables)
             texts.NameKey,
             texts.SurnameKey,
             texts.SearchKey,
+            certificate.SessionId,
             InsideUntil = GetLatestInsideUntil(change),
             TicketType = certificate.Type,
             ValidFrom = GetValidFrom(certificate),

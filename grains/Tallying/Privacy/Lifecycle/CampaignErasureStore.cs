@@ -43,6 +43,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_open_conflict", "certificate"),
         new("tally_walk_in", "certificate", IsKeyUnique: true),
         new("tally_contact", "reader"),
+        new("tally_session", "id", IsKeyUnique: true),
         new("tally_sign_up_page", "campaign"),
         new("tally_letter", "campaign"),
         new("tally_import", "campaign"),

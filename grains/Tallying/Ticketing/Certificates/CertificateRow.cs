@@ -15,7 +15,7 @@ public record CertificateRow : ReaderCertificateRow
         coalesce(c.revision, 0) AS revision, c.ticket_type, coalesce(c.blocked, FALSE) AS blocked, c.note,
         c.pass, coalesce(c.extra_entries, 0) AS extra_entries,
         c.past_terms, c.barcodes, coalesce(c.erased, FALSE) AS erased, coalesce(c.deleted, FALSE) AS deleted,
-        c.booking, c.booking_reference, c.buyer_name, c.buyer_email
+        c.booking, c.booking_reference, c.buyer_name, c.buyer_email, c.session_id
         """;
 
     /// <summary>The SQL form of <see cref="Holder.Recipient"/> for the alias <c>c</c>, but NULL if empty.</summary>
@@ -25,7 +25,7 @@ public record CertificateRow : ReaderCertificateRow
     public const string OverwrittenColumnDefinitions =
         "certificate uuid, campaign text, code text, version bigint, revoked boolean, validity_start bigint, "
         + "validity_end bigint, data text, metadata text, qr_text text, revision bigint, ticket_type text, "
-        + "pass text, extra_entries integer, "
+        + "pass text, extra_entries integer, session_id uuid, "
         + "booking uuid, booking_reference text, buyer_name text, buyer_email text, holder_email text, "
         + "blocked boolean, note text, past_terms text, erased boolean, deleted boolean";
 
@@ -72,7 +72,8 @@ public record CertificateRow : ReaderCertificateRow
             Erased,
             Deleted: Deleted,
             Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
-            Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass)
+            Pass: ColumnTypes.FromJsonOrNull<Pass>(Pass),
+            SessionId: SessionId
         );
 
     /// <summary>Returns the values of <see cref="OverwrittenColumnDefinitions"/>, and then the barcodes.</summary>
@@ -92,6 +93,7 @@ public record CertificateRow : ReaderCertificateRow
             certificate.Type,
             certificate.Pass is null ? null : ColumnTypes.ToJson(certificate.Pass),
             certificate.Pass?.ExtraEntries ?? 0,
+            certificate.SessionId,
             certificate.Booking?.Id,
             NullIfEmpty(certificate.Booking?.Reference),
             NullIfEmpty(certificate.Booking?.BuyerName),
@@ -113,7 +115,7 @@ public abstract record ReaderCertificateRow : CertificateRowBase
 {
     public const string ReaderColumns =
         "certificate, version, revoked, validity_start, validity_end, data, revision, ticket_type, blocked, note, "
-        + "extra_entries, booking, barcodes, erased";
+        + "extra_entries, booking, barcodes, erased, session_id";
 
     public required long Version { get; init; }
 
@@ -138,6 +140,7 @@ public abstract record ReaderCertificateRow : CertificateRowBase
             ColumnTypes.FromJsonOrNull<BarcodeHash[]>(Barcodes),
             Erased,
             BookingId: Booking,
-            ExtraEntries: ExtraEntries
+            ExtraEntries: ExtraEntries,
+            SessionId: SessionId
         );
 }

@@ -23,6 +23,8 @@ public abstract record CertificateRowBase
 
     public required Guid? Booking { get; init; }
 
+    public required Guid? SessionId { get; init; }
+
     protected Booking? ToBooking(string? reference, string? buyerName, string? buyerEmail) =>
         Booking is { } id ? new(id, reference ?? "", buyerName ?? "", buyerEmail ?? "") : null;
 }

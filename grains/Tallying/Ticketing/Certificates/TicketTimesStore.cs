@@ -32,7 +32,7 @@ public sealed class TicketTimesStore(Tables tables)
                 SELECT certificate, change, version, validity_start, validity_end, past_terms, pass
                 FROM tally_certificate
                 WHERE campaign = @campaign AND change > @after AND NOT revoked AND NOT erased
-                  AND (validity_start IS NOT NULL OR validity_end IS NOT NULL)
+                  AND (validity_start IS NOT NULL OR validity_end IS NOT NULL) AND session_id IS NULL
                 ORDER BY change LIMIT {PageSize}
                 """,
                 new { campaign, after },

@@ -13,6 +13,7 @@ namespace Actors.Tallying.Ticketing;
 /// <param name="Blocked">Whether the certificate is refused at every door until it is unblocked.</param>
 /// <param name="Erased">Whether the personal data and the QR code have been erased.</param>
 /// <param name="Booking">The booking that the certificate belongs to, or null.</param>
+/// <param name="SessionId">The session that the ticket is for, or null.</param>
 public sealed record Holder(
     Guid Id,
     ImmutableArray<TextPair> Data,
@@ -28,7 +29,8 @@ public sealed record Holder(
     bool IsWalkIn = false,
     bool Blocked = false,
     bool Erased = false,
-    Booking? Booking = null
+    Booking? Booking = null,
+    Guid? SessionId = null
 )
 {
     public const string CategoryField = "category";

@@ -37,7 +37,8 @@ internal record HolderRow : CertificateRowBase
             IsWalkIn,
             Blocked,
             Erased,
-            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail)
+            Booking: ToBooking(BookingReference, BuyerName, BuyerEmail),
+            SessionId: SessionId
         )
         {
             Deleted = Deleted,

@@ -45,6 +45,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               GET    /api/campaigns/{slug}/codes.pdf
             tally.read                GET    /api/campaigns/{slug}/conflicts
             tally.read                GET    /api/campaigns/{slug}/latest-scans
+            tally.read                GET    /api/campaigns/{slug}/sessions
+            tally.admin               POST   /api/campaigns/{slug}/sessions
             tally.read                GET    /api/campaigns/{slug}/visits
             tally.read                GET    /api/campaigns/{slug}/visits.csv
             tally.write               POST   /api/campaigns/{slug}/conflicts/{conflictId}/resolve
@@ -224,6 +226,7 @@ internal sealed class TallyingFacts : ModuleFacts
             "POST /api/campaigns/{slug}/move",
             "POST /api/campaigns/{slug}/move/preview",
             "POST /api/campaigns/{slug}/keys",
+            "POST /api/campaigns/{slug}/sessions",
             "PUT /api/campaigns/{slug}/sign-up",
             "POST /api/campaigns/{slug}/sign-up/preview",
             "POST /api/campaigns/{slug}/presets/{presetId}",
@@ -288,6 +291,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_replacement tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
-            tally_speed_warning tally_stay tally_walk_in
+            tally_session tally_speed_warning tally_stay tally_walk_in
             """;
 }

@@ -17,6 +17,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         "tally_barcode",
         "tally_walk_in",
         "tally_outbox",
+        "tally_session",
     ];
 
     private CampaignErasureStore Store => Storage.GetService<CampaignErasureStore>();
@@ -168,6 +169,8 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     /// <summary>Creates a walk-in with a barcode and a ticket email, who was admitted twice.</summary>
     private async Task<Guid> CreateAttendeeAsync(string campaign)
     {
+        var session = new EventSession(Guid.NewGuid(), DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddHours(1));
+        await Storage.GetService<EventSessionStore>().AddAsync(campaign, [session], Cancellation);
         var id = Guid.NewGuid();
         var reader = new ReaderInfo(campaign, "Marie", [], Tally: true, OfflineRoster: false, null, null);
         await Storage.GetService<WalkInStore>().ClaimAsync(id, reader, wantsMail: false, new(), Cancellation);

@@ -1,0 +1,48 @@
+namespace Actors.Api.Tallying.Sources;
+
+/// <summary>The errors of changes to sessions.</summary>
+internal static class ScheduleProblems
+{
+    public static ProblemException ForTime(string field) =>
+        ProblemException.ForField(field, Translatable("'{field}' must be an ISO 8601 time.", field));
+
+    public static ProblemException ForRule(RepeatProblem problem) =>
+        ProblemException.ForField(
+            "repeat",
+            problem switch
+            {
+                RepeatProblem.Empty => Translatable("No date matches these choices."),
+                RepeatProblem.TooMany => Translatable(
+                    "Add at most {max} sessions at a time, within {years} years.",
+                    RepeatRule.MaxTimes,
+                    RepeatRule.MaxYears
+                ),
+                _ => Translatable("'repeat' must be a rule with COUNT or UNTIL, such as FREQ=WEEKLY;COUNT=8."),
+            }
+        );
+
+    public static void ThrowIfRejected(ScheduleStatus? status)
+    {
+        if (status is null or ScheduleStatus.Saved)
+        {
+            return;
+        }
+
+        throw status switch
+        {
+            ScheduleStatus.InvalidTimes => ProblemException.ForField(
+                "end",
+                Translatable("A session must end after it starts, and last at most {max} days.", EventSession.MaxDays)
+            ),
+            ScheduleStatus.InvalidPlaces => ProblemException.ForField(
+                "places",
+                Translatable("A session can have 0 to {max} places.", EventSession.MaxPlaces)
+            ),
+            ScheduleStatus.TooMany => ProblemException.ForField(
+                "repeat",
+                Translatable("An event can have at most {max} sessions.", EventSession.MaxPerCampaign)
+            ),
+            _ => new ProblemException(TallyProblems.CampaignClosed),
+        };
+    }
+}

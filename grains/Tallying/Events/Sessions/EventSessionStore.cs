@@ -1,0 +1,219 @@
+namespace Actors.Tallying.Events;
+
+/// <summary>Reads the sessions of events, in order of time. Only <see cref="IScheduleGrain"/> writes them.</summary>
+public sealed class EventSessionStore(Tables tables)
+{
+    private const string Columns = "s.id, s.starts_at, s.ends_at, s.places, s.is_called_off, s.revision";
+    private const string Order = "s.starts_at, s.ends_at, s.id";
+    private const string TimeColumns = "starts_at bigint, ends_at bigint";
+    private const int MaxSimultaneous = 500;
+
+    /// <summary>The lower bound on the start keeps the query from reading past sessions.</summary>
+    private const string OverlapsSql =
+        "s.campaign = @campaign AND s.starts_at > @earliest AND s.starts_at < @until AND s.ends_at > @from";
+
+    public async Task<EventSession?> FindAsync(string campaign, Guid? id, CancellationToken cancellationToken) =>
+        (await FindManyAsync(campaign, [id], cancellationToken)).Values.FirstOrDefault();
+
+    /// <summary>Returns sessions by ID. Nulls are skipped, so tickets without a session cost no query.</summary>
+    public async Task<IReadOnlyDictionary<Guid, EventSession>> FindManyAsync(
+        string campaign,
+        IEnumerable<Guid?> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        var items = ids.OfType<Guid>().Distinct().Select(wanted => new { wanted }).ToList();
+        if (items.Count == 0)
+        {
+            return ImmutableDictionary<Guid, EventSession>.Empty;
+        }
+
+        var wantedSql = tables.JsonRowsSql("@ids", "wanted uuid");
+
+        // The concatenation makes the query find its rows by ID, not by an index on the campaign.
+        var found = await QueryAsync(
+            $"s.id IN (SELECT wanted FROM {wantedSql}) AND s.campaign || '' = @campaign",
+            new { campaign, ids = ColumnTypes.ToJson(items) },
+            items.Count,
+            cancellationToken
+        );
+        return found.ToDictionary(session => session.Id);
+    }
+
+    /// <summary>Returns the first sessions that overlap a window, including those that are called off.</summary>
+    public ValueTask<ImmutableArray<EventSession>> ListAsync(
+        string campaign,
+        TimeWindow window,
+        int limit,
+        CancellationToken cancellationToken
+    ) => QueryAsync(OverlapsSql, ToParameters(campaign, window), limit, cancellationToken);
+
+    /// <summary>Returns the first sessions that have neither ended nor been called off.</summary>
+    public ValueTask<ImmutableArray<EventSession>> ListNextAsync(
+        string campaign,
+        DateTimeOffset now,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        QueryAsync(
+            $"{OverlapsSql} AND NOT s.is_called_off",
+            ToParameters(campaign, new(now, DateTimeOffset.MaxValue)),
+            limit,
+            cancellationToken
+        );
+
+    /// <inheritdoc cref="SessionRules.FindCurrent"/>
+    public async Task<EventSession?> FindCurrentAsync(
+        string campaign,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
+    {
+        var soon = new TimeWindow(now, now.AddMinutes(EventSession.MaxMarginMinutes + 1));
+        return SessionRules.FindCurrent(await ListAsync(campaign, soon, MaxSimultaneous, cancellationToken), now);
+    }
+
+    /// <summary>Returns the time from the first start to the last end, or null if the event has no sessions.</summary>
+    public ValueTask<TimeWindow?> FindSpanAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            """
+            SELECT starts_at, (SELECT max(ends_at) FROM tally_session WHERE campaign = @campaign) AS ends_at
+            FROM tally_session WHERE campaign = @campaign ORDER BY starts_at LIMIT 1
+            """,
+            new { campaign },
+            (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),
+            cancellationToken
+        );
+
+    /// <summary>Returns a page of the sessions that overlap a window, including those that are called off.</summary>
+    public async Task<ListPage<EventSession>> PageAsync(
+        string campaign,
+        TimeWindow window,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var page = await tables.PageAsync<SessionRow>(
+            new(Columns, "tally_session s", Order) { Where = OverlapsSql, Sorts = { ["start"] = "s.starts_at" } },
+            query,
+            ToParameters(campaign, window),
+            cancellationToken
+        );
+        return page.Select(row => row.ToSession());
+    }
+
+    /// <summary>Counts the tickets that are not revoked, for each session that has any.</summary>
+    public async Task<IReadOnlyDictionary<Guid, int>> CountTicketsAsync(
+        IEnumerable<EventSession> sessions,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = await tables.ListAsync<CountRow>(
+            $"""
+            SELECT session_id, count(*) AS count FROM tally_certificate
+            WHERE session_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND session_id IS NOT NULL AND NOT revoked
+            GROUP BY session_id
+            """,
+            new { ids = ColumnTypes.ToJson(sessions.Select(session => new { wanted = session.Id })) },
+            cancellationToken
+        );
+        return rows.ToDictionary(row => row.SessionId, row => row.Count);
+    }
+
+    /// <summary>Returns the sessions that have exactly these times and are not called off.</summary>
+    internal ValueTask<ImmutableArray<EventSession>> ListByTimesAsync(
+        string campaign,
+        IReadOnlyList<TimeWindow> times,
+        CancellationToken cancellationToken
+    )
+    {
+        var rows = times.Select(window => new
+        {
+            StartsAt = ColumnTypes.ToTicks(window.From),
+            EndsAt = ColumnTypes.ToTicks(window.Until),
+        });
+        return QueryAsync(
+            $"""
+            s.campaign = @campaign AND NOT s.is_called_off AND (s.starts_at, s.ends_at) IN (
+              SELECT item.starts_at, item.ends_at FROM {tables.JsonRowsSql("@rows", TimeColumns)})
+            """,
+            new { campaign, rows = ColumnTypes.ToJson(rows) },
+            times.Count,
+            cancellationToken
+        );
+    }
+
+    internal ValueTask<int> CountAsync(string campaign, CancellationToken cancellationToken) =>
+        tables.FindAsync<int>(
+            "SELECT count(*) FROM tally_session WHERE campaign = @campaign",
+            new { campaign },
+            cancellationToken
+        );
+
+    /// <summary>Adds sessions in one transaction, except those whose times are taken.</summary>
+    internal async Task AddAsync(
+        string campaign,
+        IEnumerable<EventSession> sessions,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Added = $"id uuid, {TimeColumns}, places integer, is_called_off boolean";
+        var rows = sessions.Select(session => new
+        {
+            session.Id,
+            StartsAt = ColumnTypes.ToTicks(session.Start),
+            EndsAt = ColumnTypes.ToTicks(session.End),
+            session.Places,
+            session.IsCalledOff,
+        });
+        await tables.WriteAsync(
+            $"""
+            INSERT INTO tally_session (campaign, {Tables.GetColumnNames(Added)})
+            SELECT @campaign, item.* FROM {tables.JsonRowsSql("@rows", Added)}
+            WHERE NOT {CampaignLifecycleStore.IsDeletedSql("@campaign")}
+            ON CONFLICT DO NOTHING
+            """,
+            new { campaign, rows = ColumnTypes.ToJson(rows) },
+            cancellationToken
+        );
+    }
+
+    private static object ToParameters(string campaign, TimeWindow window) =>
+        new
+        {
+            campaign,
+            earliest = ColumnTypes.ToTicks(window.From) - (EventSession.MaxDays * TimeSpan.TicksPerDay),
+            from = ColumnTypes.ToTicks(window.From),
+            until = ColumnTypes.ToTicks(window.Until),
+        };
+
+    private ValueTask<ImmutableArray<EventSession>> QueryAsync(
+        string condition,
+        object parameters,
+        int limit,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"SELECT {Columns} FROM tally_session s WHERE {condition} ORDER BY {Order} LIMIT {limit}",
+            parameters,
+            (SessionRow row) => row.ToSession(),
+            cancellationToken
+        );
+
+    private sealed record SpanRow(DateTimeOffset StartsAt, DateTimeOffset EndsAt);
+
+    private sealed record CountRow(Guid SessionId, int Count);
+
+    private sealed record SessionRow(
+        Guid Id,
+        DateTimeOffset StartsAt,
+        DateTimeOffset EndsAt,
+        int? Places,
+        bool IsCalledOff,
+        int Revision
+    )
+    {
+        public EventSession ToSession() => new(Id, StartsAt, EndsAt, Places, IsCalledOff, Revision);
+    }
+}

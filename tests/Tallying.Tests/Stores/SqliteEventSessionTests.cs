@@ -1,0 +1,3 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public sealed class SqliteEventSessionTests : EventSessionConformance<SqliteHarness>;
