@@ -20,7 +20,8 @@ internal static class ShopExports
     private static readonly string[] s_standardHeaders = StatusWords.ToKeys(
         "id, title, job title, gender, city, ville, stadt, country, pays, land, language, langue, locale, currency, "
             + "devise, price, prix, preis, total, total paid, seat, workshop, dietary needs, product id, event id, "
-            + "checked in, checked out, automatically checked in, requires special attention"
+            + "checked in, checked out, automatically checked in, requires special attention, created date, "
+            + "last updated date, ticket first name, ticket last name"
     );
 
     public static bool IsStandardHeader(string header) => s_standardHeaders.Contains(NameKey.From(header));
