@@ -13,6 +13,7 @@ namespace Actors.Tallying;
 internal sealed partial class SignUpGrain(
     PlaceStore store,
     SignUpStore signUps,
+    EventSessionStore sessionStore,
     SignUpFollowUps followUps,
     SignUpTickets tickets,
     CertificateSecrets secrets,
@@ -62,6 +63,29 @@ internal sealed partial class SignUpGrain(
 
     public async Task<SignUpPlaces> GetPlacesAsync() =>
         _places.RecentPlaces ?? await _places.DecideAsync(ledger => ledger.GetPlaces());
+
+    public async Task<ImmutableDictionary<Guid, SignUpPlaces>> GetSessionPlacesAsync(ImmutableArray<Guid> sessions)
+    {
+        var found = await sessionStore.FindManyAsync(Slug, sessions.Cast<Guid?>(), CancellationToken.None);
+        var counts = await sessionStore.CountTicketsAsync(found.Values, CancellationToken.None);
+        var phase = (await GetPlacesAsync()).Phase;
+        return found.Values.ToImmutableDictionary(session => session.Id, Count);
+
+        SignUpPlaces Count(EventSession session)
+        {
+            var taken = counts.GetValueOrDefault(session.Id);
+            var free = taken > session.Places ? 0 : session.Places - taken;
+            return new(phase, new(Type: null, session.Places, taken, Held: 0, Offered: 0, Waiting: 0, free), []);
+        }
+    }
+
+    public Task CloseAsync(Guid? session) => _places.ApplyAsync(ledger => ledger.Close(session));
+
+    public async Task<ConfirmSignUpStatus> GivePlaceAsync(Guid signUp)
+    {
+        var status = await _places.DecideAsync(ledger => ledger.GivePlace(signUp));
+        return await FollowUpAsync(signUp) >= SignUpState.Issuing ? ConfirmSignUpStatus.Booked : status;
+    }
 
     public async Task<SignUpPlaces> RefreshAsync()
     {

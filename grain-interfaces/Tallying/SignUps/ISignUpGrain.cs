@@ -24,6 +24,19 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("get-places"), Idempotent]
     Task<SignUpPlaces> GetPlacesAsync();
 
+    /// <summary>Returns the exact places of sessions. Unknown IDs are left out.</summary>
+    [Alias("get-session-places"), Idempotent]
+    Task<ImmutableDictionary<Guid, SignUpPlaces>> GetSessionPlacesAsync(ImmutableArray<Guid> sessions);
+
+    /// <summary>Deletes the holds, waiting list and offers of a session, or all for null. It sends no email.</summary>
+    [Alias("close"), Idempotent]
+    Task CloseAsync(Guid? session);
+
+    /// <summary>Books a party that is waiting or has an offer, even if that exceeds a limit.</summary>
+    /// <returns>Booked; Closed if its session or type is no longer available; Expired if it is not waiting.</returns>
+    [Alias("give-place"), Idempotent]
+    Task<ConfirmSignUpStatus> GivePlaceAsync(Guid signUp);
+
     /// <summary>Does everything that is due, as the grain does each minute, and returns the exact places.</summary>
     [Alias("refresh"), Idempotent]
     Task<SignUpPlaces> RefreshAsync();

@@ -16,4 +16,13 @@ public sealed record SubmitSignUp(
     ImmutableArray<string> Answers,
     string Caller,
     string? Language = null
-);
+)
+{
+    /// <summary>The chosen sessions, or none in an event without sessions. Each gets the same places.</summary>
+    [Id(0)]
+    public ImmutableArray<Guid> Sessions { get; init; } = [];
+
+    /// <summary>The names for the second and later places. An empty or missing one leaves a ticket nameless.</summary>
+    [Id(1)]
+    public ImmutableArray<string> OtherNames { get; init; } = [];
+}

@@ -5,6 +5,7 @@ namespace Actors.Tallying.Sources;
 /// <param name="Answers">The questions as they were asked, with their answers.</param>
 /// <param name="Booking">The ID for <see cref="BookingStore.ListTicketsAsync"/>.</param>
 /// <param name="ExpiresAt">When the hold or the offer ends. Null in other states.</param>
+/// <param name="SessionId">Null in an event without sessions.</param>
 public sealed record SignUp(
     Guid Id,
     string Campaign,
@@ -17,5 +18,6 @@ public sealed record SignUp(
     string? Language,
     Guid Booking,
     DateTimeOffset CreatedAt,
-    DateTimeOffset? ExpiresAt
+    DateTimeOffset? ExpiresAt,
+    Guid? SessionId = null
 );

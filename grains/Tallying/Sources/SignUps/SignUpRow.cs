@@ -13,12 +13,13 @@ internal sealed record SignUpRow(
     string? Language,
     Guid Booking,
     DateTimeOffset CreatedAt,
-    DateTimeOffset? DueAt
+    DateTimeOffset? DueAt,
+    Guid? SessionId
 )
 {
     public const string Columns =
         "s.id, s.campaign, s.state, s.name, s.email, s.ticket_type, s.places, s.answers, s.language, s.booking, "
-        + "s.created_at, s.due_at";
+        + "s.created_at, s.due_at, s.session_id";
 
     public SignUp ToSignUp() =>
         new(
@@ -33,6 +34,7 @@ internal sealed record SignUpRow(
             Language,
             Booking,
             CreatedAt,
-            State is SignUpState.Held or SignUpState.Offered ? DueAt : null
+            State is SignUpState.Held or SignUpState.Offered ? DueAt : null,
+            SessionId
         );
 }

@@ -12,7 +12,8 @@ internal sealed record PlaceClaim(
     DateTimeOffset CreatedAt,
     DateTimeOffset? DueAt = null,
     long QueueNumber = 0,
-    bool IsMailDue = false
+    bool IsMailDue = false,
+    Guid? SessionId = null
 )
 {
     public bool IsConfirmed() => State >= SignUpState.Waiting;

@@ -118,6 +118,17 @@ internal sealed class PlaceLedger
             var unconfirmed => ConfirmAddress(unconfirmed),
         };
 
+    public ConfirmSignUpStatus GivePlace(Guid id) =>
+        _claims.GetValueOrDefault(id) is { State: SignUpState.Waiting or SignUpState.Offered } claim
+            ? Book(claim)
+            : ConfirmSignUpStatus.Expired;
+
+    public void Close(Guid? session) =>
+        Claims
+            .Where(claim => claim.State < SignUpState.Issuing && (session is null || claim.SessionId == session))
+            .ToList()
+            .ForEach(Delete);
+
     public void Withdraw(Guid id)
     {
         if (_claims.GetValueOrDefault(id) is { State: < SignUpState.Issuing } claim)

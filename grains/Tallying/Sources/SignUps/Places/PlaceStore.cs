@@ -51,7 +51,8 @@ internal sealed class PlaceStore(Tables tables)
         );
         var claims = await tables.ListAsync<PlaceClaim>(
             $"""
-            SELECT id, state, ticket_type, places, mailbox, caller, created_at, due_at, queue_number, is_mail_due
+            SELECT id, state, ticket_type, places, mailbox, caller, created_at, due_at, queue_number, is_mail_due,
+              session_id
             FROM tally_sign_up WHERE campaign = @campaign AND (state < {(int)SignUpState.Booked} OR caller <> '')
             """,
             new { campaign },
