@@ -119,7 +119,7 @@ internal sealed partial class EntryRulesGrain(
     /// <summary>Updates the copy of the dates and the place from which lists of campaigns are read.</summary>
     private async Task CopyDetailsAsync(EntryRulesChange change)
     {
-        if (change.Event is not null)
+        if (change.Event is not null || change.Sessions is not null || change.CallOff)
         {
             await overviews.PutDetailsAsync(Slug, _saved.GetCurrent().Event, _saved.Revision, CancellationToken.None);
         }

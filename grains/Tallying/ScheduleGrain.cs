@@ -2,7 +2,7 @@ namespace Actors.Tallying;
 
 /// <inheritdoc cref="IScheduleGrain"/>
 [CampaignPlacement]
-[GrainType("schedule")]
+[GrainType("eventschedule")]
 internal sealed class ScheduleGrain(EventSessionStore store, CertificateSecrets secrets, EntryRulesCache rules)
     : Grain,
         IScheduleGrain
@@ -32,6 +32,8 @@ internal sealed class ScheduleGrain(EventSessionStore store, CertificateSecrets 
         }
 
         await store.AddAsync(Slug, added, CancellationToken.None);
+        var span = new SessionSpan(await store.FindSpanAsync(Slug, CancellationToken.None));
+        await GrainFactory.GetEntryRulesGrain(Slug).ChangeAsync(new EntryRulesChange(Sessions: span));
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
 
         // A duplicate activation may have added some of these times first, with other IDs.

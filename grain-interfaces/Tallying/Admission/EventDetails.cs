@@ -7,6 +7,8 @@ namespace Actors.Tallying;
 /// <param name="StartTime">When the event starts, in its time zone, or null if it lasts all day.</param>
 /// <param name="EndTime">When it ends, or null if that is not known. Midnight is the end of the last day.</param>
 /// <param name="Description">Plain text for attendees, or null.</param>
+/// <param name="IsCalledOff">Whether the whole event was called off, which is final.</param>
+/// <param name="HasSessions">Whether it has sessions. Its dates then cover them, and it has no times.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.event-details")]
 public sealed record EventDetails(
     string TimeZone,
@@ -15,9 +17,11 @@ public sealed record EventDetails(
     string? Place = null,
     TimeOnly? StartTime = null,
     TimeOnly? EndTime = null,
-    string? Description = null
+    string? Description = null,
+    bool IsCalledOff = false,
+    bool HasSessions = false
 )
 {
     /// <summary>Returns only the dates, the times and the time zone.</summary>
-    public EventDetails GetSchedule() => this with { Place = null, Description = null };
+    public EventDetails GetSchedule() => new(TimeZone, StartDate, EndDate, Place: null, StartTime, EndTime);
 }

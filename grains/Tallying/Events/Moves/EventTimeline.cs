@@ -14,7 +14,10 @@ internal sealed class EventTimeline
     {
         var current = history.GetCurrent();
         var future = current with { From = DateTimeOffset.MaxValue, Event = planned ?? current.Event };
-        foreach (var version in history.Versions.Append(future))
+
+        // Dates that follow sessions change without moving anything, so the timeline starts after them.
+        var versions = history.Versions.Reverse().TakeWhile(version => !version.Event.HasSessions).Reverse();
+        foreach (var version in versions.Append(future))
         {
             // While an event is postponed without a date, everything stays on its former dates.
             var previous = _schedules.LastOrDefault()?.Event;

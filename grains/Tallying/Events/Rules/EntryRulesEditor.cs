@@ -43,7 +43,7 @@ internal static class EntryRulesEditor
 
         return rules with
         {
-            Event = change.Event ?? rules.Event,
+            Event = ApplyToEvent(rules.Event, change),
             Zones = zones,
             Types = types,
         };
@@ -79,6 +79,28 @@ internal static class EntryRulesEditor
 
         var highestLimit = Math.Max(history.HighestLimit, rules.GetHighestLimit());
         return new EntryRulesHistory(history.Revision + 1, versions, highestLimit);
+    }
+
+    private static EventDetails ApplyToEvent(EventDetails current, EntryRulesChange change)
+    {
+        var stated = change.Event ?? current;
+        var schedule = change.Sessions switch
+        {
+            { Times: { } span } => new EventDetails(
+                current.TimeZone,
+                EventDays.GetDate(span.From, current),
+                EventDays.GetDate(span.Until.AddTicks(-1), current),
+                HasSessions: true
+            ),
+            { Times: null } when current.HasSessions => new EventDetails(current.TimeZone),
+            _ => current.HasSessions ? current : stated.GetSchedule(),
+        };
+        return schedule with
+        {
+            Place = stated.Place,
+            Description = stated.Description,
+            IsCalledOff = current.IsCalledOff || change.CallOff,
+        };
     }
 
     private static ImmutableArray<T> Put<T>(ImmutableArray<T> items, T item, Func<T, bool> isSame) =>
