@@ -10,6 +10,13 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="AllowsCertificates">Whether attendees get a certificate of attendance, also without a page.</param>
 /// <param name="Types">The ticket types that the public can choose. If there are none, tickets get no type.</param>
 /// <param name="Questions">At most three questions.</param>
+/// <param name="MaxUpcomingPlaces">
+/// The most upcoming places of one address, from <c>maxPlaces</c> to 200. Null means <c>maxPlaces</c>, or three times
+/// as many if the event has sessions.
+/// </param>
+/// <param name="SendsReminder">
+/// Whether ticket holders get an email the day before. Null keeps the saved value, which is true for a new page.
+/// </param>
 public sealed record SignUpSettingsBody(
     bool IsPublished = false,
     bool IsListed = false,
@@ -21,14 +28,17 @@ public sealed record SignUpSettingsBody(
     int OfferHours = 24,
     bool AllowsCertificates = false,
     IReadOnlyList<SignUpType>? Types = null,
-    IReadOnlyList<SignUpQuestion>? Questions = null
+    IReadOnlyList<SignUpQuestion>? Questions = null,
+    int? MaxUpcomingPlaces = null,
+    bool? SendsReminder = null
 )
 {
     /// <exception cref="ProblemException">A value is not valid.</exception>
-    internal SignUpSettings Parse(EntryRules rules)
+    internal SignUpSettings Parse(SignUpSettings saved, EntryRules rules)
     {
         EnsureRange("limit", Limit, min: 0, SignUpLimits.MaxLimit);
         EnsureRange("maxPlaces", MaxPlaces, min: 1, SignUpLimits.MaxPlacesPerSignUp);
+        EnsureRange("maxUpcomingPlaces", MaxUpcomingPlaces, min: MaxPlaces, SignUpLimits.MaxUpcomingPlaces);
         EnsureRange("offerHours", OfferHours, min: 1, SignUpLimits.MaxOfferHours);
         var opensAt = ParseTime("opensAt", OpensAt, rules);
         var closesAt = ParseTime("closesAt", ClosesAt, rules);
@@ -40,6 +50,8 @@ public sealed record SignUpSettingsBody(
         return new(IsPublished, IsListed, Limit, MaxPlaces, opensAt, closesAt, HasWaitingList, OfferHours)
         {
             AllowsCertificates = AllowsCertificates,
+            MaxUpcomingPlaces = MaxUpcomingPlaces,
+            SendsReminder = SendsReminder ?? saved.SendsReminder,
             Types = ParseTypes(rules),
             Questions = ParseQuestions(),
         };
@@ -95,9 +107,27 @@ public sealed record SignUpSettingsBody(
                 );
             }
 
-            questions.Add(question with { Text = text });
+            questions.Add(ParseChoices(question with { Text = text }, questions.Count));
         }
 
         return [.. questions];
+    }
+
+    private static SignUpQuestion ParseChoices(SignUpQuestion question, int index)
+    {
+        var trimmed = question with { Choices = [.. question.Choices.Select(choice => choice?.Trim() ?? "")] };
+        if (!SignUpAnswers.HasValidChoices(trimmed))
+        {
+            throw ProblemException.ForField(
+                $"questions[{index}].choices",
+                Translatable(
+                    "A choice needs 2 to {max} different answers of up to {length} characters. Other kinds have none.",
+                    SignUpLimits.MaxChoices,
+                    SignUpLimits.MaxChoiceLength
+                )
+            );
+        }
+
+        return trimmed;
     }
 }

@@ -47,7 +47,7 @@ internal sealed class SignUpSettingsService(
         SignUpSettingsBody body,
         Language language,
         CancellationToken cancellationToken
-    ) => PreviewAsync(caller, slug, (_, rules) => body.Parse(rules), language, cancellationToken);
+    ) => PreviewAsync(caller, slug, body.Parse, language, cancellationToken);
 
     public Task<SignUpChangePreview> PreviewUnpublishingAsync(
         Caller caller,
@@ -58,7 +58,7 @@ internal sealed class SignUpSettingsService(
 
     public Task<SignUpOverview> SaveSignUpSettingsAsync(Caller caller, string slug, SignUpSettingsBody body) =>
         actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Open, access =>
-            SaveAsync(access, (_, rules) => body.Parse(rules))
+            SaveAsync(access, body.Parse)
         );
 
     public Task<SignUpOverview> UnpublishSignUpAsync(Caller caller, string slug) =>
@@ -150,7 +150,7 @@ internal sealed class SignUpSettingsService(
 
     private async Task<SignUpEvent> ReadAsync(CampaignInfo campaign, CancellationToken cancellationToken) =>
         await signUpPages.FindEventAsync(campaign.Slug, cancellationToken)
-        ?? new(campaign.Slug, campaign.Name, new SignUpSettings(), Site: "", IsActive: true, Details: null);
+        ?? new(campaign.Slug, campaign.Name, new(SendsReminder: true), Site: "", IsActive: true, Details: null);
 
     private SignUpOverview CreateOverview(Caller caller, SignUpEvent page, SignUpPlaces places)
     {

@@ -5,6 +5,9 @@ public static class SignUpLimits
 {
     public const int MaxQuestions = 3;
     public const int MaxQuestionLength = 200;
+    public const int MaxChoices = 12;
+    public const int MaxChoiceLength = 100;
+    public const int MaxUpcomingPlaces = 200;
     public const int MaxAnswerLength = 500;
     public const int MaxNameLength = 100;
     public const int MaxEmailLength = 254;

@@ -10,12 +10,15 @@ public static class SignUpRules
     public static bool IsValid(SignUpSettings settings) =>
         IsValidLimit(settings.Limit)
         && settings.MaxPlaces is >= 1 and <= SignUpLimits.MaxPlacesPerSignUp
+        && !(settings.MaxUpcomingPlaces < settings.MaxPlaces)
+        && settings.MaxUpcomingPlaces is null or <= SignUpLimits.MaxUpcomingPlaces
         && settings.OfferHours is >= 1 and <= SignUpLimits.MaxOfferHours
         && !(settings.ClosesAt <= settings.OpensAt)
         && settings.Types.Length <= EntryRules.MaxTypes
         && settings.Types.All(type => IsValidLimit(type.Limit))
         && settings.Types.DistinctBy(type => type.Id, StringComparer.Ordinal).Count() == settings.Types.Length
         && settings.Questions.Length <= SignUpLimits.MaxQuestions
+        && settings.Questions.All(SignUpAnswers.HasValidChoices)
         && settings.Questions.All(question => IsLine(question.Text, SignUpLimits.MaxQuestionLength, isRequired: true));
 
     public static bool IsValid(SubmitSignUp form, SignUpSettings settings, EntryRules rules) =>
@@ -25,7 +28,7 @@ public static class SignUpRules
         && form.Places <= settings.MaxPlaces
         && SignUpPageRules.IsOffered(form.Type, settings, rules)
         && form.Answers.Length == settings.Questions.Length
-        && settings.Questions.Zip(form.Answers).All(pair => IsValidAnswer(pair.First, pair.Second));
+        && settings.Questions.Zip(form.Answers).All(pair => SignUpAnswers.IsValid(pair.First, pair.Second));
 
     public static bool IsValidName(string name) => IsLine(name, SignUpLimits.MaxNameLength, isRequired: true);
 
@@ -36,9 +39,6 @@ public static class SignUpRules
         && Recipients.GetKey(email).Split('@') is [var user, var domain]
         && IsPlainUser(user)
         && IsDomainName(domain);
-
-    public static bool IsValidAnswer(SignUpQuestion question, string answer) =>
-        IsLine(answer, SignUpLimits.MaxAnswerLength, question.IsRequired);
 
     /// <summary>Returns what the aliases of a valid address share: no plus tag, and no dots at Gmail.</summary>
     public static string GetMailbox(string email)
@@ -87,6 +87,6 @@ public static class SignUpRules
 
     private static bool IsValidLimit(int? limit) => limit is null or (>= 0 and <= SignUpLimits.MaxLimit);
 
-    private static bool IsLine(string text, int maxLength, bool isRequired) =>
+    internal static bool IsLine(string text, int maxLength, bool isRequired) =>
         text.Length <= maxLength && !text.Any(char.IsControl) && !(isRequired && string.IsNullOrWhiteSpace(text));
 }

@@ -77,19 +77,7 @@ public sealed record SignUpInput(
             errors.Add(new("places", language.L("Choose a number of places from 1 to {max}.", maxPlaces)));
         }
 
-        foreach (var (index, question) in settings.Questions.Index())
-        {
-            if (!SignUpRules.IsValidAnswer(question, Answers[index]))
-            {
-                var text = language.L(
-                    "Answer “{question}”, in up to {max} characters.",
-                    question.Text,
-                    SignUpLimits.MaxAnswerLength
-                );
-                errors.Add(new(GetAnswerField(index), text));
-            }
-        }
-
+        errors.AddRange(SignUpQuestionFields.Validate(settings.Questions, Answers, language));
         return errors;
     }
 

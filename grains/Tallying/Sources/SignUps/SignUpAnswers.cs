@@ -1,0 +1,31 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>Which answers a question accepts. Every answer is a text, which is empty if none was given.</summary>
+public static class SignUpAnswers
+{
+    /// <summary>The answer of a ticked checkbox. Lists and exports can show it as it is, in any language.</summary>
+    public const string Ticked = "✓";
+
+    public static bool IsValid(SignUpQuestion question, string text) =>
+        question.Kind switch
+        {
+            _ when text.Length == 0 => !question.IsRequired,
+            SignUpQuestionKind.Choice => question.Choices.Contains(text, StringComparer.Ordinal),
+            SignUpQuestionKind.Checkbox => text == Ticked,
+            _ => SignUpRules.IsLine(text, SignUpLimits.MaxAnswerLength, question.IsRequired),
+        };
+
+    /// <summary>Returns whether a question has the choices that its kind needs, and no others.</summary>
+    public static bool HasValidChoices(SignUpQuestion question) =>
+        question.Kind switch
+        {
+            SignUpQuestionKind.Choice => question.Choices.Length is >= 2 and <= SignUpLimits.MaxChoices
+                && question.Choices.All(IsValidChoice)
+                && question.Choices.Distinct(StringComparer.Ordinal).Count() == question.Choices.Length,
+            SignUpQuestionKind.Text or SignUpQuestionKind.Checkbox => question.Choices.IsEmpty,
+            _ => false,
+        };
+
+    private static bool IsValidChoice(string choice) =>
+        SignUpRules.IsLine(choice, SignUpLimits.MaxChoiceLength, isRequired: true);
+}
