@@ -73,6 +73,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<WalkInService>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
+        services.AddSingleton<SessionChoiceService>();
         services.AddSingleton<EventTotalsReader>();
         services.AddSingleton<VisitService>();
         services.AddSingleton<ScheduleService>();

@@ -8,7 +8,8 @@ internal static class AttendanceEndpoints
     private const string FiltersDescription =
         "`type` is the ID of a ticket type. `zone` (an ID) and `day` (such as `2026-06-12`) select the attendees who "
         + "are entitled to enter there and then, and those who did. Statuses and first entries then refer to that zone "
-        + "and day. A day is in the campaign's time zone, and ends at the zone's `dayEnds`.";
+        + "and day. A day is in the campaign's time zone, and ends at the zone's `dayEnds`. "
+        + "`sessionId` selects the tickets for one session.";
 
     private const string ExportStatusDescription =
         "`status` is `came` (the default), `no-show`, `all`, or another status of the attendee list. ";
@@ -93,6 +94,7 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        Guid? sessionId,
         string? finding,
         CancellationToken cancellationToken
     ) =>
@@ -100,7 +102,7 @@ internal static class AttendanceEndpoints
             caller,
             slug,
             query,
-            new AttendeeQuery(status, zone, day, type) { Finding = finding },
+            new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId },
             cancellationToken
         );
 
@@ -111,10 +113,11 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        Guid? sessionId,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(Status: null, zone, day, type);
+        var filters = new AttendeeQuery(Status: null, zone, day, type) { SessionId = sessionId };
         var totals = await people.GetAttendanceAsync(caller, slug, filters, cancellationToken);
         return totals with { Breakdown = await people.GetBreakdownAsync(caller, slug, filters, cancellationToken) };
     }
@@ -128,12 +131,13 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        Guid? sessionId,
         string? finding,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding };
+        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,
@@ -176,12 +180,13 @@ internal static class AttendanceEndpoints
         string? zone,
         string? day,
         string? type,
+        Guid? sessionId,
         string? finding,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding };
+        var filters = new AttendeeQuery(status, zone, day, type) { Finding = finding, SessionId = sessionId };
         var file = await people.ExportAttendanceAsync(
             caller,
             slug,

@@ -28,12 +28,17 @@ internal sealed record AttendeeQuery(
     /// <summary>The ID of a readiness finding. <see cref="AttendeeListReader"/> looks up its tickets.</summary>
     public string? Finding { get; init; }
 
+    public Guid? SessionId { get; init; }
+
     public static string FormatDay(DateOnly day) => day.ToString(DayFormat, CultureInfo.InvariantCulture);
 
     /// <param name="defaultStatus">The status to use if the request has none.</param>
     /// <exception cref="ProblemException">A value is invalid.</exception>
     public AttendeeFilter ToFilter(EntryRules rules, DateTimeOffset now, string defaultStatus = AttendeeStatuses.All) =>
-        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType());
+        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType())
+        {
+            SessionId = SessionId,
+        };
 
     private string? ParseStatus()
     {

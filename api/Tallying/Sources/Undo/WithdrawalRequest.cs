@@ -11,11 +11,12 @@ public sealed record WithdrawalFilter(
     string? Zone = null,
     string? Day = null,
     string? Type = null,
-    string? Finding = null
+    string? Finding = null,
+    Guid? SessionId = null
 )
 {
     internal bool IsEmpty =>
-        string.IsNullOrWhiteSpace($"{Search?.Replace(',', ' ')}{Status}{Zone}{Day}{Type}{Finding}");
+        string.IsNullOrWhiteSpace($"{Search?.Replace(',', ' ')}{Status}{Zone}{Day}{Type}{Finding}{SessionId}");
 
-    internal AttendeeQuery ToQuery() => new(Status, Zone, Day, Type) { Finding = Finding };
+    internal AttendeeQuery ToQuery() => new(Status, Zone, Day, Type) { Finding = Finding, SessionId = SessionId };
 }

@@ -27,6 +27,9 @@ public sealed record AttendeeFilter(
     /// <summary>The tickets of a readiness finding, or null for all.</summary>
     public TicketSelection? Selection { get; init; }
 
+    /// <summary>The session that the tickets are for, or null for all tickets.</summary>
+    public Guid? SessionId { get; init; }
+
     internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
 
     /// <summary>Returns the period that the filter covers in a zone.</summary>

@@ -40,6 +40,11 @@ internal sealed class AttendeeFilterSql
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
             : "1 = 1";
+        if (filter.SessionId is { } sessionId)
+        {
+            Parameters["sessionId"] = sessionId;
+            _isSelected += " AND a.session_id = @sessionId";
+        }
     }
 
     public Dictionary<string, object> Parameters { get; }
@@ -85,12 +90,12 @@ internal sealed class AttendeeFilterSql
     /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
     /// </summary>
     public string SelectArrivals =>
-        HasZoneOrDay
+        HasZoneOrDay && _filter.SessionId is null
             ? $"""
                 SELECT min(e.time) AS arrival FROM tally_entry e
                 WHERE {GetCampaignAndTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
                 """
-            : $"SELECT first_entry AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND first_entry IS NOT NULL";
+            : $"SELECT {FirstEntry} AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND {HasEntered}";
 
     public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
 

@@ -1,0 +1,60 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Lists the sessions that staff can choose in a form or a filter.</summary>
+internal sealed class SessionChoiceService(
+    EventSessionStore sessions,
+    EntryRulesLookup rules,
+    CampaignActions actions,
+    TimeProvider time
+)
+{
+    /// <summary>A year of weekly sessions fits in one list.</summary>
+    private const int MaxListed = 60;
+
+    private const int MaxPerDay = 500;
+
+    /// <summary>Returns all sessions if they are few, else those of a day or the next ones.</summary>
+    /// <param name="chosenId">A session to include in any case.</param>
+    public async Task<SessionChoices> ListAsync(
+        Caller caller,
+        string slug,
+        DateOnly? day,
+        Guid? chosenId,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.OrDesk | Needs.Exists);
+        var details = (await rules.GetCurrentAsync(slug)).Event;
+        var always = new TimeWindow(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue);
+        var listed = await sessions.ListAsync(slug, always, MaxListed + 1, cancellationToken);
+        var isPartial = listed.Length > MaxListed;
+        if (isPartial && day is { } date)
+        {
+            var period = ZoneDays.GetPeriod(details, TimeOnly.MinValue, date);
+            listed = await sessions.ListAsync(slug, period, MaxPerDay, cancellationToken);
+        }
+        else if (isPartial)
+        {
+            listed = await sessions.ListNextAsync(slug, time.GetUtcNow(), MaxListed, cancellationToken);
+        }
+
+        if (await sessions.FindAsync(slug, chosenId, cancellationToken) is not { } chosen)
+        {
+            return new(details, listed, isPartial, Chosen: null, ChosenTickets: 0);
+        }
+
+        var tickets = await sessions.CountTicketsAsync([chosen], cancellationToken);
+        var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);
+        return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id));
+    }
+}
+
+/// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>
+/// <param name="ChosenTickets">The chosen session's tickets that are not revoked.</param>
+internal sealed record SessionChoices(
+    EventDetails Details,
+    ImmutableArray<EventSession> Sessions,
+    bool IsPartial,
+    EventSession? Chosen,
+    int ChosenTickets
+);
