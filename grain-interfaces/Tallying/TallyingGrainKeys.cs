@@ -14,7 +14,7 @@ public static class TallyingGrainKeys
         grains.GetGrain<IEventMoveGrain>(GrainId.Create("eventmove", "campaign:" + slug));
 
     public static IScheduleGrain GetEventScheduleGrain(this IGrainFactory grains, string slug) =>
-        grains.GetGrain<IScheduleGrain>(GrainId.Create("schedule", "campaign:" + slug));
+        grains.GetGrain<IScheduleGrain>(GrainId.Create("eventschedule", "campaign:" + slug));
 
     public static IShopGrain GetShopGrain(this IGrainFactory grains, string slug) =>
         grains.GetGrain<IShopGrain>(GrainId.Create("shop", "campaign:" + slug));
