@@ -48,6 +48,9 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AudienceService>();
         services.AddSingleton<AttendeeMessageService>();
         services.AddSingleton<IMailComposer, MessageComposer>();
+        services.AddSingleton<IMailComposer, NoticeComposer>();
+        services.AddSingleton<CalendarCancellations>();
+        services.AddSingleton<BundleReader>();
         services.AddSingleton<TicketMail>();
         services.AddSingleton<EventMail>();
         services.AddSingleton<IMailComposer, TicketMailComposer>();

@@ -82,6 +82,7 @@ public sealed class TallyingGrainModule : IGrainModule
         services.AddTransient<PageFeed>();
         services.AddHostedService<AttendanceIndexer>();
         services.AddHostedService<LogRetention>();
+        services.AddHostedService<AttendeeReminderJob>();
     }
 
     public void AddStores(IServiceCollection services) =>
@@ -177,6 +178,9 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<SignUpMailer>()
             .AddSingleton<TicketMailCounter>()
             .AddSingleton<OutboxStore>()
+            .AddSingleton<OutboxRetention>()
+            .AddSingleton<ScheduleNotices>()
+            .AddSingleton<AttendeeReminders>()
             .AddSingleton<AttendeeMessageStore>()
             .AddSingleton<TicketMailStore>();
 

@@ -37,7 +37,7 @@ public sealed class EventBadges(
             holder.LatinName == full ? "" : holder.LatinName,
             holder is { NameOrEmpty: "", Company: "", Booking: { } booking } ? booking.BuyerName : holder.Company,
             GetCategory(holder, type),
-            BadgeDates.Format(new TicketValidity(rules, type, holder.ValidityStart, holder.ValidityEnd), language),
+            BadgeDates.Format(holder.GetValidity(rules), language),
             TicketTypeColours.Get(rules, holder.Type) ?? _untypedColour,
             holder.Code,
             holder.QrText

@@ -44,6 +44,9 @@ public sealed record IssuedTicket(
     /// <summary>Whether the attendee cancelled, and sign-up is still open.</summary>
     public bool CanSignUpAgain { get; init; }
 
+    /// <summary>The sessions of the tickets that this one stands for in an email, in order.</summary>
+    public ImmutableArray<TimeWindow> SummarisedSessions { get; init; } = [];
+
     /// <summary>Whether this is the made-up ticket of previews and tests, which no scanner accepts.</summary>
     public bool IsSample => Links.Certificate == Guid.Empty;
 
@@ -62,7 +65,14 @@ public sealed record IssuedTicket(
 
     public string GetNameLabel(Language language) => IsNameless ? language.L("Booked by") : language.L("Attendee");
 
-    public string FormatDates(Language language) => Times.Describe(language);
+    /// <summary>Returns whether the ticket's session has ended or, if it has none, its event.</summary>
+    public bool IsOver(DateTimeOffset now) =>
+        Validity.Session is { } session ? now >= session.Until : EventHours.IsOver(Validity.Rules, now);
+
+    public string FormatDates(Language language) =>
+        SummarisedSessions.IsEmpty
+            ? Times.Describe(language)
+            : TicketTimes.DescribeSessions(language, SummarisedSessions, Event);
 
     /// <summary>Describes the limits of the ticket, and names the time zone unless its dates already do.</summary>
     public string DescribeValidity(Language language)

@@ -11,10 +11,16 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
     /// <summary>Whether the recipient got any of the tickets with another time or place before.</summary>
     public bool HasNewTimes { get; init; }
 
+    /// <summary>What staff wrote about the new times, or an empty string.</summary>
+    public string Explanation { get; init; } = "";
+
     /// <param name="holders">Tickets with the same valid address.</param>
     public static TicketBundle Create(TicketContext context, IEnumerable<Holder> holders, string site)
     {
-        var sorted = holders.OrderBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal).ToList();
+        var sorted = holders
+            .OrderBy(holder => holder.SessionTimes?.From)
+            .ThenBy(holder => NameKey.From(holder.Name), StringComparer.Ordinal)
+            .ToList();
         var address = sorted[0].Recipient;
         var ownBooking = sorted
             .Select(holder => holder.Booking)
@@ -39,16 +45,31 @@ internal sealed record TicketBundle(MailParty Recipient, IReadOnlyList<IssuedTic
             Name = GetName(),
             Company = Join(Tickets.Select(ticket => ticket.Company)),
             TypeName = Join(Tickets.Select(ticket => ticket.TypeName)),
-            Validity = hasSameTimes ? first.Validity : first.Validity with { Type = null, Start = null, End = null },
+            Validity = hasSameTimes
+                ? first.Validity
+                : first.Validity with
+                {
+                    Type = null,
+                    Start = null,
+                    End = null,
+                    Session = null,
+                },
+            SummarisedSessions = [.. Tickets.Select(ticket => ticket.Validity.Session).OfType<TimeWindow>().Distinct()],
             WasTypedAtDoor = Tickets.Any(ticket => ticket.WasTypedAtDoor),
         };
     }
 
     /// <summary>Lists the tickets' pages on lines of their own, so that no other text joins a link.</summary>
-    public string FormatLinks() =>
-        string.Concat(
-            Tickets.Select(ticket => $"\n{$"{ticket.Code} {ticket.Name.Full}".Trim()}\n{ticket.Links.Page}\n")
-        );
+    public string FormatLinks(Language language) =>
+        string.Concat(Tickets.Select(ticket => $"\n{GetLabel(ticket, language)}\n{ticket.Links.Page}\n"));
+
+    private static string GetLabel(IssuedTicket ticket, Language language)
+    {
+        var label = $"{ticket.Code} {ticket.Name.Full}".Trim();
+        return ticket.Validity.Session is { } session
+            ? $"{label} · {SessionTexts.FormatName(language, session, ticket.Event)}"
+            : label;
+    }
 
     private static string Join(IEnumerable<string> values)
     {

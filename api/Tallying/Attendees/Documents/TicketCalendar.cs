@@ -11,7 +11,7 @@ internal static class TicketCalendar
 {
     private const int MaxDaysPerEntry = 7;
 
-    /// <summary>Returns the file's content, or null if the ticket has no dates.</summary>
+    /// <summary>Returns the file's content, or null if the ticket has no dates. A call-off cancels them.</summary>
     /// <param name="sequence">A number that rises whenever anything in the entries changes.</param>
     public static MailCalendar? Write(IssuedTicket ticket, int sequence, Language language, DateTimeOffset now)
     {
@@ -22,7 +22,9 @@ internal static class TicketCalendar
         }
 
         var description = $"{ticket.Description}\n\n{times.Describe(language)}".TrimStart();
-        var calendar = new Calendar { Method = MailCalendar.Publish, ProductId = MailCalendar.ProductId };
+        var isCalledOff = ticket.Status is TicketStatus.CalledOff;
+        var method = isCalledOff ? MailCalendar.Cancel : MailCalendar.Publish;
+        var calendar = new Calendar { Method = method, ProductId = MailCalendar.ProductId };
         calendar.AddProperty("X-WR-TIMEZONE", ticket.Event.TimeZone);
         var hours = new EventHours(ticket.Validity.Rules);
         var entries = times.Periods.SelectMany(period => Split(period, ticket.EventName, hours, language));
@@ -39,10 +41,15 @@ internal static class TicketCalendar
                 entry.Location = ticket.Place;
             }
 
+            if (isCalledOff)
+            {
+                entry.Status = Ical.Net.EventStatus.Cancelled;
+            }
+
             calendar.Events.Add(entry);
         }
 
-        return new(MailCalendar.Publish, new CalendarSerializer().SerializeToString(calendar)!);
+        return new(method, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
     /// <summary>Reduces a course or a pass to its first and last day, so that it does not fill the calendar.</summary>

@@ -23,6 +23,6 @@ internal sealed class TicketCancellations(TicketOriginStore origins, SignUpPageS
     /// <summary>Returns whether to offer a cancellation. The grain decides whether it takes place.</summary>
     public async Task<bool> CanCancelAsync(IssuedTicket ticket, CancellationToken cancellationToken) =>
         ticket.Status is TicketStatus.Valid
-        && !EventHours.IsOver(ticket.Validity.Rules, time.GetUtcNow())
+        && !ticket.IsOver(time.GetUtcNow())
         && await origins.IsFromSignUpAsync(ticket.Links.Certificate, cancellationToken);
 }

@@ -29,7 +29,7 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
             TicketTypeColours.Get(Rules, holder.Type),
             holder.QrText,
             holder.Code,
-            new TicketValidity(Rules, type, holder.ValidityStart, holder.ValidityEnd),
+            holder.GetValidity(Rules),
             CreateLinks(holder.Id, site)
         )
         {

@@ -96,8 +96,7 @@ internal static class TicketEndpoints
 
     private static async Task<IResult> GetCalendarAsync(
         HttpContext http,
-        IGrainFactory grains,
-        TicketTimesStore store,
+        TicketLookup tickets,
         MailIdentity identity,
         MailServerProvider mailServer,
         TimeProvider time,
@@ -111,11 +110,7 @@ internal static class TicketEndpoints
             return CreatePage(http, ticket, language);
         }
 
-        // The entry depends on the rules, the event's name and the ticket. The sum of their revisions only rises, and
-        // is above the 0 that version 1.0.0 sent.
-        var rules = await grains.GetEntryRulesGrain(campaign).GetAsync();
-        var revision = await store.GetRevisionAsync(campaign, ticket.Links.Certificate, http.RequestAborted);
-        var sequence = int.CreateSaturating(rules.Revision + revision);
+        var sequence = await tickets.GetCalendarSequenceAsync(ticket, http.RequestAborted);
         var calendar = TicketCalendar.Write(ticket, sequence, language, time.GetUtcNow());
         return calendar?.WithOrganizer(identity.FindSender(mailServer.Current)).Text is { } content
             ? Results.File(Encoding.UTF8.GetBytes(content), "text/calendar; charset=utf-8", ticket.GetFileName("ics"))

@@ -7,6 +7,8 @@ internal sealed class TicketLookup(
     AttestationReader attestations,
     CertificateStore certificates,
     CertificateSecrets secrets,
+    EventSessionStore sessions,
+    TicketTimesStore times,
     EntryRulesLookup rules
 )
 {
@@ -85,6 +87,18 @@ internal sealed class TicketLookup(
         return context.CreateTicket(holder, site) with { Status = status };
     }
 
+    /// <summary>Returns the SEQUENCE of a ticket's calendar entries.</summary>
+    /// <remarks>
+    /// They depend on the rules, the event's name and the ticket. The sum of their revisions only rises, and is above
+    /// the 0 that version 1.0.0 sent.
+    /// </remarks>
+    public async Task<int> GetCalendarSequenceAsync(IssuedTicket ticket, CancellationToken cancellationToken)
+    {
+        var history = await grains.GetEntryRulesGrain(ticket.Links.Campaign).GetAsync();
+        var revision = await times.GetRevisionAsync(ticket.Links.Campaign, ticket.Links.Certificate, cancellationToken);
+        return int.CreateSaturating(history.Revision + revision);
+    }
+
     private async Task<int?> FindEntriesLeftAsync(Guid id, EntryRules current) =>
         await certificates.FindAsync(id) is { Content: { } certificate } stored
             ? PassRules.GetEntriesLeft(current, certificate.GetCurrentTerms(), stored.State)
@@ -100,6 +114,13 @@ internal sealed class TicketLookup(
         if (holder.Erased || context.Campaign.Lifecycle is { Stage: not CampaignStage.Open })
         {
             return TicketStatus.Erased;
+        }
+
+        // The sessions that took place before their event was called off keep their tickets.
+        var session = await sessions.FindAsync(context.Campaign.Slug, holder.SessionId, cancellationToken);
+        if (session?.IsCalledOff ?? context.Rules.Event.IsCalledOff)
+        {
+            return TicketStatus.CalledOff;
         }
 
         if (!holder.Revoked)

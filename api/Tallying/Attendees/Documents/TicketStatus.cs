@@ -9,4 +9,7 @@ public enum TicketStatus
     Replaced,
     Transferred,
     Erased,
+
+    /// <summary>Its session or its event does not take place.</summary>
+    CalledOff,
 }

@@ -77,8 +77,15 @@ internal static class AttendeeMessageEndpoints
         string? day,
         string? type,
         string? search,
+        Guid? sessionId,
         CancellationToken cancellationToken
-    ) => audiences.CountAsync(caller, slug, new(status, zone, day, type, search), cancellationToken);
+    ) =>
+        audiences.CountAsync(
+            caller,
+            slug,
+            new(status, zone, day, type, search, SessionId: sessionId),
+            cancellationToken
+        );
 
     private static async Task<Accepted<AttendeeMessage>> SendAsync(
         Caller caller,

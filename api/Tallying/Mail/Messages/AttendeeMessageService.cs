@@ -31,6 +31,7 @@ internal sealed class AttendeeMessageService(
                     ?? throw new ProblemException(TallyProblems.CampaignUnknown);
                 var site = await sites.ChooseAsync(caller, slug);
                 var template = request.Message.ToTemplate(context, site, fieldPrefix: "message.");
+                request.EnsureFitsAudience();
                 var audience = request.Audience ?? new();
                 var isNew = await store.FindAsync(slug, id, CancellationToken.None) is null;
                 var addressees = isNew ? await PrepareAsync(access, audience) : [];

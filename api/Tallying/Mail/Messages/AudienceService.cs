@@ -30,7 +30,22 @@ internal sealed class AudienceService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Write | Needs.Exists);
-        var query = new AttendeeQuery(audience.Status, audience.Zone, audience.Day, audience.Type);
+        if (audience.Status == MessageAudience.WaitingStatus)
+        {
+            // Ignoring a filter would write to more people than were asked for.
+            string?[] otherFilters = [audience.Zone, audience.Day, audience.Search, audience.Finding];
+            return otherFilters.All(string.IsNullOrEmpty)
+                ? await store.ListWaitingAsync(slug, audience.SessionId, audience.Type, cancellationToken)
+                : throw ProblemException.ForField(
+                    "status",
+                    Translatable("The waiting list can be filtered only by session and ticket type.")
+                );
+        }
+
+        var query = new AttendeeQuery(audience.Status, audience.Zone, audience.Day, audience.Type)
+        {
+            SessionId = audience.SessionId,
+        };
         var filter = query.ToFilter(await rules.GetCurrentAsync(slug), time.GetUtcNow());
         filter = await lists.NarrowToFindingAsync(caller, slug, filter, audience.Finding);
         var exact = await codes.FindExactMatchAsync(slug, audience.Search, includeCodes: true, cancellationToken);

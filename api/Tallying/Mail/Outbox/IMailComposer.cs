@@ -6,7 +6,7 @@ internal interface IMailComposer
     AttendeeMailKind Kind { get; }
 
     /// <summary>Returns an email with a new ID, one recipient and the name of its mailing.</summary>
-    /// <param name="requested">An email of this kind with at least one ticket.</param>
+    /// <param name="requested">An email of this kind with at least one ticket or waiting party.</param>
     Task<OutgoingMail> ComposeAsync(
         RequestedMail requested,
         TicketContext context,

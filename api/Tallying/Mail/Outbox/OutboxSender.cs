@@ -59,7 +59,7 @@ internal sealed class OutboxSender(
         var contexts = new Dictionary<string, TicketContext?>();
         foreach (var requested in await outbox.ListRequestedAsync(BatchSize, cancellationToken))
         {
-            if (requested.Tickets.IsEmpty)
+            if (requested.IsEmpty)
             {
                 await outbox.SkipAsync(requested, cancellationToken);
                 continue;
@@ -78,8 +78,10 @@ internal sealed class OutboxSender(
             }
             catch (Exception exception) when (Failures.IsCausedByInvalidItem(exception))
             {
-                var ticket = new MaskedUuid(requested.Tickets[0].Holder.Id);
-                skipped.RecordSkippedItem(nameof(OutboxSender), $"an email about ticket {ticket}", exception);
+                var topic = requested.Tickets is [var first, ..]
+                    ? $"ticket {new MaskedUuid(first.Holder.Id)}"
+                    : $"message {requested.Message}";
+                skipped.RecordSkippedItem(nameof(OutboxSender), $"an email about {topic}", exception);
                 var reason = $"{TicketMailStatus.NotQueuedErrorPrefix} ({exception.GetType().Name}).";
                 await outbox.MarkFailedAsync(requested, reason, cancellationToken);
             }

@@ -13,7 +13,14 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
     public OutgoingMail CreateMessage(string id, AttendeeMailTemplate template, TicketBundle bundle)
     {
         var (subject, text) = Fill(template, bundle);
-        var body = CreateBuilder(label: "", bundle, GetLanguage(template)).AddText(text);
+        var language = GetLanguage(template);
+        var body = CreateBuilder(label: "", bundle, language).AddText(text);
+        if (bundle.Summarise() is { SummarisedSessions.IsEmpty: false } summary)
+        {
+            // The plain text has no banner.
+            body.AddToPlainText(summary.FormatDates(language));
+        }
+
         return Frame(body.Build(id, bundle.Recipient, subject), bundle);
     }
 
@@ -38,7 +45,7 @@ internal sealed class EventMail(MailLayout layout, OrganisationProvider organisa
             address,
             organisation.Name,
             language,
-            bundle.FormatLinks()
+            bundle.FormatLinks(language)
         );
         return (subject, text);
     }

@@ -39,6 +39,11 @@ internal sealed class TicketMail(
             );
         }
 
+        if (bundle.Explanation.Length > 0)
+        {
+            body.AddText(bundle.Explanation);
+        }
+
         body.AddText(text);
         if (tickets[0].Description is { Length: > 0 } description)
         {

@@ -1,12 +1,7 @@
 namespace Actors.Api.Tallying.Mail;
 
-/// <summary>Gathers the links and the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
-internal sealed class TicketMailComposer(
-    SignUpPageStore signUpPages,
-    TicketCancellations cancellations,
-    TicketMail ticketMail,
-    OrganisationProvider organisations
-) : IMailComposer
+/// <summary>Chooses the language of a ticket email, which <see cref="TicketMail"/> words.</summary>
+internal sealed class TicketMailComposer(BundleReader bundles, TicketMail ticketMail) : IMailComposer
 {
     public AttendeeMailKind Kind => AttendeeMailKind.Ticket;
 
@@ -16,29 +11,10 @@ internal sealed class TicketMailComposer(
         CancellationToken cancellationToken
     )
     {
-        var signUpPage = await signUpPages.FindEventAsync(context.Campaign.Slug, cancellationToken);
-        var site = requested.Template.GetSite(organisations.Current);
-        if (site.Length == 0)
-        {
-            site = signUpPage?.Site ?? "";
-        }
-
-        var holders = requested.Tickets.Select(ticket => ticket.Holder);
-        var bundle = TicketBundle.Create(context, holders, site) with
+        var bundle = await bundles.ReadAsync(requested, context, cancellationToken) with
         {
             HasNewTimes = requested.ChangesTimes(context.Rules),
         };
-        if (signUpPage is not null)
-        {
-            List<IssuedTicket> tickets = [];
-            foreach (var ticket in bundle.Tickets)
-            {
-                tickets.Add(await cancellations.AddCancellationAsync(ticket, cancellationToken));
-            }
-
-            bundle = bundle with { Tickets = tickets };
-        }
-
         var template = Languages.Find(requested.Language, IssuedTicket.LanguageArea) is { } language
             ? DefaultTicketMail.Translate(requested.Template, language)
             : requested.Template;

@@ -1,6 +1,8 @@
 namespace Actors.Tallying.Events;
 
-/// <summary>When the holder of one ticket is expected: the event's times, narrowed to the ticket's validity.</summary>
+/// <summary>
+/// When the holder of one ticket is expected: at its session, or else at the event's times, narrowed to its validity.
+/// </summary>
 /// <remarks>This is what tickets and calendars show. <see cref="TicketValidity"/> is what the door enforces.</remarks>
 public sealed class TicketTimes
 {
@@ -8,13 +10,17 @@ public sealed class TicketTimes
 
     private readonly EntryRules _rules;
     private readonly EventHours _hours;
+    private readonly TimeWindow? _session;
 
     public TicketTimes(TicketValidity validity)
     {
         _rules = validity.Rules;
         _hours = new EventHours(_rules);
+        _session = validity.Session;
         var isOfType = validity.Type?.Windows is not null;
-        Periods = [.. validity.GetWindows().Select(window => GetPeriod(window, isOfType)).OfType<TicketPeriod>()];
+        Periods = _session is not null
+            ? [CreateTimedPeriod(_session.From, _session.Until)]
+            : [.. validity.GetWindows().Select(window => GetPeriod(window, isOfType)).OfType<TicketPeriod>()];
     }
 
     /// <summary>The periods in order. There are none if the ticket is never valid, or if no dates are known.</summary>
@@ -46,10 +52,25 @@ public sealed class TicketTimes
     /// <summary>Returns a text such as "16 March 2027, 19:30–22:00 (Europe/Paris)", or an empty string.</summary>
     public string Describe(Language language)
     {
+        if (_session is not null)
+        {
+            return DescribeSessions(language, [_session], _rules.Event);
+        }
+
         var texts = Periods.Select(period => EventDateTexts.FormatPeriod(language, period, _rules.Event)).ToList();
-        var text = string.Join(" · ", texts.Count > MaxListedPeriods ? [texts[0], texts[1], "…", texts[^1]] : texts);
+        var text = Join(texts);
         return HasTimes ? $"{text} ({_rules.Event.TimeZone})" : text;
     }
+
+    /// <summary>Names sessions, followed by their time zone.</summary>
+    public static string DescribeSessions(Language language, IEnumerable<TimeWindow> sessions, EventDetails details)
+    {
+        var names = sessions.Select(session => SessionTexts.FormatName(language, session, details)).ToList();
+        return $"{Join(names)} ({details.TimeZone})";
+    }
+
+    private static string Join(List<string> texts) =>
+        string.Join(" · ", texts.Count > MaxListedPeriods ? [texts[0], texts[1], "…", texts[^1]] : texts);
 
     private TicketPeriod? GetPeriod(TimeWindow window, bool isOfType)
     {

@@ -5,6 +5,9 @@ namespace Actors.Tallying.Events;
 /// <param name="End">The exclusive end of the ticket's own validity, or null.</param>
 public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTimeOffset? Start, DateTimeOffset? End)
 {
+    /// <summary>The times of the ticket's session, or null. Its own validity is these times with a margin.</summary>
+    public TimeWindow? Session { get; init; }
+
     /// <summary>Returns the span from the first valid moment to the last, or null if there is none.</summary>
     public TimeWindow? GetSpan() =>
         GetWindows() is { Count: > 0 } windows ? new TimeWindow(windows[0].From, windows[^1].Until) : null;
@@ -39,6 +42,7 @@ public sealed record TicketValidity(EntryRules Rules, TicketType? Type, DateTime
         var sentences = new RuleSentences(Rules, language);
         var ownDates = (Start, End) switch
         {
+            _ when Session is not null => language.L("Valid only for this session."),
             ({ } start, { } end) when sentences.FormatStart(start) == sentences.FormatEnd(end) => language.L(
                 "Valid only {periods}.",
                 language.L("on {day}", sentences.FormatEnd(end))

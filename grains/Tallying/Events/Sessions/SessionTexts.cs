@@ -4,14 +4,18 @@ namespace Actors.Tallying.Events;
 public static class SessionTexts
 {
     /// <summary>Returns a name such as "Wednesday 13 January 2027, 14:30–15:00", in the event's time zone.</summary>
-    public static string FormatName(Language language, EventSession session, EventDetails details)
+    public static string FormatName(Language language, EventSession session, EventDetails details) =>
+        FormatName(language, new TimeWindow(session.Start, session.End), details);
+
+    /// <inheritdoc cref="FormatName(Language, EventSession, EventDetails)"/>
+    public static string FormatName(Language language, TimeWindow times, EventDetails details)
     {
         var timeZone = TimeZones.Find(details.TimeZone);
-        var start = language.FormatTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(session.Start)));
-        var end = language.FormatEndTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(session.End)));
-        var firstDay = FormatDay(language, EventDays.GetDate(session.Start, details));
-        var lastDay = FormatDay(language, EventDays.GetDate(session.End.AddTicks(-1), details));
-        return firstDay == lastDay || session.End - session.Start < TimeSpan.FromDays(1)
+        var start = language.FormatTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(times.From)));
+        var end = language.FormatEndTime(TimeOnly.FromDateTime(timeZone.ToLocalTime(times.Until)));
+        var firstDay = FormatDay(language, EventDays.GetDate(times.From, details));
+        var lastDay = FormatDay(language, EventDays.GetDate(times.Until.AddTicks(-1), details));
+        return firstDay == lastDay || times.Until - times.From < TimeSpan.FromDays(1)
             ? $"{firstDay}, {start}–{end}"
             : $"{firstDay}, {start} – {lastDay}, {end}";
     }

@@ -10,7 +10,11 @@ public sealed record AttendeeMessage(
     DateTimeOffset CreatedAt,
     bool IsStopped,
     MessageCounts Counts
-);
+)
+{
+    /// <summary>The change that the message announces, or null if staff wrote all of it.</summary>
+    public ScheduleNoticeKind? Notice { get; init; }
+}
 
 /// <summary>The number of a message's addresses, by the status of their email.</summary>
 /// <param name="Skipped">Their tickets were withdrawn or readdressed first, or their email expired unsent.</param>

@@ -3,8 +3,12 @@ namespace Actors.Tallying.Mail;
 /// <summary>Stores the messages that staff write to attendees, with their recipients.</summary>
 public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
 {
-    private const string Columns = "id, subject, body, audience, created_at, state";
-    private static readonly string s_isListedSql = $"campaign = @campaign AND state <> {(int)MessageState.Preparing}";
+    private const string Columns = "id, subject, body, audience, created_at, state, notice";
+
+    /// <summary>Reminders are left out, because every session has one.</summary>
+    private static readonly string s_isListedSql =
+        $"campaign = @campaign AND state <> {(int)MessageState.Preparing} "
+        + $"AND (notice IS NULL OR notice <> {(int)ScheduleNoticeKind.Reminder})";
 
     private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
 
@@ -35,6 +39,34 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 .Select(row => new Addressee(row.Certificate, row.Address)),
         ];
     }
+
+    /// <summary>Returns the parties that wait for a place or have an offer, except for past sessions.</summary>
+    /// <param name="session">The session to filter by, or null for all.</param>
+    /// <param name="type">The ticket type to filter by, or null for all.</param>
+    public async Task<IReadOnlyList<Addressee>> ListWaitingAsync(
+        string campaign,
+        Guid? session,
+        string? type,
+        CancellationToken cancellationToken
+    ) =>
+        await tables.ListAsync(
+            $"""
+            SELECT s.id, s.email AS address, s.language FROM tally_sign_up s
+            WHERE s.campaign = @campaign AND s.state IN ({(int)SignUpState.Waiting}, {(int)SignUpState.Offered})
+              AND NOT EXISTS (SELECT 1 FROM tally_session e WHERE e.id = s.session_id AND e.ends_at <= @now)
+              {(session is null ? "" : "AND s.session_id = @session")}
+              {(string.IsNullOrEmpty(type) ? "" : "AND s.ticket_type = @type")}
+            """,
+            new
+            {
+                campaign,
+                session,
+                type,
+                now = time.GetUtcNow(),
+            },
+            (AddresseeRow row) => new Addressee(row.Id, row.Address, IsWaiting: true, row.Language),
+            cancellationToken
+        );
 
     /// <summary>
     /// Stores a message, and releases it once all its recipients are stored. A repeated call finishes an interrupted
@@ -93,8 +125,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
             return false;
         }
 
-        await AddRecipientsAsync(id, addressees, cancellationToken);
-        await ReleaseAsync(id, MessageState.Preparing, cancellationToken);
+        await SendAsync(id, addressees, cancellationToken);
         return true;
     }
 
@@ -155,14 +186,25 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
     internal static string MayBeWrittenToSql(string isForBlocked, string isForInside) =>
         $"(NOT c.erased AND (({isForInside} AND NOT c.deleted) OR (NOT c.revoked AND c.blocked = {isForBlocked})))";
 
-    private async Task AddRecipientsAsync(
-        Guid id,
-        IEnumerable<Addressee> addressees,
-        CancellationToken cancellationToken
-    )
+    /// <summary>
+    /// Adds the recipients of a stored message, and releases it. A released notice still takes the addresses that it
+    /// does not have, for the tickets that were issued while their session changed.
+    /// </summary>
+    internal async Task SendAsync(Guid id, IEnumerable<Addressee> addressees, CancellationToken cancellationToken)
     {
-        const string Types = "certificate uuid, recipient text, address text";
-        var rows = addressees.Where(to => to.Recipient.Length > 0).ToList();
+        const string Types = "certificate uuid, recipient text, address text, is_sign_up boolean, language text";
+        var written = $"{(int)OutboxState.Queued}, {(int)OutboxState.Sent}, {(int)OutboxState.Failed}";
+        var rows = addressees
+            .Where(to => to.Recipient.Length > 0)
+            .Select(to => new
+            {
+                Certificate = to.Id,
+                to.Recipient,
+                to.Address,
+                IsSignUp = to.IsWaiting,
+                to.Language,
+            })
+            .ToList();
 
         // A message to a single address is an answer to one person, so it overtakes mailings.
         var isAwaited = rows.TrueForAll(to => to.Recipient == rows[0].Recipient);
@@ -172,10 +214,13 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 $"""
                 {LockSql}
                 INSERT INTO tally_outbox (campaign, message, state, is_awaited, {Tables.GetColumnNames(Types)})
-                SELECT l.campaign, l.id, {(int)OutboxState.Requested}, @isAwaited, {Tables.GetColumnNames(Types)}
+                SELECT l.campaign, l.id, {(int)OutboxState.Requested}, @isAwaited, item.*
                 FROM tally_message l CROSS JOIN {tables.JsonRowsSql("@rows", Types)}
-                WHERE l.id = @id AND l.state = {(int)MessageState.Preparing}
-                  AND EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased)
+                WHERE l.id = @id AND (l.state = {(int)MessageState.Preparing} OR (l.notice IS NOT NULL AND NOT EXISTS (
+                    SELECT 1 FROM tally_outbox m
+                    WHERE m.message = l.id AND m.state IN ({written}) AND m.recipient = item.recipient)))
+                  AND (EXISTS (SELECT 1 FROM tally_sign_up s WHERE s.id = item.certificate) OR EXISTS (
+                    SELECT 1 FROM tally_certificate c WHERE c.certificate = item.certificate AND NOT c.erased))
                 ON CONFLICT DO NOTHING
                 """,
                 new
@@ -187,6 +232,8 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
                 cancellationToken
             );
         }
+
+        await ReleaseAsync(id, MessageState.Preparing, cancellationToken);
     }
 
     private async Task ReleaseAsync(Guid id, MessageState expected, CancellationToken cancellationToken) =>
@@ -214,15 +261,10 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
             cancellationToken
         );
         var audience = ColumnTypes.FromJson<MessageAudience>(row.Audience);
-        return new(
-            row.Id,
-            row.Subject,
-            row.Body,
-            audience,
-            row.CreatedAt,
-            row.State is MessageState.Stopped,
-            counts[0]
-        );
+        return new(row.Id, row.Subject, row.Body, audience, row.CreatedAt, row.State is MessageState.Stopped, counts[0])
+        {
+            Notice = row.Notice,
+        };
     }
 
     private sealed record AddressRow(Guid Certificate, string Address);
@@ -233,6 +275,7 @@ public sealed class AttendeeMessageStore(Tables tables, TimeProvider time)
         string Body,
         string Audience,
         DateTimeOffset CreatedAt,
-        MessageState State
+        MessageState State,
+        ScheduleNoticeKind? Notice
     );
 }

@@ -8,4 +8,7 @@ public enum AttendeeMailKind
 
     /// <summary>Has only what staff wrote.</summary>
     Message = 1,
+
+    /// <summary>See <see cref="ScheduleNotice"/>.</summary>
+    Notice = 2,
 }

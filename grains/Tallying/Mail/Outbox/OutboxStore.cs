@@ -13,20 +13,14 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     /// </summary>
     public const int MaxQueued = 2_000;
 
-    private const string RowsSql = $"{OutboxSql.WithCertificate} LEFT JOIN tally_message l ON l.id = m.message";
-
-    private static readonly string s_isReleasedSql = $"l.state = {(int)MessageState.Released}";
-
-    /// <summary>The condition that a row's email may still go to its address.</summary>
-    private static readonly string s_qualifiesSql = $"""
-        ({OutboxSql.IsCurrentAddress} AND CASE WHEN {OutboxSql.IsTicketMail} THEN {HolderStore.CanBeIssuedSql}
-          ELSE {AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} END)
+    /// <summary>The notice of a move delivers the tickets, so their earlier emails are no longer outdated.</summary>
+    private static readonly string s_recordNewTimesSql = $"""
+        UPDATE tally_outbox AS earlier SET times = m.times, sent_times = m.times
+        FROM tally_outbox m
+        WHERE {OutboxSql.IsQueued} AND m.mail = @Id AND earlier.certificate = m.certificate
+          AND earlier.message IS NULL AND earlier.sent_times IS NOT NULL;
+        {OutboxSql.IncrementRevision} = @Campaign;
         """;
-
-    /// <summary>A ticket email waits until it qualifies again. A message takes its turn, and is then skipped.</summary>
-    private static readonly string s_isDueSql =
-        $"{OutboxSql.IsRequested} AND CASE WHEN {OutboxSql.IsTicketMail} THEN {s_qualifiesSql} "
-        + $"ELSE {s_isReleasedSql} END";
 
     private string LockSql => tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId);
 
@@ -38,7 +32,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
             $"""
             SELECT EXISTS (SELECT 1 FROM tally_outbox m WHERE {OutboxSql.IsQueued})
               OR EXISTS (SELECT 1 FROM {OutboxSql.WithCertificate} WHERE {OutboxSql.IsDueTicketMail})
-              OR EXISTS (SELECT 1 FROM tally_message l WHERE {s_isReleasedSql} AND EXISTS (
+              OR EXISTS (SELECT 1 FROM tally_message l WHERE {OutboxConditions.IsReleased} AND EXISTS (
                 SELECT 1 FROM tally_outbox m WHERE m.message = l.id AND {OutboxSql.IsRequested}))
             """,
             parameters: null,
@@ -89,22 +83,18 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     )
     {
         const string IsEnqueued = "EXISTS (SELECT 1 FROM mail q WHERE q.id = @Id)";
-        var rows = requested.Tickets.Select(ticket => new
-        {
-            ticket.RowId,
-            ticket.Holder.Change,
-            Times = requested.Kind is AttendeeMailKind.Ticket ? ticket.GetTimes(rules) : null,
-        });
         await tables.WriteAndSignalAsync(
             [MailQueue.SignalName],
             $"""
             {LockSql}
             {PreparedMail.InsertWhereSql} NOT EXISTS (
               SELECT 1 FROM {ListedSql} WHERE NOT EXISTS (
-                SELECT 1 FROM {RowsSql} WHERE m.id = item.row_id AND c.change = item.change AND {s_isDueSql}));
+                SELECT 1 FROM {OutboxConditions.Rows}
+                WHERE m.id = item.row_id AND (m.is_sign_up OR c.change = item.change) AND {OutboxConditions.IsDue}));
             UPDATE tally_outbox AS m SET state = {(int)OutboxState.Queued}, mail = @Id, times = item.times,
-              ticket_change = CASE WHEN {OutboxSql.IsTicketMail} THEN item.change END
+              ticket_change = CASE WHEN item.times IS NOT NULL THEN item.change END
             FROM {ListedSql} WHERE m.id = item.row_id AND {IsEnqueued};
+            {(requested.Notice is ScheduleNoticeKind.Moved ? s_recordNewTimesSql : "")}
             {GetFollowUpSql(requested)} AND {IsEnqueued}
             """,
             new
@@ -116,7 +106,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
                 mail.Payload,
                 mail.Mailing,
                 now = time.GetUtcNow(),
-                rows = ColumnTypes.ToJson(rows),
+                rows = ListRows(requested, requested.DeliversTickets ? rules : null),
             },
             cancellationToken
         );
@@ -137,9 +127,10 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     public Task RecallWithdrawnAsync(CancellationToken cancellationToken) =>
         UpdateQueuedAsync(
             $"""
-            SELECT DISTINCT m.mail FROM {RowsSql} CROSS JOIN mail q
+            SELECT DISTINCT m.mail FROM {OutboxConditions.Rows} CROSS JOIN mail q
             WHERE q.id = m.mail AND {OutboxSql.IsQueued} AND {OutboxSql.IsWaiting}
-              AND (l.state = {(int)MessageState.Stopped} OR NOT {s_qualifiesSql} OR c.change <> m.ticket_change)
+              AND (l.state = {(int)MessageState.Stopped} OR NOT {OutboxConditions.Qualifies}
+                OR c.change <> m.ticket_change)
             """,
             ids =>
                 $"""
@@ -168,6 +159,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     /// Deletes a certificate's emails, and the messages that have no other recipient. The other tickets of a queued
     /// email get a new one.
     /// </summary>
+    /// <param name="certificate">The ID of a certificate, or of a sign-up that was on the waiting list.</param>
     /// <param name="kind">The only kind of email to delete, or null for all.</param>
     /// <param name="address">The only address whose emails are deleted, as it is stored, or null for all.</param>
     internal async Task EraseAsync(
@@ -207,6 +199,18 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         );
     }
 
+    /// <summary>Returns the parameter of <see cref="ListedSql"/>.</summary>
+    /// <param name="rules">The rules for the times of the tickets, or null if the email delivers none.</param>
+    private static string ListRows(RequestedMail requested, EntryRules? rules)
+    {
+        var tickets = requested.Tickets.Select(ticket => new ListedRow(
+            ticket.RowId,
+            ticket.Holder.Change,
+            rules is null ? null : ticket.GetTimes(rules)
+        ));
+        return ColumnTypes.ToJson(tickets.Concat(requested.Parties.Select(party => new ListedRow(party.RowId))));
+    }
+
     private static string GetMailingSql(Guid? message) =>
         message is null ? $"m.campaign = @Campaign AND {OutboxSql.IsTicketMail}" : "m.message = @Message";
 
@@ -227,7 +231,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     {
         var messages = await tables.ListAsync<Mailing>(
             $"""
-            SELECT l.campaign, l.id AS message FROM tally_message l WHERE {s_isReleasedSql} AND EXISTS (
+            SELECT l.campaign, l.id AS message FROM tally_message l WHERE {OutboxConditions.IsReleased} AND EXISTS (
               SELECT 1 FROM tally_outbox m WHERE m.message = l.id AND {OutboxSql.IsRequested} AND NOT m.is_awaited)
             ORDER BY l.created_at
             """,
@@ -278,8 +282,8 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
 
         return await tables.ListAsync<RecipientRow>(
             $"""
-            SELECT m.campaign, m.message, m.recipient FROM {RowsSql}
-            WHERE {condition} AND {s_isDueSql} ORDER BY {order} LIMIT @room
+            SELECT m.campaign, m.message, m.recipient FROM {OutboxConditions.Rows}
+            WHERE {condition} AND {OutboxConditions.IsDue} ORDER BY {order} LIMIT @room
             """,
             new
             {
@@ -296,27 +300,84 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     /// <summary>Returns null if the email has no template.</summary>
     private async Task<RequestedMail?> ReadMailAsync(RecipientRow to, CancellationToken cancellationToken)
     {
-        var source = to.Message is null
-            ? "tally_letter WHERE campaign = @Campaign"
-            : "tally_message WHERE id = @Message";
-        var template = await tables.FindAsync<AttendeeMailTemplate>(
-            $"SELECT campaign, subject, body AS text, site, language FROM {source}",
+        const string TemplateColumns = "subject, body, site, language";
+        var mailing = await tables.FindAsync<MailingRow>(
+            to.Message is null
+                ? $"""
+                SELECT {TemplateColumns}, CAST(NULL AS smallint) AS notice, CAST(NULL AS uuid) AS session_id,
+                  CAST(NULL AS bigint) AS expires_at
+                FROM tally_letter WHERE campaign = @Campaign
+                """
+                : $"SELECT {TemplateColumns}, notice, session_id, expires_at FROM tally_message WHERE id = @Message",
             to,
             cancellationToken
         );
-        var tickets = await tables.ListAsync(
+        if (mailing is null)
+        {
+            return null;
+        }
+
+        var template = new AttendeeMailTemplate(
+            to.Campaign,
+            mailing.Subject,
+            mailing.Body,
+            mailing.Site,
+            mailing.Language
+        );
+        return new(to.Message, to.Recipient, template, await ListTicketsAsync(to, cancellationToken))
+        {
+            Parties = to.Message is null ? [] : await ListPartiesAsync(to, cancellationToken),
+            Notice = mailing.Notice,
+            SessionId = mailing.SessionId,
+            ExpiresAt = mailing.ExpiresAt,
+        };
+    }
+
+    private ValueTask<ImmutableArray<RequestedTicket>> ListTicketsAsync(
+        RecipientRow to,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
             $"""
-            SELECT m.id, {HolderStore.Columns}, {OutboxSql.KnownTimes} AS sent_times, m.language FROM {RowsSql}
+            SELECT m.id, {HolderStore.Columns}, {OutboxSql.KnownTimes} AS sent_times, m.language
+            FROM {OutboxConditions.Rows}
             WHERE {GetMailingSql(to.Message)} AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
-              AND {s_qualifiesSql}
+              AND NOT m.is_sign_up AND {OutboxConditions.Qualifies}
             LIMIT {Recipients.MaxTicketsPerEmail}
             """,
-            to,
+            new
+            {
+                to.Campaign,
+                to.Message,
+                to.Recipient,
+                now = time.GetUtcNow(),
+            },
             (RequestedRow row) => new RequestedTicket(row.Id, row.ToHolder(), row.SentTimes, row.Language),
             cancellationToken
         );
-        return template is null ? null : new(to.Message, to.Recipient, template, tickets);
-    }
+
+    private ValueTask<ImmutableArray<WaitingParty>> ListPartiesAsync(
+        RecipientRow to,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync<WaitingParty>(
+            $"""
+            SELECT m.id AS row_id, m.address, coalesce(s.name, '') AS name, s.ticket_type, m.language,
+              wanted.starts_at AS session_start, wanted.ends_at AS session_end
+            FROM {OutboxConditions.Rows} LEFT JOIN tally_sign_up s ON s.id = m.certificate
+              LEFT JOIN tally_session wanted ON wanted.id = coalesce(l.session_id, s.session_id)
+            WHERE m.message = @Message AND m.recipient = @Recipient AND {OutboxSql.IsRequested}
+              AND m.is_sign_up AND {OutboxConditions.Qualifies}
+            ORDER BY wanted.starts_at LIMIT {Recipients.MaxTicketsPerEmail}
+            """,
+            new
+            {
+                to.Message,
+                to.Recipient,
+                now = time.GetUtcNow(),
+            },
+            cancellationToken
+        );
 
     private async Task DropAsync(
         RequestedMail requested,
@@ -338,7 +399,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
                 requested.Recipient,
                 error,
                 now = time.GetUtcNow(),
-                rows = ColumnTypes.ToJson(requested.Tickets.Select(ticket => new { ticket.RowId })),
+                rows = ListRows(requested, rules: null),
             },
             cancellationToken
         );
@@ -350,7 +411,7 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var found = await tables.ListAsync<string>(selectIds, parameters: null, cancellationToken);
+        var found = await tables.ListAsync<string>(selectIds, new { now = time.GetUtcNow() }, cancellationToken);
         if (found.IsEmpty)
         {
             return;
@@ -370,6 +431,18 @@ public sealed class OutboxStore(Tables tables, TimeProvider time)
     }
 
     private sealed record Mailing(string Campaign, Guid? Message);
+
+    private sealed record MailingRow(
+        string Subject,
+        string Body,
+        string Site,
+        string? Language,
+        ScheduleNoticeKind? Notice,
+        Guid? SessionId,
+        DateTimeOffset? ExpiresAt
+    );
+
+    private sealed record ListedRow(long RowId, long? Change = null, string? Times = null);
 
     private sealed record QueueUsage(int Queued, int Unattempted);
 

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Mail;
 /// <summary>An email that was requested but is not in the mail queue yet.</summary>
 /// <param name="Message">The ID of its message, or null for a ticket email.</param>
 /// <param name="Recipient">See <see cref="Recipients.GetKey"/>.</param>
-/// <param name="Tickets">The tickets that still qualify. If there are none, the email must be skipped.</param>
+/// <param name="Tickets">The tickets that still qualify.</param>
 public sealed record RequestedMail(
     Guid? Message,
     string Recipient,
@@ -11,13 +11,40 @@ public sealed record RequestedMail(
     ImmutableArray<RequestedTicket> Tickets
 )
 {
-    public AttendeeMailKind Kind => Message is null ? AttendeeMailKind.Ticket : AttendeeMailKind.Message;
+    public AttendeeMailKind Kind =>
+        this switch
+        {
+            { Message: null } => AttendeeMailKind.Ticket,
+            { Notice: null } => AttendeeMailKind.Message,
+            _ => AttendeeMailKind.Notice,
+        };
+
+    /// <summary>The recipient's entries on the waiting list that still qualify.</summary>
+    public ImmutableArray<WaitingParty> Parties { get; init; } = [];
+
+    /// <summary>Whether nothing qualifies any more, so that the email must be skipped.</summary>
+    public bool IsEmpty => Tickets.IsEmpty && Parties.IsEmpty;
+
+    /// <summary>The kind of notice, or null for any other email.</summary>
+    public ScheduleNoticeKind? Notice { get; init; }
+
+    /// <summary>The time from which the email must not be sent, or null.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>The session that a notice is about, or null if it is about the whole event.</summary>
+    public Guid? SessionId { get; init; }
+
+    internal bool DeliversTickets => Message is null || Notice is ScheduleNoticeKind.Moved;
 
     /// <summary>Whether a person is waiting for the email, so that it overtakes mailings.</summary>
     public bool IsAwaited { get; init; }
 
     /// <summary>The language that the recipient used, or null for that of the template.</summary>
-    public string? Language => Tickets.Select(ticket => ticket.Language).FirstOrDefault(code => code is not null);
+    public string? Language =>
+        Tickets
+            .Select(ticket => ticket.Language)
+            .Concat(Parties.Select(party => party.Language))
+            .FirstOrDefault(code => code is not null);
 
     /// <summary>Returns whether the recipient got any of the tickets with other times before.</summary>
     public bool ChangesTimes(EntryRules rules) =>
@@ -30,6 +57,5 @@ public sealed record RequestedMail(
 /// <param name="Language">The language that the attendee used, or null.</param>
 public sealed record RequestedTicket(long RowId, Holder Holder, string? SentTimes, string? Language = null)
 {
-    internal string GetTimes(EntryRules rules) =>
-        TicketTimes.For(rules, Holder.Type, Holder.ValidityStart, Holder.ValidityEnd).Fingerprint;
+    internal string GetTimes(EntryRules rules) => new TicketTimes(Holder.GetValidity(rules)).Fingerprint;
 }

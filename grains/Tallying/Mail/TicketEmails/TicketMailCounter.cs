@@ -9,7 +9,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     private const string AddressSql = $"coalesce({CertificateRow.RecipientSql}, '') AS address";
 
     private static readonly string s_timesColumns =
-        "c.ticket_type, c.validity_start, c.validity_end, "
+        $"c.ticket_type, c.validity_start, c.validity_end, {SessionTimesSql.Columns}, "
         + $"CASE WHEN m.state >= {(int)OutboxState.Queued} AND {OutboxSql.IsCurrentAddress} THEN m.times "
         + $"ELSE {OutboxSql.KnownTimes} END AS times";
 
@@ -50,7 +50,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             $"""
             SELECT {OutboxSql.TicketMailState} AS state, {s_timesColumns},
               count(*) AS count, count(c.barcodes) AS from_shop
-            {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5
+            {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5, 6, 7
             """,
             new { campaign },
             cancellationToken
@@ -130,10 +130,10 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
         ];
     }
 
-    private static IEnumerable<T> SelectOutdated<T>(IEnumerable<T> rows, EntryRules rules)
+    private IEnumerable<T> SelectOutdated<T>(IEnumerable<T> rows, EntryRules rules)
         where T : TimesRow =>
-        rows.GroupBy(row => (row.TicketType, row.ValidityStart, row.ValidityEnd, row.Times))
-            .Where(alike => alike.First().IsOutdated(rules))
+        rows.GroupBy(row => (row.TicketType, row.ValidityStart, row.ValidityEnd, row.SessionStart, row.Times))
+            .Where(alike => alike.First().IsOutdated(rules, time.GetUtcNow()))
             .SelectMany(alike => alike);
 
     private ValueTask<ImmutableArray<string>> ListRecipientsAsync(
@@ -176,8 +176,24 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
 
         public required string? Times { get; init; }
 
-        public bool IsOutdated(EntryRules rules) =>
-            Times is not null && Times != TicketTimes.For(rules, TicketType, ValidityStart, ValidityEnd).Fingerprint;
+        public required DateTimeOffset? SessionStart { get; init; }
+
+        public required DateTimeOffset? SessionEnd { get; init; }
+
+        /// <summary>A new place does not concern the attendees of past sessions.</summary>
+        public bool IsOutdated(EntryRules rules, DateTimeOffset now)
+        {
+            if (Times is null || (SessionEnd is not null && ValidityEnd <= now))
+            {
+                return false;
+            }
+
+            var validity = new TicketValidity(rules, rules.FindType(TicketType), ValidityStart, ValidityEnd)
+            {
+                Session = SessionTimesSql.ToWindow(SessionStart, SessionEnd),
+            };
+            return Times != new TicketTimes(validity).Fingerprint;
+        }
     }
 
     private sealed record CountRow(int State, int Count, int FromShop) : TimesRow;

@@ -2,7 +2,7 @@ using Actors.Privacy;
 
 namespace Actors.Tallying.Privacy;
 
-/// <summary>The results of the emails that went to an address which their ticket no longer has.</summary>
+/// <summary>The results of emails to the waiting list, or to an address which their ticket no longer has.</summary>
 /// <remarks>Such an address can be a former buyer's, or a stranger's after a typing mistake.</remarks>
 internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, AttendanceIndex index) : IMailHistory
 {
@@ -34,10 +34,10 @@ internal sealed class FormerAddresses(Tables tables, OutboxStore outbox, Attenda
             .ReadAsync<FormerRow>(last =>
                 tables.ListAsync<FormerRow>(
                     $"""
-                    SELECT m.id, c.campaign, m.certificate, m.address, m.error,
+                    SELECT m.id, m.campaign, m.certificate, m.address, m.error,
                       EXISTS (SELECT 1 FROM mail q WHERE q.id = m.mail) AS is_in_queue
-                    FROM tally_outbox m CROSS JOIN tally_certificate c
-                    WHERE c.certificate = m.certificate AND m.id > @after AND NOT {OutboxSql.IsCurrentAddress}
+                    FROM tally_outbox m LEFT JOIN tally_certificate c ON c.certificate = m.certificate
+                    WHERE m.id > @after AND NOT {OutboxSql.IsCurrentAddress}
                     ORDER BY m.id LIMIT {RowsPerRead}
                     """,
                     new { after = last?.Id ?? 0 },

@@ -9,6 +9,7 @@ internal sealed class SignUpDataHandler(
     SignUpRecordStore records,
     ErasureStore erasures,
     MailStore mails,
+    OutboxStore outbox,
     TimeProvider time
 ) : IPersonalDataHandler
 {
@@ -46,9 +47,24 @@ internal sealed class SignUpDataHandler(
             MailRecipients = await ReadAsync(id, cancellationToken) is { } signUp ? [signUp.Email] : [],
         };
 
-    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken) =>
-        await ReadAsync(id, cancellationToken) is not { } signUp
-        || await records.TryDeleteAsync(signUp.Id, cancellationToken);
+    public async Task<bool> EraseAsync(string id, CancellationToken cancellationToken)
+    {
+        if (
+            await ReadAsync(id, cancellationToken) is { } signUp
+            && !await records.TryDeleteAsync(signUp.Id, cancellationToken)
+        )
+        {
+            return false;
+        }
+
+        // Last, because a message can be written to the sign-up for as long as it exists.
+        if (Parse(id) is { } key)
+        {
+            await outbox.EraseAsync(key.Campaign, key.SignUp, cancellationToken);
+        }
+
+        return true;
+    }
 
     /// <summary>Returns the sign-up that an attendee filled in. A guest's export has none.</summary>
     public async Task<IReadOnlyList<PersonalDataSection>> ExportForAttendeeAsync(
@@ -83,7 +99,7 @@ internal sealed class SignUpDataHandler(
             await erasures.RequestAsync(Kind, GetId(signUp), cancellationToken);
             var prefix = SignUpNotice.GetIdPrefix(campaign, signUp.Id);
             await mails.EraseAsync(ids: [], [prefix], time.GetUtcNow(), cancellationToken);
-            await records.TryDeleteAsync(signUp.Id, cancellationToken);
+            await EraseAsync(GetId(signUp), cancellationToken);
         }
     }
 

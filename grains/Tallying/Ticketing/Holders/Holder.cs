@@ -39,6 +39,9 @@ public sealed record Holder(
     /// <summary>See <see cref="CertificateInfo.Deleted"/>.</summary>
     public bool Deleted { get; init; }
 
+    /// <summary>When the ticket's session starts and ends, or null if it has none.</summary>
+    public TimeWindow? SessionTimes { get; init; }
+
     public CertificateContent Content => new(Data, Metadata, ValidityStart, ValidityEnd);
 
     /// <summary>Whether the ticket may be handed to its attendee, in an email or on a badge.</summary>
@@ -64,6 +67,9 @@ public sealed record Holder(
     public string Recipient => TicketHolder.GetRecipient(Email, Booking);
 
     public string Reference => GetField(Metadata, ReferenceField);
+
+    public TicketValidity GetValidity(EntryRules rules) =>
+        new(rules, rules.FindType(Type), ValidityStart, ValidityEnd) { Session = SessionTimes };
 
     /// <summary>
     /// Returns the ticket as a transfer passes it on. Only the category and the ticket number remain of its fields,

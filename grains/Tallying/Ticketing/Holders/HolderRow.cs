@@ -21,6 +21,10 @@ internal record HolderRow : CertificateRowBase
 
     public required string? BuyerEmail { get; init; }
 
+    public required DateTimeOffset? SessionStart { get; init; }
+
+    public required DateTimeOffset? SessionEnd { get; init; }
+
     public Holder ToHolder() =>
         new(
             Certificate,
@@ -42,5 +46,6 @@ internal record HolderRow : CertificateRowBase
         )
         {
             Deleted = Deleted,
+            SessionTimes = SessionTimesSql.ToWindow(SessionStart, SessionEnd),
         };
 }

@@ -83,7 +83,7 @@ public sealed class TicketPlaceholdersTests
     public void Fill_Link_PutsEachTicketOnItsOwnLine()
     {
         IssuedTicket[] tickets = [CreateTicket(new("", "", "Ada")), CreateTicket(new("", "", ""))];
-        var links = new TicketBundle(Recipients.Parse("ada@example.org"), tickets).FormatLinks();
+        var links = new TicketBundle(Recipients.Parse("ada@example.org"), tickets).FormatLinks(Language.English);
 
         var text = TicketPlaceholders.Fill("See:{ticket_link}Bye", tickets[0], "", "", Language.English, links);
 

@@ -19,7 +19,7 @@ public abstract partial class OutboxConformance<THarness>
           state, nullif(mail, '') AS mail, error
         FROM tally_outbox WHERE message IS NOT NULL;
         DROP TABLE tally_outbox;
-        DELETE FROM schemaversions WHERE scriptname = 'tables/tallying-014-outbox.sql'
+        DELETE FROM schemaversions WHERE scriptname LIKE 'tables/tallying-%-outbox%'
         """;
 
     [Fact]

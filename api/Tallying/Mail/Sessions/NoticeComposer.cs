@@ -1,0 +1,133 @@
+namespace Actors.Api.Tallying.Mail;
+
+/// <summary>Writes the email of a move, a call-off or a reminder, in the recipient's language.</summary>
+internal sealed class NoticeComposer(
+    BundleReader bundles,
+    EventMail eventMail,
+    TicketMail ticketMail,
+    CalendarCancellations calendars,
+    SignUpPageStore signUpPages
+) : IMailComposer
+{
+    public AttendeeMailKind Kind => AttendeeMailKind.Notice;
+
+    public async Task<OutgoingMail> ComposeAsync(
+        RequestedMail requested,
+        TicketContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var template = requested.Template;
+        var language = Languages.Find(requested.Language, IssuedTicket.LanguageArea) ?? eventMail.GetLanguage(template);
+        var bundle = await bundles.ReadAsync(requested, context, cancellationToken) with
+        {
+            Explanation = template.Text,
+        };
+        var mail = requested.Notice switch
+        {
+            ScheduleNoticeKind.CalledOff => await WriteCallOffAsync(requested, bundle, language, cancellationToken),
+            ScheduleNoticeKind.Reminder => WriteReminder(bundle, language),
+            _ when requested.Tickets.IsEmpty => WriteMoveForWaitingList(bundle, language),
+            _ => ticketMail.Create(
+                CreateId(),
+                DefaultTicketMail.Create(template.Campaign, template.Site, language),
+                bundle with
+                {
+                    HasNewTimes = true,
+                }
+            ),
+        };
+        return mail with { Mailing = $"messages/{template.Campaign}", ExpiresAt = requested.ExpiresAt };
+    }
+
+    private static string CreateId() => $"attendees-{Guid.NewGuid():N}";
+
+    private static List<MailLink> ListLinks(IssuedTicket ticket, Language language)
+    {
+        List<MailLink> links = [new(language.L("View ticket"), ticket.Links.Page)];
+        if (ticket.CanBeCancelled)
+        {
+            links.Add(new(language.L("Can’t come? Cancel this ticket"), ticket.Links.Cancellation));
+        }
+
+        return links;
+    }
+
+    private OutgoingMail WriteReminder(TicketBundle bundle, Language language)
+    {
+        var body = Begin(ScheduleNoticeKind.Reminder, language.L("We look forward to seeing you."), bundle, language);
+        foreach (var ticket in bundle.Tickets.Where(ticket => ticket.Links.Site.Length > 0))
+        {
+            body.AddList(
+                ticket.IsNameless || ticket.WasTypedAtDoor ? ticket.Code : ticket.Name.Full,
+                ListLinks(ticket, language)
+            );
+        }
+
+        return Finish(ScheduleNoticeKind.Reminder, body, bundle, language);
+    }
+
+    private OutgoingMail WriteMoveForWaitingList(TicketBundle bundle, Language language)
+    {
+        var body = Begin(ScheduleNoticeKind.Moved, language.L("The date or time has changed."), bundle, language);
+        body.AddText(language.L("You keep your position on the waiting list."));
+        return Finish(ScheduleNoticeKind.Moved, body, bundle, language);
+    }
+
+    private async Task<OutgoingMail> WriteCallOffAsync(
+        RequestedMail requested,
+        TicketBundle bundle,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        var headline = requested.SessionId is null
+            ? language.L("This event has been called off")
+            : language.L("This session has been called off");
+        var body = Begin(ScheduleNoticeKind.CalledOff, headline, bundle, language);
+        body.AddText(
+            requested.Tickets.Length switch
+            {
+                0 => language.L("You were on its waiting list, which is now closed."),
+                1 => language.L("Your ticket is no longer valid."),
+                _ => language.L("Your tickets for it are no longer valid."),
+            }
+        );
+
+        var links = bundle.Tickets[0].Links;
+        var page = await signUpPages.FindEventAsync(links.Campaign, cancellationToken);
+        if (requested.SessionId is not null && page is { IsPublic: true } && links.Site.Length > 0)
+        {
+            var url = $"{links.Site}{SignUpPageRules.GetPagePath(links.Campaign)}?language={language.Code}";
+            body.AddButton(new(language.L("See the other dates"), url));
+        }
+
+        var mail = Finish(ScheduleNoticeKind.CalledOff, body, bundle, language);
+        return requested.Tickets.IsEmpty
+            ? mail
+            : await calendars.AttachAsync(mail, bundle.Tickets, language, cancellationToken);
+    }
+
+    private MailBuilder Begin(ScheduleNoticeKind kind, string headline, TicketBundle bundle, Language language)
+    {
+        var summary = bundle.Summarise();
+        string[] facts = [summary.EventName, summary.FormatDates(language), summary.Place];
+        var body = eventMail
+            .CreateBuilder(ScheduleNotice.GetTitle(kind, language), bundle, language)
+            .AddNotice(headline)
+            .AddToPlainText(string.Join('\n', facts.Where(fact => fact.Length > 0)));
+        return bundle.Explanation.Length > 0 ? body.AddText(bundle.Explanation) : body;
+    }
+
+    private OutgoingMail Finish(ScheduleNoticeKind kind, MailBuilder body, TicketBundle bundle, Language language)
+    {
+        var summary = bundle.Summarise();
+        var subject = $"{ScheduleNotice.GetTitle(kind, language)} – {summary.EventName}";
+        if (summary.Validity.Session is { } session)
+        {
+            subject += $", {SessionTexts.FormatName(language, session, summary.Event)}";
+        }
+
+        return eventMail.Frame(body.Build(CreateId(), bundle.Recipient, subject), bundle);
+    }
+}

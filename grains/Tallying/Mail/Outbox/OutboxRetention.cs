@@ -1,0 +1,50 @@
+namespace Actors.Tallying.Mail;
+
+/// <summary>Deletes old reminders, and the emails to parties whose sign-up is gone.</summary>
+internal sealed class OutboxRetention(Tables tables, TimeProvider time)
+{
+    /// <summary>Longer than the mail queue retries, and long enough for staff to see whom a call-off missed.</summary>
+    private static readonly TimeSpan s_period = TimeSpan.FromDays(7);
+
+    public async Task ApplyAsync(CancellationToken cancellationToken)
+    {
+        var cutoff = time.GetUtcNow() - s_period;
+        await Tables.DeleteInBatchesAsync(async limit =>
+        {
+            // Search outside the write, which makes scans wait on SQLite.
+            var rows = await tables.ListAsync(
+                $"""
+                SELECT m.id FROM tally_message l CROSS JOIN tally_outbox m
+                WHERE m.message = l.id AND l.created_at < @cutoff
+                  AND (l.expires_at IS NOT NULL OR (m.is_sign_up AND NOT {OutboxConditions.HasSignUp}))
+                LIMIT @limit
+                """,
+                new { cutoff, limit },
+                (long wanted) => new { wanted },
+                cancellationToken
+            );
+            if (!rows.IsEmpty)
+            {
+                await DeleteAsync(ColumnTypes.ToJson(rows), cutoff, cancellationToken);
+            }
+
+            return rows.Length;
+        });
+    }
+
+    private async Task DeleteAsync(string ids, DateTimeOffset cutoff, CancellationToken cancellationToken)
+    {
+        var batch = $"FROM tally_outbox WHERE id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted bigint")})";
+        await tables.WriteAsync(
+            $"""
+            {tables.AdvisoryLockSql(OutboxSql.AdvisoryLockId)}
+            {OutboxSql.Recall($"(SELECT mail {batch})")}
+            DELETE {batch};
+            DELETE FROM tally_message AS l
+            WHERE created_at < @cutoff AND NOT EXISTS (SELECT 1 FROM tally_outbox m WHERE m.message = l.id)
+            """,
+            new { ids, cutoff },
+            cancellationToken
+        );
+    }
+}

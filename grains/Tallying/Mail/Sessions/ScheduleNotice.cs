@@ -1,0 +1,33 @@
+namespace Actors.Tallying.Mail;
+
+/// <summary>An email to everybody whom a session or an event concerns, in the product's own words.</summary>
+/// <param name="SessionId">The session, or null for the whole event without its past sessions.</param>
+/// <param name="Revision">The session's revision. For an event, any number that tells its notices apart.</param>
+/// <param name="Site">See <see cref="AttendeeMailTemplate.Site"/>.</param>
+/// <param name="Text">What staff add, or null. It has no placeholders.</param>
+public sealed record ScheduleNotice(
+    ScheduleNoticeKind Kind,
+    Guid? SessionId,
+    int Revision,
+    string Site,
+    string? Text = null
+)
+{
+    /// <summary>When a reminder may be sent, or null for other notices.</summary>
+    public TimeWindow? Window { get; init; }
+
+    public static string GetTitle(ScheduleNoticeKind kind, Language language) =>
+        kind switch
+        {
+            ScheduleNoticeKind.Moved => language.P("title of an email", "New date or time"),
+            ScheduleNoticeKind.CalledOff => language.P("title of an email", "Called off"),
+            _ => language.P("title of an email", "Reminder"),
+        };
+
+    /// <summary>Returns the ID of its message. It is stored, so keep the format.</summary>
+    internal Guid GetId(string campaign)
+    {
+        var name = string.Create(CultureInfo.InvariantCulture, $"notice:{campaign}:{(int)Kind}:{SessionId}:{Revision}");
+        return HashedUuid.Create(Encoding.UTF8.GetBytes(name));
+    }
+}
