@@ -30,6 +30,11 @@ internal static class TallyingAuditPhrases
             "GET /api/lost-tickets",
             "GET /api/lost-tickets.csv"
         ),
+        new(
+            Translatable("Gave a place to a waiting person"),
+            "GivePlace",
+            "POST /api/campaigns/*/sign-ups/*/give-place"
+        ),
         new(Translatable("Removed a sign-up"), "RemoveSignUp", "DELETE /api/campaigns/*/sign-ups/*"),
         new(Translatable("Copied an event"), "CopyCampaign", "POST /api/campaigns/*/copy"),
         new(Translatable("Archived or restored an event"), "ArchiveCampaign", "PUT /api/campaigns/*/archive"),

@@ -32,6 +32,59 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task Publish_WithAChoice_SavesItsLinesAndAnnouncesTheReminder()
+    {
+        await CreateAsync(new { });
+        await using var page = await OpenAsync("sign-up");
+        await page.FillAsync("Question 1", "Age");
+        await page.SelectAsync("Kind of answer to question 1", "A choice from a list");
+        await page.FillAsync("Choices for question 1", "4 to 6\r\n\n 7 to 9 \n");
+        await page.FillAsync("Maximum upcoming places per email address", "6");
+
+        await page.SubmitAsync("Review and publish");
+        page.ShouldShow("get a reminder by email the day before");
+        await page.SubmitAsync("Publish");
+
+        var settings = await GetSettingsAsync();
+        Assert.Equal(["4 to 6", "7 to 9"], settings["questions"]![0]!["choices"]!.AsArray().GetValues<string>());
+        Assert.Equal(6, (int)settings["maxUpcomingPlaces"]!);
+        Assert.True((bool)settings["sendsReminder"]!);
+    }
+
+    [Fact]
+    public async Task Put_WithoutSendsReminder_LeavesItOff()
+    {
+        await CreateAsync(new { sendsReminder = false });
+
+        await host.PutAsync($"{Route}/sign-up", new { limit = 5 });
+
+        Assert.False((bool)(await GetSettingsAsync())["sendsReminder"]!);
+    }
+
+    [Fact]
+    public async Task GivePlace_ToTheSecondInLine_WarnsAndBooksThatPersonOnce()
+    {
+        await CreateAsync(
+            new
+            {
+                isPublished = true,
+                limit = 0,
+                questions = s_questions,
+            }
+        );
+        await SignUpAsync("Ada");
+        var bob = await SignUpAsync("Bob");
+        await using var page = await OpenAsync("sign-up");
+
+        await page.ClickAndConfirmAsync("Give a place", "The limit will be exceeded by 1 place.", within: "Bob");
+        var waiting = await host.ListItemsAsync($"{Route}/sign-ups?state=waiting");
+        await host.PostAsync($"{Route}/sign-ups/{bob}/give-place", new { });
+
+        Assert.Equal("Ada", (string?)Assert.Single(waiting)["name"]);
+        Assert.Single(await host.ListItemsAsync($"{Route}/certificates"));
+    }
+
+    [Fact]
     public async Task Publish_WithoutAMailServer_IsRefused()
     {
         using var admin = withoutMail.CreateClientWithToken();
@@ -297,6 +350,10 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
 
     [Theory]
     [InlineData("""{"limit":-1}""", "limit")]
+    [InlineData("""{"maxPlaces":4,"maxUpcomingPlaces":3}""", "maxUpcomingPlaces")]
+    [InlineData("""{"questions":[{"text":"Age","kind":"choice"}]}""", "questions[0].choices")]
+    [InlineData("""{"questions":[{"text":"Age","kind":"choice","choices":["6","6 "]}]}""", "questions[0].choices")]
+    [InlineData("""{"questions":[{"text":"Age","choices":["6","7"]}]}""", "questions[0].choices")]
     [InlineData("""{"types":[{"id":"vip"}]}""", "types[0].id")]
     [InlineData("""{"questions":[{"text":"Diet"},{"text":"Diet "}]}""", "questions[1].text")]
     [InlineData("""{"opensAt":"2037-01-02T09:00","closesAt":"2037-01-01T09:00"}""", "closesAt")]

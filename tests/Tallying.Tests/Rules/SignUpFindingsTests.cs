@@ -33,6 +33,21 @@ public sealed class SignUpFindingsTests
             Types = type is null ? [] : [new(type)],
         };
 
-        Assert.Equal(code, _findings.CheckSettings(settings, rules, capacity: 50).SingleOrDefault()?.Code);
+        Assert.Equal(code, _findings.CheckSettings(settings, rules, [], capacity: 50).SingleOrDefault()?.Code);
+    }
+
+    [Theory]
+    [InlineData(50, null)]
+    [InlineData(51, "sign_up_over_capacity")]
+    [InlineData(null, "sign_up_over_capacity")]
+    public void CheckSettings_WithSessions_ComparesTheirPlacesWithTheCapacity(int? places, string? code)
+    {
+        var rules = EntryRules.CreateDefault("UTC") with { Event = new("UTC", new(2037, 1, 5)) { HasSessions = true } };
+        var start = new DateTimeOffset(2037, 1, 5, 10, 0, 0, TimeSpan.Zero);
+        var session = new EventSession(Guid.NewGuid(), start, start.AddHours(1), places);
+
+        var findings = _findings.CheckSettings(new(Limit: 500), rules, [session], capacity: 50);
+
+        Assert.Equal(code, findings.SingleOrDefault()?.Code);
     }
 }

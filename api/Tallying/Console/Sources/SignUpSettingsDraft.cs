@@ -9,6 +9,13 @@ internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules
 
     public int MaxPlaces { get; set; } = saved.MaxPlaces;
 
+    public int? MaxUpcomingPlaces { get; set; } = saved.MaxUpcomingPlaces;
+
+    public int DefaultUpcomingPlaces =>
+        new SignUpSettings(MaxPlaces: MaxPlaces).GetUpcomingLimit(rules.Event.HasSessions);
+
+    public bool SendsReminder { get; set; } = saved.SendsReminder;
+
     public DateTime? OpensAt { get; set; } = ToLocal(saved.OpensAt, rules);
 
     public DateTime? ClosesAt { get; set; } = ToLocal(saved.ClosesAt, rules);
@@ -39,11 +46,9 @@ internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules
             OfferHours,
             allowsCertificates,
             [.. Types.Where(type => type.IsPublic).Select(type => new SignUpType(type.Id, type.Limit))],
-            [
-                .. Questions
-                    .Where(input => input.IsUsed)
-                    .Select(input => new SignUpQuestion(input.Text, input.IsRequired)),
-            ]
+            [.. Questions.Where(input => input.IsUsed).Select(input => input.ToQuestion())],
+            MaxUpcomingPlaces,
+            SendsReminder
         );
 
     private static DateTime? ToLocal(DateTimeOffset? time, EntryRules rules) =>
@@ -68,6 +73,17 @@ internal sealed class SignUpSettingsDraft(SignUpSettings saved, EntryRules rules
 
         public bool IsRequired { get; set; } = question is { IsRequired: true };
 
+        public SignUpQuestionKind Kind { get; set; } = question?.Kind ?? SignUpQuestionKind.Text;
+
+        /// <summary>One possible answer on each line.</summary>
+        public string Choices { get; set; } = string.Join('\n', question?.Choices ?? []);
+
         public bool IsUsed => !string.IsNullOrWhiteSpace(Text);
+
+        public SignUpQuestion ToQuestion()
+        {
+            var lines = Choices.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            return new(Text, IsRequired, Kind) { Choices = Kind == SignUpQuestionKind.Choice ? [.. lines] : [] };
+        }
     }
 }

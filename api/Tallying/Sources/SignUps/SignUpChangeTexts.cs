@@ -11,7 +11,14 @@ internal sealed class SignUpChangeTexts(
     private bool Publishes => after.Settings.IsPublished && !before.Settings.IsPublished;
 
     public IReadOnlyList<string> List(bool hasSignUps) =>
-        [.. DescribePage(), .. DescribeTypes(), .. DescribePlaces(), .. hasSignUps ? DescribeQuestions() : []];
+        [
+            .. DescribePage(),
+            .. DescribeTypes(),
+            .. DescribeLimits(),
+            .. DescribeWaitingList(),
+            .. DescribeReminder(),
+            .. hasSignUps ? DescribeQuestions() : [],
+        ];
 
     private IEnumerable<string> DescribePage()
     {
@@ -66,14 +73,29 @@ internal sealed class SignUpChangeTexts(
 
         if (after.Types.Count == 0 && !rules.Types.IsEmpty && (Publishes || before.Types.Count > 0))
         {
-            yield return language.L(
-                "No ticket type is public, so new tickets have no type and are valid on every day."
-            );
+            yield return rules.Event.HasSessions
+                ? language.L("No ticket type is public, so new tickets have no type.")
+                : language.L("No ticket type is public, so new tickets have no type and are valid on every day.");
         }
     }
 
-    private IEnumerable<string> DescribePlaces()
+    private IEnumerable<string> DescribeLimits()
     {
+        if (rules.Event.HasSessions)
+        {
+            var limit = after.Settings.GetUpcomingLimit(hasSessions: true);
+            if (Publishes || limit < before.Settings.GetUpcomingLimit(hasSessions: true))
+            {
+                yield return language.N(
+                    "An email address can book {count} upcoming place, across all sessions.",
+                    "An email address can book up to {count} upcoming places, across all sessions.",
+                    limit
+                );
+            }
+
+            yield break;
+        }
+
         foreach (var places in after.Types.Prepend(after.Places))
         {
             var former = before.Types.Prepend(before.Places).FirstOrDefault(count => count.Type == places.Type);
@@ -84,7 +106,21 @@ internal sealed class SignUpChangeTexts(
                     : language.L("“{type}”: {consequence}", GetName(places), DescribeLimit(places));
             }
         }
+    }
 
+    private IEnumerable<string> DescribeReminder()
+    {
+        if (
+            after.Settings is { IsPublished: true, SendsReminder: true }
+            && (Publishes || !before.Settings.SendsReminder)
+        )
+        {
+            yield return language.L("Ticket holders get a reminder by email the day before, with a link to cancel.");
+        }
+    }
+
+    private IEnumerable<string> DescribeWaitingList()
+    {
         var offers = after.Places.Offered - before.Places.Offered;
         if (offers > 0)
         {

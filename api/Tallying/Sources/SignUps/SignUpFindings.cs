@@ -24,7 +24,13 @@ internal sealed class SignUpFindings(Language language)
         }
     }
 
-    public IEnumerable<ReadinessFinding> CheckSettings(SignUpSettings settings, EntryRules rules, int? capacity)
+    /// <param name="sessions">The next sessions, if the event has any.</param>
+    public IEnumerable<ReadinessFinding> CheckSettings(
+        SignUpSettings settings,
+        EntryRules rules,
+        IReadOnlyList<EventSession> sessions,
+        int? capacity
+    )
     {
         var types = SignUpPageRules.GetOfferedTypes(settings, rules).ToList();
         if (settings.OpensAt >= EventHours.GetEventWindow(rules)?.Until)
@@ -46,9 +52,8 @@ internal sealed class SignUpFindings(Language language)
             );
         }
 
-        // On several days, more tickets than the capacity are normal.
         var byType = types.Count == 0 ? SignUpLimits.MaxLimit : types.Sum(type => type.Limit ?? SignUpLimits.MaxLimit);
-        if (Math.Min(settings.Limit ?? byType, byType) > capacity && !(rules.Event.EndDate > rules.Event.StartDate))
+        if (ListLimits(settings, rules, sessions).Any(limit => Math.Min(limit ?? byType, byType) > capacity))
         {
             yield return Create(
                 "sign_up_over_capacity",
@@ -56,6 +61,22 @@ internal sealed class SignUpFindings(Language language)
                 language.L("The capacity applies at the door. Only the number of places limits sign-up.")
             );
         }
+    }
+
+    /// <summary>Returns the number of places of each group of people who come at the same time.</summary>
+    private static IEnumerable<int?> ListLimits(
+        SignUpSettings settings,
+        EntryRules rules,
+        IReadOnlyList<EventSession> sessions
+    )
+    {
+        if (rules.Event.HasSessions)
+        {
+            return sessions.Select(session => session.Places);
+        }
+
+        // On several days, more tickets than the capacity are normal.
+        return rules.Event.EndDate > rules.Event.StartDate ? [] : [settings.Limit];
     }
 
     private static bool IsAdmitted(string? type, EntryRules rules) =>

@@ -17,7 +17,12 @@ public sealed record SignUpLine(
     DateTimeOffset? ExpiresAt
 )
 {
-    internal static SignUpLine From(SignUp signUp, EntryRules rules) =>
+    /// <summary>Null in a campaign without sessions. A form for several sessions gives a sign-up for each.</summary>
+    public Guid? SessionId => Session?.Id;
+
+    internal EventSession? Session { get; init; }
+
+    internal static SignUpLine From(SignUp signUp, EventSession? session, EntryRules rules) =>
         new(
             signUp.Id,
             signUp.State,
@@ -33,7 +38,10 @@ public sealed record SignUpLine(
             signUp.State == SignUpState.Booked ? signUp.Booking : null,
             signUp.CreatedAt,
             signUp.ExpiresAt is { } deadline ? SignUpRules.LimitToEvent(deadline, rules) : null
-        );
+        )
+        {
+            Session = session,
+        };
 }
 
 /// <summary>A question as it was asked, with its answer.</summary>

@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Sources;
 internal sealed class SignUpListService(
     IGrainFactory grains,
     SignUpStore store,
+    EventSessionStore sessions,
     TicketOriginStore origins,
     EntryRulesLookup rulesLookup,
     CampaignActions actions
@@ -15,20 +16,41 @@ internal sealed class SignUpListService(
         Translatable("This person already has tickets. Revoke them in the attendee list.")
     );
 
+    private static readonly Problem s_notWaiting = new(
+        "sign_up_not_waiting",
+        409,
+        Translatable("This person is no longer on the waiting list.")
+    );
+
+    private static readonly Problem s_unavailable = new(
+        "sign_up_unavailable",
+        409,
+        Translatable("No place can be given, because sign-up is paused or no longer offers this date or ticket type.")
+    );
+
+    /// <param name="sessionId">The session, or null for all.</param>
     /// <param name="states">The states to return, or none for all.</param>
     public async Task<ListPage<SignUpLine>> ListSignUpsAsync(
         Caller caller,
         string slug,
+        Guid? sessionId,
         SignUpState[] states,
         ListQuery query,
         CancellationToken cancellationToken
     )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
-        var page = await store.ListAsync(slug, states, query, cancellationToken);
+        var page = await store.ListAsync(slug, sessionId, states, query, cancellationToken);
         await access.RecordReadAsync();
-        var rules = await rulesLookup.GetCurrentAsync(slug);
-        return new([.. page.Items.Select(signUp => SignUpLine.From(signUp, rules))], page.Total);
+        return new([.. await ToLinesAsync(slug, page.Items, cancellationToken)], page.Total);
+    }
+
+    /// <summary>Returns whether a place is held, offered or waited for, in any session.</summary>
+    public async Task<bool> HasOpenSignUpsAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
+        SignUpState[] open = [SignUpState.Held, SignUpState.Offered, SignUpState.Waiting];
+        return (await store.ListAsync(slug, open, new ListQuery(Limit: 1), cancellationToken)).Total > 0;
     }
 
     /// <summary>Returns the sign-up of an attendee's booking, or null. Reading the attendee is audited.</summary>
@@ -41,7 +63,7 @@ internal sealed class SignUpListService(
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read);
         var signUp = await store.FindByBookingAsync(slug, booking, cancellationToken);
-        return signUp is null ? null : SignUpLine.From(signUp, await rulesLookup.GetCurrentAsync(slug));
+        return signUp is null ? null : (await ToLinesAsync(slug, [signUp], cancellationToken)).Single();
     }
 
     public async Task<bool> IsSelfCancelledAsync(
@@ -60,4 +82,28 @@ internal sealed class SignUpListService(
         {
             return await grains.GetSignUpGrain(slug).WithdrawAsync(id) ? id : throw new ProblemException(s_booked);
         });
+
+    /// <summary>Books a waiting party out of turn, even beyond the limit. A repeat changes nothing.</summary>
+    public Task GivePlaceAsync(Caller caller, string slug, Guid id) =>
+        actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, async _ =>
+            await grains.GetSignUpGrain(slug).GivePlaceAsync(id) switch
+            {
+                ConfirmSignUpStatus.Booked => id,
+                ConfirmSignUpStatus.Expired => throw new ProblemException(s_notWaiting),
+                _ => throw new ProblemException(s_unavailable),
+            }
+        );
+
+    private async Task<IEnumerable<SignUpLine>> ToLinesAsync(
+        string slug,
+        IReadOnlyList<SignUp> signUps,
+        CancellationToken cancellationToken
+    )
+    {
+        var rules = await rulesLookup.GetCurrentAsync(slug);
+        var found = await sessions.FindManyAsync(slug, signUps.Select(signUp => signUp.SessionId), cancellationToken);
+        return signUps.Select(signUp =>
+            SignUpLine.From(signUp, found.GetValueOrDefault(signUp.SessionId ?? Guid.Empty), rules)
+        );
+    }
 }

@@ -9,4 +9,10 @@ public sealed record SignUpOverview(
     SignUpSettings Settings,
     PlaceCount Places,
     IReadOnlyList<PlaceCount> Types
-);
+)
+{
+    /// <summary>The session whose places these are, or null if the campaign has no upcoming session.</summary>
+    public Guid? SessionId => Session?.Id;
+
+    internal EventSession? Session { get; init; }
+}

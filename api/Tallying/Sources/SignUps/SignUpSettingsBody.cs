@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>All sign-up settings of a campaign. An omitted member gets its default value.</summary>
 /// <param name="IsListed">Whether the public home page lists the event while it is published.</param>
-/// <param name="Limit">The number of places, or null for no limit. Tickets from all sources count.</param>
+/// <param name="Limit">The places of an event without sessions, or null for no limit. All tickets count.</param>
 /// <param name="MaxPlaces">The most places in one sign-up, from 1 to 20.</param>
 /// <param name="OpensAt">An ISO 8601 time, by default in the event's time zone. Null opens sign-up at once.</param>
 /// <param name="ClosesAt">A time in the same form. Sign-up closes at the latest when the event ends.</param>

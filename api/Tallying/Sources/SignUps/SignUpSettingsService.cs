@@ -5,11 +5,13 @@ internal sealed class SignUpSettingsService(
     IGrainFactory grains,
     SignUpStore store,
     SignUpPageStore signUpPages,
+    EventSessionStore sessions,
     SignUpReadiness readiness,
     EventSites sites,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
-    CampaignActions actions
+    CampaignActions actions,
+    TimeProvider time
 )
 {
     /// <summary>Returns whether other computers cannot open the links of a site.</summary>
@@ -22,11 +24,17 @@ internal sealed class SignUpSettingsService(
         return (await ReadAsync(access.Campaign, cancellationToken)).Settings;
     }
 
-    public async Task<SignUpOverview> GetAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    /// <param name="sessionId">The session whose places are counted, or null for the current or next one.</param>
+    public async Task<SignUpOverview> GetAsync(
+        Caller caller,
+        string slug,
+        Guid? sessionId,
+        CancellationToken cancellationToken
+    )
     {
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await ReadAsync(access.Campaign, cancellationToken);
-        return CreateOverview(caller, page, await grains.GetSignUpGrain(slug).GetPlacesAsync());
+        return await CountPlacesAsync(caller, page, sessionId, cancellationToken);
     }
 
     /// <summary>Returns null, without counting the places, unless the sign-up page is published.</summary>
@@ -37,7 +45,7 @@ internal sealed class SignUpSettingsService(
     )
     {
         var settings = await GetSettingsAsync(caller, slug, cancellationToken);
-        return settings.IsPublished ? await GetAsync(caller, slug, cancellationToken) : null;
+        return settings.IsPublished ? await GetAsync(caller, slug, sessionId: null, cancellationToken) : null;
     }
 
     /// <summary>Returns what <see cref="SaveSignUpSettingsAsync"/> would do.</summary>
@@ -109,7 +117,12 @@ internal sealed class SignUpSettingsService(
         var status = await grain.SaveSettingsAsync(page.Settings, page.Site);
         return status switch
         {
-            SaveSignUpStatus.Saved => CreateOverview(access.Caller, page, await grain.GetPlacesAsync()),
+            SaveSignUpStatus.Saved => await CountPlacesAsync(
+                access.Caller,
+                page,
+                sessionId: null,
+                CancellationToken.None
+            ),
             SaveSignUpStatus.CampaignClosed => throw new ProblemException(TallyProblems.CampaignAnonymised),
             _ => throw ProblemException.ForField(ProblemException.WholeBody, Problem.Invalid.Title),
         };
@@ -151,6 +164,35 @@ internal sealed class SignUpSettingsService(
     private async Task<SignUpEvent> ReadAsync(CampaignInfo campaign, CancellationToken cancellationToken) =>
         await signUpPages.FindEventAsync(campaign.Slug, cancellationToken)
         ?? new(campaign.Slug, campaign.Name, new(SendsReminder: true), Site: "", IsActive: true, Details: null);
+
+    private async Task<SignUpOverview> CountPlacesAsync(
+        Caller caller,
+        SignUpEvent page,
+        Guid? sessionId,
+        CancellationToken cancellationToken
+    )
+    {
+        var grain = grains.GetSignUpGrain(page.Slug);
+        var overview = CreateOverview(caller, page, await grain.GetPlacesAsync());
+        var session = sessionId is null
+            ? (await sessions.ListNextAsync(page.Slug, time.GetUtcNow(), limit: 1, cancellationToken)).FirstOrDefault()
+            : await sessions.FindAsync(page.Slug, sessionId, cancellationToken)
+                ?? throw new ProblemException(Problem.NotFound);
+        if (
+            session is null
+            || !(await grain.GetSessionPlacesAsync([session.Id])).TryGetValue(session.Id, out var places)
+        )
+        {
+            return overview;
+        }
+
+        return overview with
+        {
+            Session = session,
+            Places = places.Total,
+            Types = places.Types,
+        };
+    }
 
     private SignUpOverview CreateOverview(Caller caller, SignUpEvent page, SignUpPlaces places)
     {

@@ -12,9 +12,8 @@ internal static class SignUpStaffEndpoints
             .MapGet("sign-up", GetAsync)
             .RequireCampaignScope(TallyScopes.Read)
             .WithName("getSignUpSettings")
-            .WithSummary(
-                "Returns the sign-up settings, the public link, and the places that are taken, held and free."
-            );
+            .WithSummary("Returns the sign-up settings, the public link, and the places that are taken, held and free.")
+            .WithDescription("With sessions, the places are those of `sessionId`, by default the current or next one.");
         campaign
             .MapPut("sign-up", (Caller caller, SignUpSettingsService settings, string slug, SignUpSettingsBody body) =>
                 settings.SaveSignUpSettingsAsync(caller, slug, body)
@@ -38,6 +37,12 @@ internal static class SignUpStaffEndpoints
                 "Lists the sign-ups with their answers. With `state=waiting`, it is the waiting list in order."
             );
         campaign
+            .MapPost("sign-ups/{id}/give-place", GivePlaceAsync)
+            .RequireCampaignScope(TallyScopes.Write)
+            .WithName("givePlace")
+            .WithSummary("Books a waiting party out of turn, even beyond the limit, and emails its tickets.")
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        campaign
             .MapDelete("sign-ups/{id}", RemoveAsync)
             .RequireCampaignScope(TallyScopes.Write)
             .WithName("removeSignUp")
@@ -49,8 +54,9 @@ internal static class SignUpStaffEndpoints
         Caller caller,
         SignUpSettingsService settings,
         string slug,
+        Guid? sessionId,
         CancellationToken cancellationToken
-    ) => settings.GetAsync(caller, slug, cancellationToken);
+    ) => settings.GetAsync(caller, slug, sessionId, cancellationToken);
 
     private static Task<SignUpChangePreview> PreviewAsync(
         Caller caller,
@@ -69,13 +75,25 @@ internal static class SignUpStaffEndpoints
         SignUpListService signUps,
         string slug,
         string? state,
+        Guid? sessionId,
         [AsParameters] ListQuery query,
         CancellationToken cancellationToken
-    ) => signUps.ListSignUpsAsync(caller, slug, ParseStates(state), query, cancellationToken);
+    ) => signUps.ListSignUpsAsync(caller, slug, sessionId, ParseStates(state), query, cancellationToken);
 
     private static async Task<NoContent> RemoveAsync(Caller caller, SignUpListService signUps, string slug, string id)
     {
         await signUps.RemoveSignUpAsync(caller, slug, RouteValues.ParseUuid(id, Problem.NotFound));
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> GivePlaceAsync(
+        Caller caller,
+        SignUpListService signUps,
+        string slug,
+        string id
+    )
+    {
+        await signUps.GivePlaceAsync(caller, slug, RouteValues.ParseUuid(id, Problem.NotFound));
         return TypedResults.NoContent();
     }
 

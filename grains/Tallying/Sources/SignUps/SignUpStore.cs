@@ -44,6 +44,15 @@ public sealed class SignUpStore(Tables tables)
         SignUpState[] states,
         ListQuery query,
         CancellationToken cancellationToken
+    ) => ListAsync(campaign, session: null, states, query, cancellationToken);
+
+    /// <summary>Returns the sign-ups of one session in the same way, or those of all sessions for null.</summary>
+    public Task<ListPage<SignUp>> ListAsync(
+        string campaign,
+        Guid? session,
+        SignUpState[] states,
+        ListQuery query,
+        CancellationToken cancellationToken
     )
     {
         var wanted = states is [] ? Enum.GetValues<SignUpState>() : states;
@@ -52,11 +61,18 @@ public sealed class SignUpStore(Tables tables)
             Where = $"""
                 s.campaign = @campaign AND s.state IN ({string.Join(", ", wanted.Select(state => (int)state))})
                 AND (s.state <> {(int)SignUpState.Booked} OR {HasTicketSql})
+                {(session is null ? "" : "AND s.session_id = @session")}
                 """,
             NameSearchSql = "s.name_key",
             TextSearchSql = "s.email",
             Sorts = { ["name"] = "s.name_key", ["createdAt"] = "s.created_at" },
         };
-        return tables.PageAsync(list, query, new { campaign }, (SignUpRow row) => row.ToSignUp(), cancellationToken);
+        return tables.PageAsync(
+            list,
+            query,
+            new { campaign, session },
+            (SignUpRow row) => row.ToSignUp(),
+            cancellationToken
+        );
     }
 }

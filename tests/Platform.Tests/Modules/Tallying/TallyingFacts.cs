@@ -101,6 +101,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               POST   /api/campaigns/{slug}/sign-up/preview
             tally.read                GET    /api/campaigns/{slug}/sign-ups
             tally.write               DELETE /api/campaigns/{slug}/sign-ups/{id}
+            tally.write               POST   /api/campaigns/{slug}/sign-ups/{id}/give-place
             tally.write               GET    /api/campaigns/{slug}/messages
             tally.write               GET    /api/campaigns/{slug}/messages/audience
             tally.write               POST   /api/campaigns/{slug}/messages/preview
