@@ -9,6 +9,7 @@ namespace Actors.Organisations;
 /// <param name="MemberNumberLabel">The organisation's word for the member number.</param>
 /// <param name="Language">The code of the default language, such as <c>en</c>. Null stands for French.</param>
 /// <param name="TimeZone">The IANA time zone, Europe/Paris until one is set. Saving null keeps it.</param>
+/// <param name="EmbeddingSites">The origins that may show public forms in a frame, separated by spaces.</param>
 public sealed record OrganisationDetails(
     string? Name = null,
     string? Colour = null,
@@ -21,7 +22,8 @@ public sealed record OrganisationDetails(
     string? Address = null,
     string? MemberNumberLabel = null,
     string? Language = null,
-    string? TimeZone = null
+    string? TimeZone = null,
+    string? EmbeddingSites = null
 )
 {
     public const int MaxNameLength = 80;
@@ -44,7 +46,8 @@ public sealed record OrganisationDetails(
             Trim(Address),
             Trim(MemberNumberLabel),
             Trim(Language),
-            Trim(TimeZone)
+            Trim(TimeZone),
+            Trim(EmbeddingSites)
         );
 
     /// <summary>Returns a copy that takes each field that is not set from <paramref name="fallback"/>.</summary>
@@ -61,12 +64,21 @@ public sealed record OrganisationDetails(
             Address ?? fallback.Address,
             MemberNumberLabel ?? fallback.MemberNumberLabel,
             Language ?? fallback.Language,
-            TimeZone ?? fallback.TimeZone
+            TimeZone ?? fallback.TimeZone,
+            EmbeddingSites ?? fallback.EmbeddingSites
         );
 
     /// <summary>Returns the property name and an error message for each invalid field.</summary>
     public IEnumerable<(string Field, LocalizableText Error)> FindErrors() =>
-        FindProfileErrors().Concat(FindLocaleErrors());
+        FindProfileErrors().Concat(FindLocaleErrors()).Concat(FindEmbeddingErrors());
+
+    /// <summary>Returns the origins in <see cref="EmbeddingSites"/>, without trailing slashes.</summary>
+    public ImmutableArray<string> ListEmbeddingOrigins() =>
+        [
+            .. (EmbeddingSites ?? "")
+                .Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
+                .Select(site => site.TrimEnd('/')),
+        ];
 
     private IEnumerable<(string Field, LocalizableText Error)> FindProfileErrors()
     {
@@ -141,6 +153,23 @@ public sealed record OrganisationDetails(
             yield return (nameof(TimeZone), Translatable("Enter the IANA name of a time zone, such as Europe/Paris."));
         }
     }
+
+    private IEnumerable<(string Field, LocalizableText Error)> FindEmbeddingErrors()
+    {
+        if (!IsLine(EmbeddingSites, MaxUrlLength) || !ListEmbeddingOrigins().All(IsExactOrigin))
+        {
+            yield return (
+                nameof(EmbeddingSites),
+                Translatable("Enter websites such as https://www.example.org, with nothing after their names.")
+            );
+        }
+    }
+
+    // An origin goes into a Content Security Policy as it is, where other characters are wildcards or separators.
+    private static bool IsExactOrigin(string text) =>
+        text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or ':' or '/')
+        && IsWebAddress(text)
+        && new Uri(text).GetLeftPart(UriPartial.Authority).Equals(text, StringComparison.OrdinalIgnoreCase);
 
     private static string? Trim(string? text)
     {

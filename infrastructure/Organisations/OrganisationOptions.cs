@@ -45,6 +45,10 @@ public sealed class OrganisationOptions : ISettings
     [NotSecret]
     public string? MemberNumberLabel { get; set; }
 
+    /// <summary>The origins that may embed public forms, separated by spaces. Default: none.</summary>
+    [NotSecret]
+    public string? EmbeddingSites { get; set; }
+
     /// <summary>The modules that stay switched off, such as <c>permits</c>. Default: none.</summary>
     [NotSecret]
     public IReadOnlyList<string> DisabledModules { get; set; } = [];
@@ -78,6 +82,7 @@ public sealed class OrganisationOptions : ISettings
             ContactEmail,
             Phone,
             Address,
-            MemberNumberLabel
+            MemberNumberLabel,
+            EmbeddingSites: EmbeddingSites
         ).Normalize();
 }

@@ -44,6 +44,9 @@ public sealed record OrganisationProfile
     /// <summary>The language of emails, documents and pages for which no language was requested.</summary>
     public Language DefaultLanguage { get; init; } = InitialLanguage;
 
+    /// <summary>The websites that may show public forms in a frame.</summary>
+    public ImmutableArray<string> EmbeddingOrigins { get; init; } = [];
+
     public ImmutableArray<ProductModule> DisabledModules { get; init; } = [];
 
     /// <summary>Whether the organisation has set its name.</summary>

@@ -93,6 +93,7 @@ public sealed class OrganisationProvider
             Address = details.Address,
             MemberNumberLabel = details.MemberNumberLabel,
             DefaultLanguage = Languages.Find(details.Language) ?? OrganisationProfile.InitialLanguage,
+            EmbeddingOrigins = details.ListEmbeddingOrigins(),
             DisabledModules = [.. stored.DisabledModules.Union(ConfiguredDisabledModules)],
         };
         return new Snapshot(stored, profile);

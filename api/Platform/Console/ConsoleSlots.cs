@@ -25,6 +25,9 @@ public static class ConsoleSlots
     /// <summary>The field for the profile's member number label. Parameters: Value and ValueChanged.</summary>
     public const string MemberNumberLabel = nameof(MemberNumberLabel);
 
+    /// <summary>The field for the websites that may embed forms. Parameters: Value and ValueChanged.</summary>
+    public const string EmbeddingSites = nameof(EmbeddingSites);
+
     /// <summary>Cards on the page of connection tests.</summary>
     public const string ConnectionTests = nameof(ConnectionTests);
 

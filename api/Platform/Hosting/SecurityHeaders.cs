@@ -4,6 +4,7 @@ namespace Actors.Api.Hosting;
 internal static class SecurityHeaders
 {
     private const string StyleDirective = "style-src 'self'";
+    private const string FramingDirective = "frame-ancestors 'none'";
 
     // The QR decoder needs 'wasm-unsafe-eval'. Its web worker, and images that pages generate, need blob: URLs.
     private const string Policy =
@@ -11,7 +12,8 @@ internal static class SecurityHeaders
         + StyleDirective
         + "; img-src 'self' blob: data:; media-src 'self' blob:; "
         + "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; font-src 'self'; object-src 'none'; "
-        + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+        + "base-uri 'none'; form-action 'self'; "
+        + FramingDirective;
 
     /// <summary>
     /// Relaxes two security headers for the console. The Content Security Policy allows the <c>base</c> element, which
@@ -30,6 +32,20 @@ internal static class SecurityHeaders
         var hash = Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(sheet)));
         return Policy.Replace(StyleDirective, $"{StyleDirective} 'sha256-{hash}'", StringComparison.Ordinal);
     }
+
+    /// <summary>Lets these origins show the response in a frame, even if it becomes an error page.</summary>
+    public static void AllowFraming(HttpResponse response, ImmutableArray<string> origins) =>
+        response.OnStarting(() =>
+        {
+            var policy = response.Headers.ContentSecurityPolicy.FirstOrDefault() ?? Policy;
+            var directive = $"frame-ancestors {string.Join(' ', origins)}";
+            response.Headers.ContentSecurityPolicy = policy.Replace(
+                FramingDirective,
+                directive,
+                StringComparison.Ordinal
+            );
+            return Task.CompletedTask;
+        });
 
     public static void UseSecurityHeaders(this IApplicationBuilder app) =>
         app.Use(

@@ -74,13 +74,14 @@ internal sealed class OrganisationService(
             return Describe(found);
         });
 
-    /// <summary>Compares the links of pages and emails, and the address for replies, which quote tickets.</summary>
+    /// <summary>Compares the links, the embedding sites, and the address for replies, which quote tickets.</summary>
     private static bool HasSameAddresses(OrganisationDetails first, OrganisationDetails second) =>
         first.ContactEmail == second.ContactEmail
         && first.ContactUrl == second.ContactUrl
         && first.LegalNoticeUrl == second.LegalNoticeUrl
         && first.PrivacyUrl == second.PrivacyUrl
-        && first.AccessibilityUrl == second.AccessibilityUrl;
+        && first.AccessibilityUrl == second.AccessibilityUrl
+        && first.EmbeddingSites == second.EmbeddingSites;
 
     private ModuleInfo Describe(ProductModule productModule) =>
         new(

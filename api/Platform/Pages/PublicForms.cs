@@ -12,6 +12,23 @@ public static class PublicForms
     public static RouteGroupBuilder WithPublicForms(this RouteGroupBuilder group) =>
         group.WithMetadata(new FormMarker()).AddEndpointFilter(RejectCrossSiteAsync).ExcludeFromDescription();
 
+    /// <summary>Lets the websites that an administrator has listed show these pages in a frame.</summary>
+    /// <remarks>Never use it for a page that a secret link opens, because a frame can disguise its buttons.</remarks>
+    public static RouteGroupBuilder AllowEmbedding(this RouteGroupBuilder group) =>
+        group.AddEndpointFilter(
+            (context, next) =>
+            {
+                var http = context.HttpContext;
+                var origins = http.RequestServices.GetRequiredService<OrganisationProvider>().Current.EmbeddingOrigins;
+                if (!origins.IsEmpty)
+                {
+                    SecurityHeaders.AllowFraming(http.Response, origins);
+                }
+
+                return next(context);
+            }
+        );
+
     /// <summary>Reads the body as URL-encoded fields. Unlike ASP.NET Core's reader, it never stores a file.</summary>
     public static Task<IFormCollection> ReadAsync(HttpContext http) =>
         RequestBodies.ReadAsync<IFormCollection>(http, MaxBodyBytes, body => new FormCollection(

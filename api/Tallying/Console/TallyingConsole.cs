@@ -2,6 +2,7 @@ using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
 using Actors.Api.StaffConsole.Tallying.Events;
 using Actors.Api.StaffConsole.Tallying.Reports;
+using Actors.Api.StaffConsole.Tallying.Sources;
 
 namespace Actors.Api.StaffConsole.Tallying;
 
@@ -46,5 +47,6 @@ internal static class TallyingConsole
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeActions, typeof(NewEventButton)));
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeTop, typeof(RunningEvents)));
         services.AddSingleton(new SlotContent(ConsoleSlots.HomeBottom, typeof(ComingEventsCard)));
+        services.AddSingleton(new SlotContent(ConsoleSlots.EmbeddingSites, typeof(EmbeddingSitesCard)));
     }
 }

@@ -41,6 +41,7 @@ internal static class SettingTexts
                     Translatable("Your word for the member number"),
                     Translatable("For example, “Library card number”.")
                 ),
+                new("Organisation:EmbeddingSites", Translatable("Websites that may embed sign-up forms")),
                 new(
                     "Organisation:DisabledModules",
                     Translatable("Modules that stay off"),

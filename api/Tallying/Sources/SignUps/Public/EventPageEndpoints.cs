@@ -18,14 +18,17 @@ internal static class EventPageEndpoints
     public static void MapEventPages(this IEndpointRouteBuilder app)
     {
         var events = app.MapGroup("/events").WithPublicForms();
-        events.MapGet("{slug}", (HttpContext http, SignUpFormHandler form, string slug) => form.ShowAsync(http, slug));
-        events.MapPost("{slug}", (HttpContext http, SignUpFormHandler form, string slug) =>
-            form.SubmitAsync(http, slug)
-        );
-        events.MapGet("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
+        var embeddable = events.MapGroup("").AllowEmbedding();
+        embeddable.MapGet("{slug}", (HttpContext http, SignUpFormHandler form, string slug) =>
             form.ShowAsync(http, slug)
         );
-        events.MapPost("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
+        embeddable.MapPost("{slug}", (HttpContext http, SignUpFormHandler form, string slug) =>
+            form.SubmitAsync(http, slug)
+        );
+        embeddable.MapGet("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
+            form.ShowAsync(http, slug)
+        );
+        embeddable.MapPost("{slug}/lost-ticket", (HttpContext http, LostTicketHandler form, string slug) =>
             form.SubmitAsync(http, slug)
         );
 
