@@ -68,22 +68,19 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
     )
     {
         var due = $"state = {(int)MailState.Queued} AND next_attempt_at <= @now";
+
+        // SQLite plans a statement again whenever its LIMIT is bound, and this one runs for each email.
         var ids = await tables.ListAsync<string>(
             $"""
             SELECT id FROM (
               SELECT * FROM (SELECT 0 AS lane, '' AS mailing, expires_at AS turn, id FROM mail
-                WHERE {due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT @limit) AS expiring
+                WHERE {due} AND expires_at IS NOT NULL ORDER BY expires_at, id LIMIT {limit}) AS expiring
               UNION ALL {SelectLane(1, "mailing = ''")}
               UNION ALL {SelectLane(2, "mailing > @lastMailing")}
               UNION ALL {SelectLane(3, "mailing > '' AND mailing <= @lastMailing")}) AS due
-            ORDER BY lane, mailing, turn, id LIMIT @limit
+            ORDER BY lane, mailing, turn, id LIMIT {limit}
             """,
-            new
-            {
-                now,
-                limit,
-                lastMailing,
-            },
+            new { now, lastMailing },
             cancellationToken
         );
         if (ids.IsEmpty)
@@ -110,7 +107,7 @@ public class MailStore(Tables tables, IEnumerable<UnownedMailKind> unownedKinds)
             $"""
                 SELECT * FROM (SELECT {lane} AS lane, mailing, next_attempt_at AS turn, id FROM mail
                   WHERE {due} AND expires_at IS NULL AND {condition}
-                  ORDER BY mailing, next_attempt_at, id LIMIT @limit) AS lane{lane}
+                  ORDER BY mailing, next_attempt_at, id LIMIT {limit}) AS lane{lane}
                 """;
     }
 
