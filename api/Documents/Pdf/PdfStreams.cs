@@ -9,16 +9,21 @@ internal static class PdfStreams
     public static PdfDictionary Add(PdfDocument document, string ascii) =>
         Add(document, Encoding.ASCII.GetBytes(ascii));
 
-    public static PdfDictionary Add(PdfDocument document, byte[] data)
+    public static PdfDictionary Add(PdfDocument document, byte[] data) => AddCompressed(document, Compress(data));
+
+    /// <param name="compressed">A result of <see cref="Compress"/>, which documents can share.</param>
+    public static PdfDictionary AddCompressed(PdfDocument document, byte[] compressed)
     {
         var stream = new PdfDictionary(document);
-        Fill(stream, data);
+        FillCompressed(stream, compressed);
         document.Internals.AddObject(stream);
         return stream;
     }
 
+    public static void Fill(PdfDictionary stream, byte[] data) => FillCompressed(stream, Compress(data));
+
     /// <summary>Compresses with .NET, because Ghostscript warns about the checksums of PDFsharp's streams.</summary>
-    public static void Fill(PdfDictionary stream, byte[] data)
+    public static byte[] Compress(byte[] data)
     {
         using var compressed = new MemoryStream();
         using (var zlib = new ZLibStream(compressed, CompressionLevel.Optimal))
@@ -26,7 +31,12 @@ internal static class PdfStreams
             zlib.Write(data);
         }
 
-        stream.CreateStream(compressed.ToArray());
+        return compressed.ToArray();
+    }
+
+    private static void FillCompressed(PdfDictionary stream, byte[] compressed)
+    {
+        stream.CreateStream(compressed);
         stream.Elements.SetName("/Filter", "/FlateDecode");
     }
 }

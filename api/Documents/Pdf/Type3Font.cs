@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using PdfSharp.Pdf;
 
 namespace Actors.Api.Pdf;
@@ -12,6 +13,12 @@ internal sealed class Type3Font
 
     /// <summary>The limit for one entry of a character map is 512 bytes.</summary>
     private const int MaxCharactersPerGlyph = 256;
+
+    /// <summary>A few megabytes. Names in Chinese could otherwise fill the cache with a whole font.</summary>
+    private const int MaxCachedProcedures = 4_096;
+
+    /// <summary>Tickets use mostly the same glyphs. Drawing and compressing them is half of a PDF's cost.</summary>
+    private static readonly ConcurrentDictionary<(FontFace Font, uint Glyph), byte[]> s_procedures = new();
 
     private readonly PdfDocument _document;
     private readonly List<ShapedGlyph> _glyphs = [];
@@ -43,10 +50,7 @@ internal sealed class Type3Font
         var procedures = new PdfDictionary(_document);
         foreach (var (code, glyph) in _glyphs.Index())
         {
-            var outline = glyph.Font.GetOutline(glyph.Id);
-            var (left, bottom, right, top) = outline.GetBounds();
-            var metrics = $"{glyph.Font.GetAdvance(glyph.Id)} 0 {left - 1} {bottom - 1} {right + 1} {top + 1} d1\n";
-            procedures.Elements.SetReference($"/g{code}", PdfStreams.Add(_document, metrics + outline.ToPdf()));
+            procedures.Elements.SetReference($"/g{code}", PdfStreams.AddCompressed(_document, GetProcedure(glyph)));
         }
 
         var names = string.Concat(Enumerable.Range(0, _glyphs.Count).Select(code => $"/g{code}"));
@@ -62,6 +66,26 @@ internal sealed class Type3Font
         font["/Widths"] = new PdfLiteral($"[{widths}]");
         font["/CharProcs"] = procedures;
         font.SetReference("/ToUnicode", PdfStreams.Add(_document, FormatUnicodeMap()));
+    }
+
+    /// <summary>Returns the compressed operators that draw a glyph.</summary>
+    private static byte[] GetProcedure(ShapedGlyph glyph)
+    {
+        if (s_procedures.TryGetValue((glyph.Font, glyph.Id), out var cached))
+        {
+            return cached;
+        }
+
+        if (s_procedures.Count >= MaxCachedProcedures)
+        {
+            s_procedures.Clear();
+        }
+
+        var outline = glyph.Font.GetOutline(glyph.Id);
+        var (left, bottom, right, top) = outline.GetBounds();
+        var metrics = $"{glyph.Font.GetAdvance(glyph.Id)} 0 {left - 1} {bottom - 1} {right + 1} {top + 1} d1\n";
+        var procedure = PdfStreams.Compress(Encoding.ASCII.GetBytes(metrics + outline.ToPdf()));
+        return s_procedures.GetOrAdd((glyph.Font, glyph.Id), procedure);
     }
 
     /// <summary>Returns the map from codes to characters, with which viewers search and copy text.</summary>
