@@ -6,6 +6,7 @@ using Actors.Bench.Notifications;
 using Actors.Bench.Permits;
 using Actors.Bench.Printing;
 using Actors.Bench.Rehearsal;
+using Actors.Bench.SignUps;
 using Actors.Bench.Storage;
 using Actors.Bench.Tallying;
 
@@ -56,6 +57,14 @@ Scenario[] scenarios =
         "CPU time and bytes written for an import, also for ACTORS_BASELINE if it is set (arguments: number of rows, "
             + "default 100000; any of file, barcodes, batch and scans)",
         ImportCost.RunAsync
+    ),
+    new(
+        "sign-up-rush",
+        "CPU time per sign-up in a rush, also for ACTORS_BASELINE (arguments: numbers of people, default 2000 5000)",
+        SignUpRush.RunAsync
+    ),
+    new("sessions", "the public page, a sign-up and a scanner's download, with and without 5,000 past sessions", _ =>
+        SessionHistory.RunAsync()
     ),
     new("ticket-page", "CPU time per ticket page, also for ACTORS_BASELINE if it is set", _ =>
         TicketPageCost.RunAsync()

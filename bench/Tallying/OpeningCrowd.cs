@@ -98,7 +98,8 @@ internal static class OpeningCrowd
         }
     }
 
-    private static async Task OpenAsync(HttpClient client, string reader, CancellationToken cancellationToken)
+    /// <summary>Sends the requests with which a new scanner gets its copy of the event.</summary>
+    public static async Task OpenAsync(HttpClient client, string reader, CancellationToken cancellationToken)
     {
         var configuration = await client.GetFromJsonAsync<JsonElement>(
             $"/pointage/configuration?uuid={reader}",

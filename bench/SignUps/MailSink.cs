@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using System.Threading.Channels;
+
+namespace Actors.Bench.SignUps;
+
+/// <summary>
+/// An SMTP server for one sender, which accepts everything at once. The tests' server delays each connection and parses
+/// each email, so it would set the pace of a rush.
+/// </summary>
+internal sealed class MailSink : IDisposable
+{
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
+
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentDictionary<string, Channel<string>> _mailboxes = new(StringComparer.Ordinal);
+
+    public MailSink()
+    {
+        _listener.Start();
+        ListenAsync().Ignore();
+    }
+
+    /// <summary>The arguments that make an API process send its emails here.</summary>
+    public string[] Settings =>
+        [
+            "--Mail:Host=127.0.0.1",
+            $"--Mail:Port={((IPEndPoint)_listener.LocalEndpoint).Port}",
+            "--Mail:Security=none",
+            "--Mail:From=library@example.org",
+        ];
+
+    /// <summary>Waits for the next email to an address, and returns it without its soft line breaks.</summary>
+    public Task<string> ReceiveAsync(string address) =>
+        GetMailbox(address).Reader.ReadAsync().AsTask().WaitAsync(s_timeout, TimeProvider.System);
+
+    public void Dispose() => _listener.Dispose();
+
+    private static async Task<string> ReadContentAsync(StreamReader reader)
+    {
+        var content = new StringBuilder();
+        while (await reader.ReadLineAsync() is { } line and not ".")
+        {
+            content.Append(line.EndsWith('=') ? line[..^1] : $"{line}\n");
+        }
+
+        return content.ToString();
+    }
+
+    private Channel<string> GetMailbox(string address) =>
+        _mailboxes.GetOrAdd(address, _ => Channel.CreateUnbounded<string>());
+
+    private async Task ListenAsync()
+    {
+        while (true)
+        {
+            using var client = await _listener.AcceptTcpClientAsync();
+            client.NoDelay = true;
+            await ServeAsync(client.GetStream());
+        }
+    }
+
+    private async Task ServeAsync(Stream stream)
+    {
+        using var reader = new StreamReader(stream);
+        await using var writer = new StreamWriter(stream) { AutoFlush = true, NewLine = "\r\n" };
+        await writer.WriteLineAsync("220 Ready");
+        var recipient = "";
+        while (await reader.ReadLineAsync() is { } command)
+        {
+            if (command.StartsWith("RCPT", StringComparison.Ordinal))
+            {
+                recipient = command.Split('<', '>')[1];
+            }
+            else if (command == "DATA")
+            {
+                await writer.WriteLineAsync("354 Continue");
+                await GetMailbox(recipient).Writer.WriteAsync(await ReadContentAsync(reader));
+            }
+
+            await writer.WriteLineAsync(command == "QUIT" ? "221 Bye" : "250 OK");
+        }
+    }
+}
