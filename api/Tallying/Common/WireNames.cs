@@ -28,7 +28,16 @@ internal static class WireNames
         "direction",
     ];
 
-    private static readonly string[] s_policies = ["afterExit", "once", "limited", "daily", "unlimited"];
+    private static readonly string[] s_policies =
+    [
+        "afterExit",
+        "once",
+        "limited",
+        "daily",
+        "unlimited",
+        "weekly",
+        "monthly",
+    ];
     private static readonly string[] s_types = ["", "seen", "reorder", "exit", "undo", "refused", "revoked", "resolve"];
     private static readonly string[] s_directions = ["entry", "exit", "both"];
 
@@ -47,6 +56,8 @@ internal static class WireNames
     public static string Format(ScanAnswer answer) => s_answers[(int)answer];
 
     public static string Format(EntryPolicy policy) => s_policies[(int)policy];
+
+    public static string? FormatWeekday(DayOfWeek? day) => day?.ToString().ToLowerInvariant();
 
     public static string? FormatOrNull(ScanAnswer? answer) => answer is { } given ? Format(given) : null;
 

@@ -16,4 +16,10 @@ public enum EntryPolicy
     Daily = 3,
 
     Unlimited = 4,
+
+    /// <summary>Once per calendar week, which begins on <see cref="Zone.WeekStarts"/>.</summary>
+    Weekly = 5,
+
+    /// <summary>Once per calendar month.</summary>
+    Monthly = 6,
 }

@@ -38,7 +38,7 @@ public sealed record EntryRules(
 
         if (FindType(ticket.Type) is { Policy: { } policy } type)
         {
-            zone = zone with { Policy = policy, Max = type.Max };
+            zone = zone with { Policy = policy, Max = type.Max, WeekStarts = type.WeekStarts };
         }
 
         return ticket.ExtraEntries == 0 ? zone : zone with { Max = zone.Max + ticket.ExtraEntries };

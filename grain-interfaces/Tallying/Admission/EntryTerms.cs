@@ -10,11 +10,16 @@ namespace Actors.Tallying;
 /// <param name="Objection">
 /// The first reason to refuse that does not depend on other scans and was not overridden, or null.
 /// </param>
+/// <param name="PeriodStart">
+/// For a weekly or monthly policy, when the entry's week or month began. Any entry since then has used it up, even one
+/// that was made under another policy.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.entry-terms")]
 public sealed record EntryTerms(
     EntryPolicy Policy,
     int? Max,
     DateTimeOffset DayEnd,
     DateTimeOffset? Until,
-    ScanAnswer? Objection
+    ScanAnswer? Objection,
+    DateTimeOffset? PeriodStart = null
 );

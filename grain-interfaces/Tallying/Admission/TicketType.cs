@@ -8,6 +8,7 @@ namespace Actors.Tallying;
 /// <param name="Policy">How often these tickets may enter the main zone, or null for that zone's policy.</param>
 /// <param name="Max">The number of entries for <see cref="EntryPolicy.Limited"/>. Otherwise null.</param>
 /// <param name="ValidFor">How long a ticket lasts if it is issued without an end of validity, or null.</param>
+/// <param name="WeekStarts">The first day of the week for <see cref="EntryPolicy.Weekly"/>. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.ticket-type")]
 public sealed record TicketType(
     string Id,
@@ -16,7 +17,8 @@ public sealed record TicketType(
     TimeWindow[]? Windows = null,
     EntryPolicy? Policy = null,
     int? Max = null,
-    PassPeriod? ValidFor = null
+    PassPeriod? ValidFor = null,
+    DayOfWeek? WeekStarts = null
 )
 {
     /// <summary>Whether these are cards or season passes, which the desk role can issue, top up and renew.</summary>

@@ -10,6 +10,7 @@ namespace Actors.Tallying;
 /// <param name="CheckOut">Whether attendees are checked out automatically at the end of the day.</param>
 /// <param name="Capacity">The number of places, or null for no limit.</param>
 /// <param name="RefuseWhenFull">Whether the capacity is enforced. If false, it is only displayed.</param>
+/// <param name="WeekStarts">The first day of the week for <see cref="EntryPolicy.Weekly"/>. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.zone")]
 public sealed record Zone(
     string Id,
@@ -21,7 +22,8 @@ public sealed record Zone(
     TimeOnly DayEnds = default,
     bool CheckOut = false,
     int? Capacity = null,
-    bool RefuseWhenFull = false
+    bool RefuseWhenFull = false,
+    DayOfWeek? WeekStarts = null
 )
 {
     /// <summary>The ID of the zone that every campaign has.</summary>

@@ -54,7 +54,9 @@ public static class AdmissionRules
         var objection = GetObjections(rules, zone, ticket, entry.Time)
             .Cast<ScanAnswer?>()
             .FirstOrDefault(reason => !entry.Overrides(reason!.Value));
-        return new EntryTerms(zone.Policy, zone.Max, dayEnd, zone.CheckOut ? dayEnd : null, objection);
+        var until = GetCheckOut(zone, ticket, entry.Time, dayEnd);
+        var period = EntryPeriod.Find(rules, zone, entry.Time);
+        return new EntryTerms(zone.Policy, zone.Max, dayEnd, until, objection, period?.Start);
     }
 
     /// <summary>
@@ -79,12 +81,32 @@ public static class AdmissionRules
         return needsPlace ? zone.Capacity : null;
     }
 
+    /// <summary>
+    /// An attendee of a session leaves when the ticket ends, and at the latest that night. Otherwise each session would
+    /// find the zone filled by the previous ones.
+    /// </summary>
+    private static DateTimeOffset? GetCheckOut(
+        Zone zone,
+        TicketTerms ticket,
+        DateTimeOffset time,
+        DateTimeOffset dayEnd
+    )
+    {
+        if (ticket.SessionId is null)
+        {
+            return zone.CheckOut ? dayEnd : null;
+        }
+
+        return time < ticket.ValidityEnd && ticket.ValidityEnd < dayEnd ? ticket.ValidityEnd : dayEnd;
+    }
+
     private static bool ExceedsPolicy(ZoneVisit visit, Scan entry) =>
         entry.Terms!.Policy switch
         {
             EntryPolicy.Once => visit.Entries >= 1,
             EntryPolicy.Limited => visit.Entries >= entry.Terms.Max,
             EntryPolicy.Daily => entry.Time < visit.LastEntry?.DayEnd,
+            EntryPolicy.Weekly or EntryPolicy.Monthly => visit.LastEntry?.Time >= entry.Terms.PeriodStart,
             EntryPolicy.AfterExit => visit.IsInsideAt(entry.Time),
             _ => false,
         };

@@ -5,6 +5,7 @@ import { readHolder } from '../shared/ticket-holder';
 import { button, create } from '../ui/dom';
 import type { FoundAttendee } from './attendee-search';
 import {
+  describeNextVisit,
   explainRefusal,
   formatShortTime,
   isReplacedByTicketType,
@@ -74,6 +75,8 @@ function describeAttendee(
   if (isRefusal(answer) && answer !== 'duplicate' && !isLeaving)
     return { tone: 'error', icon: 'refused', text: explainRefusal(answer, context) };
   if (direction === null) return { tone: 'success', icon: 'valid', text: L('Valid ticket') };
+  const nextVisit = answer === 'duplicate' && !isLeaving ? describeNextVisit(context) : null;
+  if (nextVisit) return { tone: 'warning', icon: 'duplicate', text: nextVisit };
   if (isInside && lastEntryAt !== null) {
     const time = formatShortTime(lastEntryAt, context);
     return { tone: 'success', icon: 'admitted', text: L('Checked in at {time}', { time }) };

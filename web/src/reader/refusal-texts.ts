@@ -1,5 +1,5 @@
 import { formatNumber, getDateFormat, getLanguage, getLocale, L, N } from '../i18n';
-import { getLocalDay } from '../shared/admission/days';
+import { findEntryPeriod, getLocalDay } from '../shared/admission/days';
 import {
   findTicketType,
   getZone,
@@ -23,6 +23,8 @@ export interface RefusalContext {
 
 /** A window up to this long counts as one day, even if it ends after midnight or the clocks go back. */
 const longestDaySeconds = 25 * 3600;
+
+const dayFields = { weekday: 'long', day: 'numeric', month: 'long' } as const;
 
 /** Looked up on first use, because loading the time zone data would delay the start of the page. */
 let deviceTimeZone: string | undefined;
@@ -148,6 +150,16 @@ export function explainDuplicate(enteredAt: number | null, context: RefusalConte
   }
 }
 
+/** Says when a ticket that has used its week or month can enter again. Returns null for other policies. */
+export function describeNextVisit({ rules, zone, ticket, now }: RefusalContext): string | null {
+  const period = findEntryPeriod(now, rules.timeZone, getZoneFor(rules, zone, ticket));
+  if (!period) return null;
+  const date = getDateFormat(getLocale(), { ...dayFields, timeZone: 'UTC' }).format(
+    period.nextDay * 86_400_000,
+  );
+  return L('Next visit: from {date}.', { date });
+}
+
 export const describeUsage = (used: number, max: number): string =>
   L('Entry {used} of {max}', { used: formatNumber(used), max: formatNumber(max) });
 
@@ -244,8 +256,7 @@ export function formatShortTime(time: number, context: RefusalContext): string {
 const formatClock = (time: number, context: RefusalContext): string =>
   format(time, context, { hour: '2-digit', minute: '2-digit' });
 
-const formatDay = (time: number, context: RefusalContext): string =>
-  format(time, context, { weekday: 'long', day: 'numeric', month: 'long' });
+const formatDay = (time: number, context: RefusalContext): string => format(time, context, dayFields);
 
 function format(time: number, { rules }: RefusalContext, fields: Intl.DateTimeFormatOptions): string {
   return getDateFormat(getLocale(), { ...fields, timeZone: getDisplayTimeZone(rules) }).format(time * 1000);

@@ -4,6 +4,7 @@ import type { StoredCertificate, StoredReader } from '../shared/database';
 import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import {
+  describeNextVisit,
   describeUsage,
   explainDuplicate,
   explainRefusal,
@@ -272,11 +273,13 @@ export function getTitle(
   isThisDeviceOnly: boolean,
 ): string {
   if (isAcceptedWithIncompleteData(result)) return L('Not fully checked');
-  const countsEntries = getZoneFor(rules, zone, ticket).policy === 'limited';
+  const { policy } = getZoneFor(rules, zone, ticket);
+  const countsEntries = policy === 'limited';
+  const isNewVisit = countsEntries || policy === 'weekly' || policy === 'monthly';
   switch (result.tone) {
     case 'admitted':
-      // Each visit with a card uses an entry, so it is not a return.
-      if (result.returning && !countsEntries) return L('Checked back in');
+      // A visit that uses up an allowance is not a return.
+      if (result.returning && !isNewVisit) return L('Checked back in');
       return isThisDeviceOnly ? L('Checked in on this device') : P('scan result', 'Checked in');
     case 'left':
       return isThisDeviceOnly ? L('Checked out on this device') : P('scan result', 'Checked out');
@@ -284,6 +287,8 @@ export function getTitle(
       return L('Valid ticket');
     case 'duplicate':
       if (countsEntries) return P('scan result', 'No entries left');
+      if (policy === 'weekly') return L('Already visited this week');
+      if (policy === 'monthly') return L('Already visited this month');
       return P('scan result', 'Already checked in');
     case 'repeat':
       return P('scan result', 'Scanned twice');
@@ -312,6 +317,7 @@ function getReasonLines(result: ScanResult, context: RefusalContext): string[] {
     case 'duplicate':
       return [
         explainDuplicate(result.first?.time ?? null, context),
+        describeNextVisit(context) ?? '',
         ...describeEarlierEntry(result.first, context),
       ];
     case 'refused':

@@ -18,6 +18,7 @@ interface TicketVersion extends Version {
   readonly revoked?: boolean;
   readonly blocked?: boolean;
   readonly extraEntries?: number;
+  readonly sessionId?: string;
   readonly validFrom?: string;
   readonly validUntil?: string;
 }

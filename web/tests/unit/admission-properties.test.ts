@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { getDayEndAfter } from '../../src/shared/admission/days';
 import { decide } from '../../src/shared/admission/decide';
 import { fold, getVisit, type AdmissionEvent } from '../../src/shared/admission/fold';
-import { defaultZone, policies, type Rules, type Ticket, type Zone } from '../../src/shared/admission/rules';
+import {
+  defaultZone,
+  policies,
+  weekdays,
+  type Rules,
+  type Ticket,
+  type Zone,
+} from '../../src/shared/admission/rules';
 
 const hour = 3600;
 const day = 24 * hour;
@@ -18,6 +25,7 @@ const zones = fc
     max: fc.integer({ min: 1, max: 4 }),
     dayEnds: fc.constantFrom('00:00', '02:30', '04:00'),
     checkOut: fc.boolean(),
+    weekStarts: fc.constantFrom(...weekdays),
   })
   .map((zone): Zone => ({ ...defaultZone, ...zone }));
 
@@ -32,7 +40,7 @@ const stepArbitrary = fc.record({
   zone: fc.constantFrom('main', 'main', 'vip'),
   reader: fc.constantFrom('a', 'b', 'c'),
   isOnline: fc.boolean(),
-  wait: fc.constantFrom(0, 0.001, 1, 60, hour, 2.5 * hour, 9 * hour),
+  wait: fc.constantFrom(0, 0.001, 1, 60, hour, 2.5 * hour, 9 * hour, 2 * day),
   clockError: fc.constantFrom(0, 0, -2, 2, -hour, hour),
   pick: fc.nat(99),
 });
@@ -42,7 +50,11 @@ type Step = typeof stepArbitrary extends fc.Arbitrary<infer T> ? T : never;
 /** A card at each step, after top-ups, renewals and their undos in any order. */
 const cardVersions = fc.array(
   fc
-    .record({ extraEntries: fc.nat(8), validityEnd: fc.constantFrom(null, start + day, start + 9 * day) })
+    .record({
+      extraEntries: fc.nat(8),
+      validityEnd: fc.constantFrom(null, start + day, start + 9 * day),
+      sessionId: fc.constantFrom(undefined, 'session'),
+    })
     .map((terms) => ({ ...ticket, type: 'card', ...terms })),
   { minLength: 30, maxLength: 30 },
 );
@@ -103,7 +115,10 @@ function listPassages(events: readonly AdmissionEvent[], zone: string): Admissio
 }
 
 /** Counts the entries minus the allowances that they used: one per day, per stay, or per entry up to the limit. */
-function countExcess(passages: readonly AdmissionEvent[], { policy, max, dayEnds, checkOut }: Zone): number {
+function countExcess(
+  passages: readonly AdmissionEvent[],
+  { policy, max, dayEnds, checkOut, weekStarts }: Zone,
+): number {
   const allowances: unknown[] = [];
   let exits = 0;
   for (const { type, time } of passages) {
@@ -116,6 +131,9 @@ function countExcess(passages: readonly AdmissionEvent[], { policy, max, dayEnds
       once: 0,
       limited: Math.min(allowances.length, max! - 1),
       daily: dayNumber,
+      // Day number 4 is a Monday.
+      weekly: Math.floor((dayNumber - 4 - weekdays.indexOf(weekStarts!)) / 7),
+      monthly: new Date(dayNumber * day * 1000).getUTCMonth(),
       afterExit: `${exits} ${checkOut && dayNumber}`,
       unlimited: allowances.length,
     };

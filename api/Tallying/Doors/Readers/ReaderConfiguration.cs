@@ -108,7 +108,8 @@ internal sealed class ReaderConfiguration(
             DayEnds: zone.DayEnds.ToString("HH:mm", CultureInfo.InvariantCulture),
             zone.CheckOut,
             zone.Capacity,
-            zone.RefuseWhenFull
+            zone.RefuseWhenFull,
+            WireNames.FormatWeekday(zone.WeekStarts)
         );
 
     private static ConfiguredTicketType DescribeType(TicketType type, EntryRules rules) =>
@@ -117,7 +118,8 @@ internal sealed class ReaderConfiguration(
             TicketTypeColours.Get(rules, type.Id),
             Windows: DescribeWindows(type.Windows),
             Policy: type.Policy is { } policy ? WireNames.Format(policy) : null,
-            type.Max
+            type.Max,
+            WireNames.FormatWeekday(type.WeekStarts)
         );
 
     private static DateTime[][]? DescribeWindows(TimeWindow[]? windows) =>

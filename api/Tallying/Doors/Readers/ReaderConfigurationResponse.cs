@@ -72,7 +72,8 @@ internal sealed record ConfiguredZone(
     string DayEnds,
     bool CheckOut,
     int? Capacity,
-    bool RefuseWhenFull
+    bool RefuseWhenFull,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null
 );
 
 /// <summary>A ticket type, and when it is valid.</summary>
@@ -81,5 +82,6 @@ internal sealed record ConfiguredTicketType(
     string? Colour,
     DateTime[][]? Windows,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Policy = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Max = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Max = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? WeekStarts = null
 );

@@ -259,6 +259,11 @@ internal static class SyncResponseWriter
             json.WriteNumber("until", Times.ToUnixSeconds(until));
         }
 
+        if (terms.PeriodStart is { } periodStart)
+        {
+            json.WriteNumber("periodStart", Times.ToUnixSeconds(periodStart));
+        }
+
         if (terms.Objection is { } objection)
         {
             json.WriteString("objection", WireNames.Format(objection));

@@ -242,7 +242,8 @@ internal static class EntryRulesEndpoints
             zone.Capacity,
             zone.RefuseWhenFull,
             zone.Id,
-            new RuleSentences(rules, GetResponseLanguage(http)).DescribeZone(zone)
+            new RuleSentences(rules, GetResponseLanguage(http)).DescribeZone(zone),
+            WireNames.FormatWeekday(zone.WeekStarts)
         );
 
     private static TicketTypeBody ToBody(HttpContext http, EntryRules rules, TicketType type) =>
@@ -255,7 +256,8 @@ internal static class EntryRulesEndpoints
             type.Policy is { } policy ? WireNames.Format(policy) : null,
             type.Max,
             type.ValidFor,
-            type.IsPass
+            type.IsPass,
+            WireNames.FormatWeekday(type.WeekStarts)
         );
 
     private static string?[]?[]? ToPairs(TimeWindow[]? windows) =>

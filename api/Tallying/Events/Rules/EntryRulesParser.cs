@@ -39,7 +39,8 @@ internal static class EntryRulesParser
             ParseDayEnds(body.DayEnds),
             body.CheckOut ?? false,
             capacity,
-            body.RefuseWhenFull ?? false
+            body.RefuseWhenFull ?? false,
+            policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null
         );
     }
 
@@ -54,7 +55,8 @@ internal static class EntryRulesParser
             ParseWindows(body.Windows, rules.Event),
             policy,
             policy == EntryPolicy.Limited ? ParseEntries("max", body.Max) : null,
-            ParsePeriod(body.ValidFor)
+            ParsePeriod(body.ValidFor),
+            policy == EntryPolicy.Weekly ? ParseWeekStart(body.WeekStarts) : null
         )
         {
             IsPass = body.IsPass ?? rules.FindType(id)?.IsPass ?? false,
@@ -161,6 +163,19 @@ internal static class EntryRulesParser
             "policy",
             Translatable("'policy' must be one of: {values}.", string.Join(", ", names))
         );
+    }
+
+    private static DayOfWeek ParseWeekStart(string? name)
+    {
+        if (name is null)
+        {
+            return EntryPeriod.DefaultWeekStart;
+        }
+
+        return Enum.GetValues<DayOfWeek>()
+            .Cast<DayOfWeek?>()
+            .FirstOrDefault(day => WireNames.FormatWeekday(day) == name)
+            ?? throw ProblemException.ForField("weekStarts", Translatable("Enter a day from 'monday' to 'sunday'."));
     }
 
     private static int? ParseCapacity(int? capacity) =>

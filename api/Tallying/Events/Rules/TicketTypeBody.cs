@@ -16,6 +16,7 @@ namespace Actors.Api.Tallying.Events;
 /// Whether the scope <c>tally.desk</c> can issue, top up and renew these tickets. Default: unchanged, or false for a
 /// new type.
 /// </param>
+/// <param name="WeekStarts">For the policy <c>weekly</c>: <c>monday</c> (default) to <c>sunday</c>.</param>
 public sealed record TicketTypeBody(
     string? Name = null,
     string? Colour = null,
@@ -25,5 +26,6 @@ public sealed record TicketTypeBody(
     string? Policy = null,
     int? Max = null,
     PassPeriod? ValidFor = null,
-    bool? IsPass = null
+    bool? IsPass = null,
+    string? WeekStarts = null
 );

@@ -3,8 +3,8 @@ namespace Actors.Api.Tallying.Events;
 /// <summary>A zone and its entry rules. In a request, an omitted property has its default value.</summary>
 /// <param name="Name">The name that people see. Default: the ID.</param>
 /// <param name="Policy">
-/// How often a certificate may enter: <c>afterExit</c> (default), <c>once</c>, <c>limited</c>, <c>daily</c> or
-/// <c>unlimited</c>.
+/// How often a certificate may enter: <c>afterExit</c> (default), <c>once</c>, <c>limited</c>, <c>daily</c>,
+/// <c>weekly</c>, <c>monthly</c> or <c>unlimited</c>.
 /// </param>
 /// <param name="Max">The number of entries for the policy <c>limited</c>, from 1 to 1,000.</param>
 /// <param name="Types">The IDs of the ticket types that may enter. Default: every certificate may enter.</param>
@@ -21,6 +21,7 @@ namespace Actors.Api.Tallying.Events;
 /// <param name="RefuseWhenFull">Whether the capacity is enforced. By default it is only displayed.</param>
 /// <param name="Id">The zone's ID. It is ignored in a request.</param>
 /// <param name="Description">The rules in plain words. It is ignored in a request.</param>
+/// <param name="WeekStarts">For the policy <c>weekly</c>: <c>monday</c> (default) to <c>sunday</c>.</param>
 public sealed record ZoneBody(
     string? Name = null,
     string? Policy = null,
@@ -32,5 +33,6 @@ public sealed record ZoneBody(
     int? Capacity = null,
     bool? RefuseWhenFull = null,
     string? Id = null,
-    string? Description = null
+    string? Description = null,
+    string? WeekStarts = null
 );

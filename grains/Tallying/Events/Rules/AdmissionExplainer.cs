@@ -21,6 +21,11 @@ public sealed class AdmissionExplainer(
     public string Explain(bool isPast)
     {
         var sentences = new List<string>(GetReasons());
+        if (entry.Answer == ScanAnswer.Duplicate && EntryPeriod.Find(Rules, ScannedZone, entry.Time) is { } period)
+        {
+            sentences.Add(language.L("Next visit: from {date}.", language.FormatLongDate(period.NextDay)));
+        }
+
         if (entry.Answer == ScanAnswer.Admitted && certificate.Note is { } note)
         {
             sentences.Add(language.L("The door must first confirm the note “{note}”.", note));

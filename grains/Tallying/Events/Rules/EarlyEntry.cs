@@ -35,6 +35,7 @@ public sealed record EarlyEntry(
             EntryPolicy.Once or EntryPolicy.Limited => true,
             EntryPolicy.AfterExit => arrival < InsideUntil,
             EntryPolicy.Daily => arrival < DayEnds.GetNext(Time, TimeZones.Find(rules.Event.TimeZone), zone.DayEnds),
+            EntryPolicy.Weekly or EntryPolicy.Monthly => Time >= EntryPeriod.Find(rules, zone, arrival)?.Start,
             _ => false,
         };
     }

@@ -29,7 +29,10 @@ public sealed class RuleSentences(EntryRules rules, Language language)
         {
             sentences.Add(language.L("Everybody is checked out at {time}.", language.FormatTime(zone.DayEnds)));
         }
-        else if (zone.Policy == EntryPolicy.Daily && zone.DayEnds != TimeOnly.MinValue)
+        else if (
+            zone.Policy is EntryPolicy.Daily or EntryPolicy.Weekly or EntryPolicy.Monthly
+            && zone.DayEnds != TimeOnly.MinValue
+        )
         {
             sentences.Add(language.L("A new day starts at {time}.", language.FormatTime(zone.DayEnds)));
         }
@@ -58,7 +61,16 @@ public sealed class RuleSentences(EntryRules rules, Language language)
         {
             var main = rules.Zones[0];
             sentences.Add(
-                DescribePolicy(type.Policy is { } policy ? main with { Policy = policy, Max = type.Max } : main)
+                DescribePolicy(
+                    type.Policy is { } policy
+                        ? main with
+                        {
+                            Policy = policy,
+                            Max = type.Max,
+                            WeekStarts = type.WeekStarts,
+                        }
+                        : main
+                )
             );
         }
 
@@ -104,6 +116,11 @@ public sealed class RuleSentences(EntryRules rules, Language language)
         {
             EntryPolicy.Once => language.L("Each ticket can enter once."),
             EntryPolicy.Daily => language.L("Each ticket can enter once a day."),
+            EntryPolicy.Weekly => language.L(
+                "Each ticket can enter once a week. The week starts on {weekday}.",
+                language.Culture.DateTimeFormat.GetDayName(zone.WeekStarts ?? EntryPeriod.DefaultWeekStart)
+            ),
+            EntryPolicy.Monthly => language.L("Each ticket can enter once per calendar month."),
             EntryPolicy.Limited => language.N(
                 "Each ticket can enter {count} time.",
                 "Each ticket can enter {count} times.",

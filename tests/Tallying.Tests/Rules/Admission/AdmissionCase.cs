@@ -56,7 +56,8 @@ internal sealed class AdmissionCase
             ReadTime(version["validUntil"]),
             IsTrue(version["revoked"]),
             IsTrue(version["blocked"]),
-            (int?)version["extraEntries"] ?? 0
+            (int?)version["extraEntries"] ?? 0,
+            (Guid?)version["sessionId"]
         );
     }
 
@@ -104,7 +105,8 @@ internal sealed class AdmissionCase
             id,
             Windows: ReadWindows(json),
             Policy: json["policy"] is { } policy ? ReadEnum<EntryPolicy>(policy) : null,
-            Max: (int?)json["max"]
+            Max: (int?)json["max"],
+            WeekStarts: ReadWeekStart(json)
         );
 
     private static Zone ReadZone(string id, JsonNode json) =>
@@ -118,8 +120,12 @@ internal sealed class AdmissionCase
             TimeOnly.Parse((string?)json["dayEnds"] ?? "00:00", CultureInfo.InvariantCulture),
             IsTrue(json["checkOut"]),
             (int?)json["capacity"],
-            IsTrue(json["refuseWhenFull"])
+            IsTrue(json["refuseWhenFull"]),
+            ReadWeekStart(json)
         );
+
+    private static DayOfWeek? ReadWeekStart(JsonNode owner) =>
+        owner["weekStarts"] is { } day ? ReadEnum<DayOfWeek>(day) : null;
 
     private static TimeWindow[]? ReadWindows(JsonNode owner) =>
         ReadArray(owner["windows"], pair => new TimeWindow(ReadTime(pair[0])!.Value, ReadTime(pair[1])!.Value));

@@ -43,15 +43,17 @@ internal static class AdmissionGenerators
         from extraEntries in OneOf(0, 0, 1, 3, 8)
         from end in Instants
         from fault in Gen.Choose(1, 20)
+        from session in OneOf<Guid?>(null, null, Guid.AllBitsSet)
         select new TicketVersion(
             start,
             new TicketTerms(
                 type,
                 ValidityStart: null,
-                ValidityEnd: fault > 16 ? end : null,
+                ValidityEnd: fault > 16 || session is not null ? end : null,
                 Revoked: fault == 1,
                 Blocked: fault == 2,
-                extraEntries
+                extraEntries,
+                session
             )
         );
 
@@ -90,11 +92,13 @@ internal static class AdmissionGenerators
         from windows in Sometimes(Windows, oneIn: 8)
         from dayEnds in OneOf(new TimeOnly(0, 0), new TimeOnly(2, 30), new TimeOnly(4, 0))
         from checkOut in OneOf(true, false)
-        select new Zone(id, Name: null, policy, max, types, windows, dayEnds, checkOut);
+        from weekStarts in OneOf(Enum.GetValues<DayOfWeek>())
+        select new Zone(id, Name: null, policy, max, types, windows, dayEnds, checkOut, WeekStarts: weekStarts);
 
     private static Gen<HistoryStep> CreateSteps(StepKind[] kinds) =>
         from kind in OneOf(kinds)
         from waitMilliseconds in OneOf(0, 1, 1_000, 60_000, 3_600_000, 9_000_000, 32_400_000)
+        from pause in Gen.Choose(1, 40)
         from isExit in OneOf(false, false, false, true, true)
         from zone in OneOf(Zone.MainId, Zone.MainId, Zone.MainId, "vip")
         from phone in Gen.Choose(0, 2)
@@ -104,7 +108,10 @@ internal static class AdmissionGenerators
         from waived in Sometimes(Overrides, oneIn: 10)
         select new HistoryStep(
             kind,
-            TimeSpan.FromMilliseconds(waitMilliseconds),
+            // A rare pause takes the history into the next week and month.
+            pause == 1
+                ? TimeSpan.FromDays(7)
+                : TimeSpan.FromMilliseconds(waitMilliseconds),
             isExit ? TallyEventType.Exit : TallyEventType.Seen,
             zone,
             phone,

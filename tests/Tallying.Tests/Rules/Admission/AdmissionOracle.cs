@@ -5,7 +5,7 @@ namespace Actors.Tallying.Tests.Rules;
 /// <summary>States what the policies mean in another way than the product does, and shares no logic with it.</summary>
 internal static class AdmissionOracle
 {
-    private const int SlotCount = 30 * 48;
+    private const int SlotCount = 300 * 48;
 
     private static readonly TimeSpan s_slot = TimeSpan.FromMinutes(30);
     private static readonly DateTimeOffset s_origin = AdmissionHistory.Start.AddDays(-2);
@@ -24,7 +24,7 @@ internal static class AdmissionOracle
 
     /// <summary>
     /// Returns the number of entries minus the number of allowances that they used. A certificate has one allowance for
-    /// each day, for each stay, or for each entry up to the limit.
+    /// each day, week or month, for each stay, or for each entry up to the limit.
     /// </summary>
     public static int CountExcess(IEnumerable<Scan> passages, Zone zone)
     {
@@ -45,6 +45,9 @@ internal static class AdmissionOracle
                 EntryPolicy.Once => (0, 0),
                 EntryPolicy.Limited => (Math.Min(entries, zone.Max!.Value - 1), 0),
                 EntryPolicy.Daily => (0, day),
+                // Day number 0 is a Monday.
+                EntryPolicy.Weekly => (0, (day + 1 - (int)zone.WeekStarts!.Value) / 7),
+                EntryPolicy.Monthly => (0, DateOnly.FromDayNumber(day).Month),
                 EntryPolicy.AfterExit => (exits, zone.CheckOut ? day : 0),
                 _ => (entries, 0),
             };
@@ -56,16 +59,20 @@ internal static class AdmissionOracle
     }
 
     /// <summary>Returns whether an attendee with these passages in one zone is inside at a later time.</summary>
-    public static bool IsInside(List<Scan> passages, EntryRules[] rules, DateTimeOffset time)
+    public static bool IsInside(List<Scan> passages, AdmissionHistory history, DateTimeOffset time)
     {
         if (passages is not [.., { Type: TallyEventType.Seen } entry])
         {
             return false;
         }
 
-        var version = Array.FindLast(rules, candidate => candidate.From <= entry.Time) ?? rules[0];
+        var version = Array.FindLast(history.Rules, candidate => candidate.From <= entry.Time) ?? history.Rules[0];
         var zone = version.Zones.Single(candidate => candidate.Id == (entry.Zone ?? "main"));
-        return !zone.CheckOut || GetDayNumber(time, zone.DayEnds) <= GetDayNumber(entry.Time, zone.DayEnds);
+        var (_, ticket) = Array.FindLast(history.Ticket, candidate => candidate.From <= entry.Time)
+            ?? history.Ticket[0];
+        var isSameDay = GetDayNumber(time, zone.DayEnds) <= GetDayNumber(entry.Time, zone.DayEnds);
+        var hasEndedSince = entry.Time < ticket.ValidityEnd && ticket.ValidityEnd <= time;
+        return ticket.SessionId is null ? !zone.CheckOut || isSameDay : isSameDay && !hasEndedSince;
     }
 
     private static bool Cancels(Scan undo, Scan scan) =>

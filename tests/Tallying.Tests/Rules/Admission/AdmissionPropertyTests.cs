@@ -125,7 +125,7 @@ public sealed class AdmissionPropertyTests
                 foreach (var zone in AdmissionHistory.ZoneIds)
                 {
                     var passages = AdmissionOracle.GetPassages(person.Events, zone);
-                    var inside = AdmissionOracle.IsInside(passages, history.Rules, later) ? 1L : 0L;
+                    var inside = AdmissionOracle.IsInside(passages, history, later) ? 1L : 0L;
                     var entries = passages.Count(scan => scan.Type == TallyEventType.Seen);
                     var exits = passages.Count(scan => scan.Answer == ScanAnswer.Left);
                     Assert.Equal((inside, entries, exits), person.Totals.GetCounts(zone, later));

@@ -1,3 +1,5 @@
+import { weekdays, type Zone } from './rules';
+
 const secondsPerDay = 86_400;
 
 const formatsByTimeZone = new Map<string, Intl.DateTimeFormat>();
@@ -71,10 +73,42 @@ function toUnixTime(localTime: number, timeZone: string): number {
  * @param dayEnds The local time at which a day ends, as `hh:mm`.
  */
 export function getDayEndAfter(time: number, timeZone: string, dayEnds: string): number {
-  const [hours = 0, minutes = 0] = dayEnds.split(':').map(Number);
   // Start with yesterday, because a skipped 23:30 falls on the next date.
   for (let day = getLocalDay(time, timeZone) - 1; ; day++) {
-    const end = toUnixTime(day * secondsPerDay + hours * 3600 + minutes * 60, timeZone);
+    const end = toUnixTime(day * secondsPerDay + toSeconds(dayEnds), timeZone);
     if (end > time) return end;
   }
+}
+
+function toSeconds(timeOfDay: string): number {
+  const [hours = 0, minutes = 0] = timeOfDay.split(':').map(Number);
+  return hours * 3600 + minutes * 60;
+}
+
+/** The calendar week or month in which a ticket may enter once. It consists of whole days of a zone. */
+export interface EntryPeriod {
+  /** Unix seconds. */
+  readonly start: number;
+  /** The first day of the following period, counted like `getLocalDay`. */
+  readonly nextDay: number;
+}
+
+/** Returns the period that contains `time`, or null if the policy is neither weekly nor monthly. */
+export function findEntryPeriod(time: number, timeZone: string, zone: Zone): EntryPeriod | null {
+  const { policy, dayEnds, weekStarts = 'monday' } = zone;
+  if (policy !== 'weekly' && policy !== 'monthly') return null;
+  // If days end at 04:00, Monday starts on Monday morning. If they end at 22:00, it starts on Sunday evening.
+  const startOffset = toSeconds(dayEnds) - (dayEnds > '12:00' ? secondsPerDay : 0);
+  const getStart = (day: number) => toUnixTime(day * secondsPerDay + startOffset, timeZone);
+  let day = getLocalDay(time, timeZone) + 1;
+  while (getStart(day) > time) day--;
+
+  const date = new Date(day * secondsPerDay * 1000);
+  if (policy === 'monthly') {
+    const nextDay = Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + 1) / 1000 / secondsPerDay;
+    return { start: getStart(day - date.getUTCDate() + 1), nextDay };
+  }
+  const daysSinceMonday = date.getUTCDay() - 1;
+  const firstOfWeek = day - ((daysSinceMonday - weekdays.indexOf(weekStarts) + 7) % 7);
+  return { start: getStart(firstOfWeek), nextDay: firstOfWeek + 7 };
 }

@@ -71,7 +71,7 @@ export function isInside({ last }: Visit, time: number): boolean {
 
 /** Returns whether the policy of an entry forbids it after the passages in `visit`. */
 export function exceedsPolicy(visit: Visit, entry: AdmissionEvent): boolean {
-  const { policy, max } = getTerms(entry);
+  const { policy, max, periodStart = Infinity } = getTerms(entry);
   switch (policy) {
     case 'once':
       return visit.entries >= 1;
@@ -79,6 +79,9 @@ export function exceedsPolicy(visit: Visit, entry: AdmissionEvent): boolean {
       return visit.entries >= (max ?? 1);
     case 'daily':
       return visit.lastEntry !== null && entry.time < getTerms(visit.lastEntry).dayEnd;
+    case 'weekly':
+    case 'monthly':
+      return visit.lastEntry !== null && visit.lastEntry.time >= periodStart;
     case 'afterExit':
       return isInside(visit, entry.time);
     case 'unlimited':

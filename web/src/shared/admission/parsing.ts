@@ -5,6 +5,7 @@ import {
   defaultRules,
   defaultZone,
   policies,
+  weekdays,
   type Policy,
   type Rules,
   type TimeWindow,
@@ -25,6 +26,7 @@ export function parseRules(value: unknown): Rules {
       windows: parseWindows(type.windows),
       policy: policies.find((policy) => policy === type.policy) ?? null,
       max: asNumberOrNull(type.max),
+      weekStarts: weekdays.find((day) => day === type.weekStarts),
     })),
   };
 }
@@ -34,6 +36,7 @@ function parseZone(zone: JsonObject): Zone {
     name: asString(zone.name) || null,
     policy: parsePolicy(zone.policy),
     max: asNumberOrNull(zone.max),
+    weekStarts: weekdays.find((day) => day === zone.weekStarts),
     types: Array.isArray(zone.types) ? zone.types.map(asString) : null,
     windows: parseWindows(zone.windows),
     dayEnds: /^\d\d:\d\d/.exec(asString(zone.dayEnds))?.[0] ?? defaultZone.dayEnds,
@@ -68,6 +71,7 @@ export function parseTerms(value: unknown): Terms | undefined {
     dayEnd,
     until: parseUnixSeconds(value.until),
     objection: isOverridable(value.objection) ? value.objection : null,
+    ...(typeof value.periodStart === 'number' && { periodStart: value.periodStart }),
   };
 }
 

@@ -1,8 +1,19 @@
 /** The zone that every campaign has. */
 export const mainZone = 'main';
 
-export const policies = ['afterExit', 'once', 'limited', 'daily', 'unlimited'] as const;
+export const policies = ['afterExit', 'once', 'limited', 'daily', 'weekly', 'monthly', 'unlimited'] as const;
 export type Policy = (typeof policies)[number];
+
+export const weekdays = [
+  'monday',
+  'tuesday',
+  'wednesday',
+  'thursday',
+  'friday',
+  'saturday',
+  'sunday',
+] as const;
+export type Weekday = (typeof weekdays)[number];
 
 /** A period in Unix seconds. The start is included and the end is not. */
 export type TimeWindow = readonly [from: number, until: number];
@@ -12,6 +23,8 @@ export interface Zone {
   readonly policy: Policy;
   /** The number of entries that the policy `limited` allows. */
   readonly max: number | null;
+  /** The first day of the week for the policy `weekly`. Default: Monday. */
+  readonly weekStarts?: Weekday | undefined;
   /** The allowed ticket types, or null for all. */
   readonly types: readonly string[] | null;
   /** The opening times, or null if the zone is always open. */
@@ -29,9 +42,10 @@ export interface TicketType {
   readonly colour: string | null;
   /** When tickets of this type are valid, or null for always. */
   readonly windows: readonly TimeWindow[] | null;
-  /** Replaces the policy of the main zone, together with `max`. */
+  /** Replaces the policy of the main zone, together with `max` and `weekStarts`. */
   readonly policy?: Policy | null;
   readonly max?: number | null;
+  readonly weekStarts?: Weekday | undefined;
 }
 
 /** One version of a campaign's entry rules. Phones hold only the current version. */
@@ -49,6 +63,7 @@ export interface Ticket {
   readonly blocked?: boolean;
   /** The entries that top-ups have added to a limited allowance in the main zone, less deductions. */
   readonly extraEntries?: number;
+  readonly sessionId?: string | undefined;
   readonly validityStart: number | null;
   readonly validityEnd: number | null;
 }
@@ -82,6 +97,7 @@ export function getZoneFor(rules: Rules, id: string, ticket: Ticket | undefined)
   return {
     ...zone,
     policy: type?.policy ?? zone.policy,
+    weekStarts: type?.policy ? type.weekStarts : zone.weekStarts,
     max: max === null ? null : max + (ticket.extraEntries ?? 0),
   };
 }

@@ -1,6 +1,15 @@
 import type { OverridableRefusal } from './answers';
-import { getDayEndAfter } from './days';
-import { findTicketType, getZone, getZoneFor, isWithin, type Policy, type Rules, type Ticket } from './rules';
+import { findEntryPeriod, getDayEndAfter } from './days';
+import {
+  findTicketType,
+  getZone,
+  getZoneFor,
+  isWithin,
+  type Policy,
+  type Rules,
+  type Ticket,
+  type Zone,
+} from './rules';
 
 /**
  * What the rules said at the time of an entry. Terms are stored with the entry, so that a later change of the
@@ -15,6 +24,8 @@ export interface Terms {
   readonly until: number | null;
   /** A reason to refuse the entry that does not depend on other scans and was not overridden. */
   readonly objection: OverridableRefusal | null;
+  /** For a weekly or monthly policy, when the entry's week or month began. */
+  readonly periodStart?: number;
 }
 
 /** Where and when a ticket is presented, and which refusals a supervisor has waived. */
@@ -25,10 +36,24 @@ export interface EntryRequest {
 }
 
 export function computeTerms(rules: Rules, ticket: Ticket, request: EntryRequest): Terms {
-  const { policy, max, dayEnds, checkOut } = getZoneFor(rules, request.zone, ticket);
+  const zone = getZoneFor(rules, request.zone, ticket);
+  const { policy, max, dayEnds } = zone;
   const dayEnd = getDayEndAfter(request.time, rules.timeZone, dayEnds);
   const objection = findObjection(rules, ticket, request);
-  return { policy, max, dayEnd, until: checkOut ? dayEnd : null, objection };
+  const until = getCheckOut(zone, ticket, request.time, dayEnd);
+  const period = findEntryPeriod(request.time, rules.timeZone, zone);
+  return { policy, max, dayEnd, until, objection, ...(period && { periodStart: period.start }) };
+}
+
+/** An attendee of a session leaves when the ticket ends, and at the latest that night. */
+function getCheckOut(
+  zone: Zone,
+  { sessionId, validityEnd }: Ticket,
+  time: number,
+  dayEnd: number,
+): number | null {
+  if (!sessionId) return zone.checkOut ? dayEnd : null;
+  return validityEnd !== null && time < validityEnd ? Math.min(validityEnd, dayEnd) : dayEnd;
 }
 
 /** Returns the terms of an entry that was recorded before campaigns had rules. */

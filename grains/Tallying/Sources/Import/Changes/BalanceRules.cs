@@ -58,5 +58,10 @@ internal static class BalanceRules
     }
 
     private static bool IsSeasonPass(TicketType? type) =>
-        type is not null && PassPreset.SuggestAllowance(type).Policy is EntryPolicy.Unlimited or EntryPolicy.Daily;
+        type is not null
+        && PassPreset.SuggestAllowance(type).Policy
+            is EntryPolicy.Unlimited
+                or EntryPolicy.Daily
+                or EntryPolicy.Weekly
+                or EntryPolicy.Monthly;
 }

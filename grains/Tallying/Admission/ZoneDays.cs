@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Events;
+namespace Actors.Tallying.Admission;
 
 /// <summary>Converts between times and the days of an event, which end at <see cref="Zone.DayEnds"/>.</summary>
 /// <remarks>
