@@ -74,6 +74,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<ScanRecovery>();
         services.AddSingleton<PeerService>();
         services.AddSingleton<WalkInService>();
+        services.AddSingleton<WalkInSessions>();
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<SessionChoiceService>();

@@ -10,6 +10,10 @@ namespace Actors.Tallying;
 /// <param name="ExtraEntries">See <see cref="Pass.ExtraEntries"/>.</param>
 /// <param name="Details">The requested metadata, or null if the certificate has none of it.</param>
 /// <param name="SessionId">The session that the ticket is for, or null.</param>
+/// <param name="SignedUntil">
+/// In the feed and in snapshots, when the last of a session ticket's QR codes expires. Null stands for never.
+/// </param>
+/// <param name="FirstSignedUntil">What that time was at first, if it has risen since. Otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.certificate-change")]
 public sealed record CertificateChange(
     Guid Id,
@@ -27,5 +31,7 @@ public sealed record CertificateChange(
     Guid? BookingId = null,
     int ExtraEntries = 0,
     TextPair[]? Details = null,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    DateTimeOffset? SignedUntil = null,
+    DateTimeOffset? FirstSignedUntil = null
 );

@@ -6,6 +6,7 @@ namespace Actors.Tallying;
 /// <param name="Type">The ID of the ticket type, or null. The type does not have to exist.</param>
 /// <param name="SendsMail">Whether to email the ticket. The campaign must then have a mail template.</param>
 /// <param name="IsCancelled">Whether the reader has taken the walk-in back, which revokes its certificate.</param>
+/// <param name="SessionId">The session that the visitor came for, or null. It does not have to exist.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.issue-walk-in")]
 public sealed record IssueWalkIn(
     string Campaign,
@@ -14,5 +15,6 @@ public sealed record IssueWalkIn(
     string? Email = null,
     string? Type = null,
     bool SendsMail = false,
-    bool IsCancelled = false
+    bool IsCancelled = false,
+    Guid? SessionId = null
 );

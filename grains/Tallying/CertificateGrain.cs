@@ -300,9 +300,7 @@ internal sealed partial class CertificateGrain(
     {
         // Another activation may have created the certificate, which must not be overwritten.
         _cached = await store.FindAsync(Id);
-        return await walkIns.IssueAsync(Id, _cached.Content, command, details =>
-            SaveAsync(TicketCommands.Issue(command.Campaign, new(Id, details)))
-        );
+        return await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
     }
 
     /// <remarks>

@@ -145,6 +145,31 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    public async Task Capacity_FilledByLastWeeksSession_IsFreeAgain()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        await world.SaveZoneAsync(new Zone(Zone.MainId, Capacity: 1, RefuseWhenFull: true));
+        var door = await world.CreateReaderAsync();
+        var tickets = world.Cluster.Services.GetRequiredService<Tickets>();
+        var sessions = world.Cluster.Services.GetRequiredService<EventSessionStore>();
+        for (var week = 1; week <= 2; week++)
+        {
+            var session = new EventSession(Guid.NewGuid(), world.Now, world.Now.AddHours(1));
+            await sessions.AddAsync(TallyWorld.CampaignSlug, [session], TestContext.Current.CancellationToken);
+            foreach (var expected in new[] { ScanAnswer.Admitted, ScanAnswer.Full })
+            {
+                var id = Guid.NewGuid();
+                await tickets.IssueAsync(TallyWorld.CampaignSlug, new NewTicket(id, new(SessionId: session.Id)));
+                Assert.Equal(expected, await AskAsync(world, door, id));
+            }
+
+            Assert.Equal((week, 0, 1), await world.GetCountsAsync());
+            Assert.Single((await world.CampaignGrain.GetCountersAsync())!.Zones[0].Stays);
+            world.Advance(TimeSpan.FromDays(7));
+        }
+    }
+
+    [Fact]
     public async Task Counters_AtTheEndOfTheDay_CheckEverybodyOutWithoutALogRow()
     {
         await using var world = await TallyWorld.StartAsync();

@@ -6,6 +6,7 @@ import { button, create } from '../ui/dom';
 import type { FoundAttendee } from './attendee-search';
 import {
   describeNextVisit,
+  describeSession,
   explainRefusal,
   formatShortTime,
   isReplacedByTicketType,
@@ -31,9 +32,11 @@ export function createAttendeeRow(
     (entry) => !isReplacedByTicketType(entry, context),
   );
   const values = new Set([...fields, ...Object.entries(certificate.details ?? {})].map(formatDetail));
+  const { tone, icon, text } = describeAttendee(attendee, direction, context);
+  const session = describeSession(context);
+  if (session && session !== text) values.add(session);
   const parts = [...createTicketTypeLabel(context.rules, certificate), ...values];
   const details = create('p', 'row-detail', ...parts.flatMap((part) => [' · ', part]).slice(1));
-  const { tone, icon, text } = describeAttendee(attendee, direction, context);
   const status = create('p', 'row-status', ...createIcon(icon), text);
   status.dataset.tone = tone;
   const action = createActionButton(getActionLabel(attendee, direction), name, onChosen);

@@ -38,7 +38,7 @@ import { countPending, saveClockOffset } from '../shared/tally/outbox';
 import { countOpenQuestions } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
 import { listRecentScans, type RecentScan } from '../shared/tally/recent-scans';
-import { deleteOldData } from '../shared/tally/retention';
+import { deleteOldData, deletePastSessions } from '../shared/tally/retention';
 import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
 import { applyPush } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
@@ -68,6 +68,8 @@ const httpTimeoutMs = 2_000;
 const refreshTimeoutMs = 1_500;
 const newTicketsIntervalMs = 4_000;
 const pruneIntervalMs = 3_600_000;
+/** The configuration lists only the nearby sessions, so it ages even if nothing is changed. */
+const maxConfigurationAgeSeconds = 3_600;
 
 /**
  * Holds the state of an open reader: its storage, API connection and scan evaluation. Does not access the
@@ -422,6 +424,7 @@ export class ReaderSession {
     if (isApiReachable && performance.now() - this.prunedAt >= pruneIntervalMs) {
       this.prunedAt = performance.now();
       await deleteOldData(await openDatabase(), this.now);
+      await deletePastSessions(await openDatabase(), this.reader);
     }
     return result;
   }
@@ -439,6 +442,8 @@ export class ReaderSession {
     // The database may have lost changes to the rules and keys too.
     const { id: epoch } = await loadEpochState(db, this.reader.uuid);
     if (epoch !== undefined && epoch !== this.reader.epoch) this.needsConfigurationRefresh = true;
+    if (Date.now() / 1000 - this.reader.openedAt > maxConfigurationAgeSeconds)
+      this.needsConfigurationRefresh = true;
     // A reader that only verifies has no hub connection, so it polls for changes of the rules.
     if (result.kind === 'synced' && (this.needsConfigurationRefresh || !this.reader.tally)) {
       await this.refreshConfiguration();

@@ -5,6 +5,7 @@ import {
   getZone,
   getZoneFor,
   mainZone,
+  type EventSession,
   type Rules,
   type Ticket,
   type TimeWindow,
@@ -23,6 +24,9 @@ export interface RefusalContext {
 
 /** A window up to this long counts as one day, even if it ends after midnight or the clocks go back. */
 const longestDaySeconds = 25 * 3600;
+
+/** The longest time by which a ticket's validity precedes its session. */
+const maxDoorsOpenSeconds = 3600;
 
 const dayFields = { weekday: 'long', day: 'numeric', month: 'long' } as const;
 
@@ -103,13 +107,13 @@ export function explainRefusal(reason: RejectionReason, context: RefusalContext)
     case 'too-many-barcodes':
       return L('Too many unknown barcodes. Wait a moment and scan again.');
     case 'revoked':
-      return L('Ticket revoked.');
+      return findSession(context)?.calledOff ? L('This session has been called off.') : L('Ticket revoked.');
     case 'blocked':
       return L('Ticket blocked: send to the desk');
     case 'expired':
-      return explainExpired(context);
+      return describeSession(context) ?? explainExpired(context);
     case 'early':
-      return explainEarly(context);
+      return describeSession(context) ?? explainEarly(context);
     case 'wrong-type':
       return explainWrongType(context);
     case 'wrong-time':
@@ -149,6 +153,29 @@ export function explainDuplicate(enteredAt: number | null, context: RefusalConte
       return L('Already checked in on {date} at {time}', { date: formatDay(enteredAt, context), time });
   }
 }
+
+/** Names the ticket's session, such as "For 14:30" or "For Wednesday 13 January". Returns null if it has none. */
+export function describeSession(context: RefusalContext): string | null {
+  const { sessionId, validityStart, validityEnd } = context.ticket ?? {};
+  if (!sessionId || !validityStart || !validityEnd) return null;
+  const session = findSession(context);
+  if (session) return describeSessionStart(session.start, context);
+
+  // This device knows only the nearby sessions. Doors may open on the eve of the session's day.
+  const nearStart = Math.min(validityStart + maxDoorsOpenSeconds, (validityStart + validityEnd) / 2);
+  return countDaysFromToday(nearStart, context) === 0 ? null : describeSessionStart(nearStart, context);
+}
+
+export const describeSessionStart = (start: number, context: RefusalContext): string =>
+  countDaysFromToday(start, context) === 0
+    ? L('For {time}', { time: formatClock(start, context) })
+    : L('For {date}', { date: formatDay(start, context) });
+
+/** After a move, the ticket and the sessions arrive separately. The wording must agree with the ticket, which decides. */
+const findSession = ({ rules, ticket }: RefusalContext): EventSession | undefined =>
+  rules.sessions?.find(
+    ({ id, validityStart }) => id === ticket?.sessionId && validityStart === ticket.validityStart,
+  );
 
 /** Says when a ticket that has used its week or month can enter again. Returns null for other policies. */
 export function describeNextVisit({ rules, zone, ticket, now }: RefusalContext): string | null {

@@ -5,6 +5,7 @@ import { readHolder } from '../shared/ticket-holder';
 import { byId, create, setText, setIcon } from '../ui/dom';
 import {
   describeNextVisit,
+  describeSession,
   describeUsage,
   explainDuplicate,
   explainRefusal,
@@ -129,6 +130,8 @@ export class ScanResultView {
     const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);
     if (tone === 'refused' && result.reason === 'unsynced-barcode' && reader.barcodes?.hasOnlineOnly)
       reasons.unshift(L('Short barcodes can only be checked online.'));
+    const session = describeSession(context);
+    if (session && !reasons.includes(session)) reasons.push(session);
     byId('answer-reason').replaceChildren(...reasons.filter(Boolean).map((line) => create('p', '', line)));
     byId('answer-type').replaceChildren(...createTicketTypeLabel(context.rules, certificate));
     const showsNote = !this.isKioskMode && ['note', 'refused', 'duplicate'].includes(tone);
@@ -298,6 +301,8 @@ export function getTitle(
       if (result.reason === 'absent') return P('scan result', 'No check-in found');
       if (result.reason === 'unsynced-barcode' || result.reason === 'offline-code')
         return L('Cannot be checked offline');
+      if (ticket?.sessionId && result.reason === 'early') return P('scan result', 'Too early');
+      if (ticket?.sessionId && result.reason === 'expired') return P('scan result', 'Too late');
       return P('scan result', 'Refused');
     case 'unconfirmed':
       return P('scan result', 'Not confirmed');
@@ -365,7 +370,7 @@ function getRemarks(result: ScanResult, context: RefusalContext): string[] {
     lines.push(L('This scanner has not downloaded all tickets and scans yet.'));
   if (result.outdated) lines.push(L('Old QR code. Showing the latest details.'));
   const end = result.certificate?.validityEnd ?? null;
-  if (end !== null && result.tone !== 'refused' && result.tone !== 'left') {
+  if (end !== null && !result.certificate?.sessionId && result.tone !== 'refused' && result.tone !== 'left') {
     lines.push(L('Expires: {time}', { time: formatEventEnd(end, context) }));
   }
   return lines;

@@ -24,9 +24,10 @@ export async function visitPages(
   }
 }
 
+/** One person's tickets for several sessions follow each other by date. */
 export function sortByName(certificates: readonly StoredCertificate[]): StoredCertificate[] {
-  const getSortKey = ({ data, certificate }: StoredCertificate) =>
-    `${splitNameIntoWords(readHolder(data).name).join(' ')}\t${certificate}`;
+  const getSortKey = ({ data, certificate, sessionId, validityStart }: StoredCertificate) =>
+    `${splitNameIntoWords(readHolder(data).name).join(' ')}\t${sessionId ? validityStart : ''}\t${certificate}`;
   return certificates
     .map((certificate) => ({ certificate, key: getSortKey(certificate) }))
     .sort((a, b) => (a.key < b.key ? -1 : 1))

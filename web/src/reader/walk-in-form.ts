@@ -1,9 +1,10 @@
 import { L } from '../i18n';
-import { getZone, isWithin } from '../shared/admission/rules';
+import { findCurrentSession, getZone, isWithin } from '../shared/admission/rules';
 import type { StoredCertificate } from '../shared/database';
 import { hasVisibleCharacter } from '../shared/names';
 import { byId, create, setText } from '../ui/dom';
 import type { ReaderSession } from './reader-session';
+import { describeSessionStart } from './refusal-texts';
 import { createTicketTypeLabel } from './ticket-type-label';
 
 /** The browser accepts an address without a dot in its domain, which is nearly always a typing mistake. */
@@ -45,17 +46,33 @@ export class WalkInForm {
     const choices = this.listTicketTypes().map((type, index) => this.createTypeChoice(type, index === 0));
     byId('walk-in-type').hidden = choices.length === 0;
     byId('walk-in-types').replaceChildren(...choices);
+    this.renderSession();
     this.firstName.focus();
   }
 
   render(): void {
     const { reader, connectivity } = this.session;
+    this.renderSession();
     byId('add-walk-in').hidden = !this.isAvailable;
     byId('search-footer').hidden = !this.isAvailable;
     byId('walk-in-offline').hidden = connectivity.status === 'online';
     setText(
       byId('walk-in-email-hint'),
       reader.sendsTickets ? L('We’ll send the ticket to this address.') : '',
+    );
+  }
+
+  private renderSession(): void {
+    const { reader, now } = this.session;
+    const { rules, zone } = reader;
+    const current = findCurrentSession(rules, now);
+    const note = byId('walk-in-session');
+    note.hidden = !rules.sessions;
+    setText(
+      note,
+      current
+        ? describeSessionStart(current.start, { rules, zone, now })
+        : L('No session is running. This ticket will be valid for all sessions.'),
     );
   }
 

@@ -205,6 +205,7 @@ export interface StoredCursor {
         readonly id: string;
         readonly kind: string;
         readonly entryLimit: number;
+        readonly storedAt?: number;
         readonly isOutdated?: boolean;
       }
     | undefined;
@@ -262,6 +263,10 @@ export interface CertificateAliases {
   readonly replacedBy?: string | undefined;
   /** The opaque ID that the tickets of one booking share. */
   readonly booking?: string | undefined;
+  /** When the last of a session ticket's QR codes expires. Missing for never. */
+  readonly signedUntil?: number | undefined;
+  /** What that time was at first, if it has risen since. Only the feed has it. */
+  readonly firstSignedUntil?: number | undefined;
 }
 
 /** The first section of a snapshot. See `snapshot/format.ts`. */
@@ -275,6 +280,8 @@ export interface SnapshotHeader {
   readonly entryLimit: number;
   /** How many passages of a shortened history can be undone before its answers may be wrong. */
   readonly spare: number;
+  /** The tickets whose `signedUntil` precedes this time are left out. Missing if there are none. */
+  readonly prunedBefore?: number | undefined;
   readonly readers: readonly { readonly id: string; readonly name: string; readonly staff: boolean }[];
   readonly terms: readonly (Terms | undefined)[];
   /** The certificates that most recently had a conflict. */
@@ -298,6 +305,8 @@ export interface PendingWalkIn {
   readonly surname: string;
   readonly email: string | null;
   readonly type: string | null;
+  /** The session at the time of the visit, or null if there was none. If it is missing, the API chooses. */
+  readonly sessionId?: string | null | undefined;
   /** Whether the operator has taken the walk-in back, so that the API revokes its ticket. */
   readonly cancelled?: boolean;
 }

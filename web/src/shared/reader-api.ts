@@ -224,12 +224,13 @@ export const postWalkIns = (
   pending: readonly PendingWalkIn[],
   timeoutMs?: number,
 ): Promise<ApiReply<Map<string, WalkInOutcome>>> => {
-  const walkIns = pending.map(({ certificate, firstName, surname, email, type, cancelled }) => ({
+  const walkIns = pending.map(({ certificate, firstName, surname, email, type, sessionId, cancelled }) => ({
     certificate,
     firstName,
     surname,
     email: email || undefined,
     type: type || undefined,
+    sessionId,
     cancelled,
   }));
   return request(
@@ -591,6 +592,8 @@ function parseFeedEntry(value: JsonObject): CertificateRecord[] {
     barcodes: asStringList(value.barcodes),
     replacedBy: asString(value.replacedBy) || undefined,
     booking: asString(value.booking) || undefined,
+    signedUntil: parseUnixSeconds(value.signedUntil) ?? undefined,
+    firstSignedUntil: parseUnixSeconds(value.firstSignedUntil) ?? undefined,
   };
   return [{ ...certificate, aliases }];
 }
@@ -604,6 +607,7 @@ export function parseCertificateState(value: JsonObject): Omit<CertificateRecord
     revoked: value.revoked === true,
     blocked: value.blocked === true,
     ...(typeof value.extraEntries === 'number' && { extraEntries: value.extraEntries }),
+    ...(typeof value.sessionId === 'string' && { sessionId: value.sessionId }),
     note: asString(value.note) || null,
     version,
     revision: asNumber(value.revision),

@@ -126,8 +126,23 @@ internal sealed class TicketService(
             zone,
             stored.Time,
             WireNames.Format(answer),
-            answer.CanBeOverridden() && !certificate.Erased && access.Caller.HasScope(TallyScopes.Write, slug)
+            answer.CanBeOverridden() && !certificate.Erased && access.Caller.HasScope(TallyScopes.Write, slug),
+            await FindVisitDatesAsync(certificate, stored, response.Decision.First)
         );
+    }
+
+    private async Task<VisitDates?> FindVisitDatesAsync(CertificateInfo certificate, Scan scan, FirstScan? earlier)
+    {
+        if (earlier is null || scan is not { Answer: ScanAnswer.Duplicate, Terms.PeriodStart: not null })
+        {
+            return null;
+        }
+
+        var rules = (await grains.GetEntryRulesGrain(certificate.Campaign).GetAsync()).GetCurrent();
+        var zone = rules.GetZoneFor(scan.ZoneId, certificate.GetCurrentTerms());
+        return EntryPeriod.Find(rules, zone, scan.Time) is { } period
+            ? new(ZoneDays.GetDay(rules, zone, earlier.Time), period.NextDay)
+            : null;
     }
 
     private async Task<bool> IsRepeatAsync(CertificateInfo certificate, Scan entry)

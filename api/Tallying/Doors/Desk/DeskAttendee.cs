@@ -40,6 +40,9 @@ public sealed record DeskAttendee(
     /// <summary>The fields that the organiser has chosen to show, such as the company.</summary>
     public IReadOnlyDictionary<string, string> Details { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>The session that the ticket is for, or null.</summary>
+    public DeskSession? Session { get; init; }
+
     internal static DeskAttendee From(Attendee attendee, DateTimeOffset now)
     {
         var ticket = attendee.Certificate;
@@ -102,5 +105,15 @@ public sealed record DeskAttendee(
     {
         var at = email?.LastIndexOf('@') ?? -1;
         return email is not null && at > 0 ? $"{StringInfo.GetNextTextElement(email)}…{email[at..]}" : null;
+    }
+}
+
+/// <summary>The session of a ticket that the desk has found.</summary>
+public sealed record DeskSession(Guid Id, DateTimeOffset Start, DateTimeOffset End, bool CalledOff)
+{
+    internal string Describe(Language language, EventDetails details)
+    {
+        var name = SessionTexts.FormatName(language, new EventSession(Id, Start, End), details);
+        return language.L("For {date}", CalledOff ? language.L("{session} (called off)", name) : name);
     }
 }

@@ -5,6 +5,7 @@ internal sealed class DeskAttendeeReader(
     IGrainFactory grains,
     AttendanceStore attendees,
     BookingStore bookings,
+    EventSessionStore sessions,
     TimeProvider time
 )
 {
@@ -19,6 +20,7 @@ internal sealed class DeskAttendeeReader(
     )
     {
         var found = await attendees.FindAsync(slug, page.Items.Select(line => line.Id), cancellationToken);
+        var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
         var items = new List<DeskAttendee>();
         foreach (var line in page.Items)
         {
@@ -26,7 +28,10 @@ internal sealed class DeskAttendeeReader(
             var ticket = found.Find(attendee => attendee.Certificate.Id == line.Id)?.Certificate;
             var booking = ticket is { Revoked: false } ? ticket.Booking?.Id : null;
             var others = booking is { } id ? (await ListIdsAsync(slug, id, cancellationToken)).Count - 1 : 0;
-            var item = DeskAttendee.From(line, found).WithDetails(ticket, details);
+            var item = DeskAttendee.From(line, found).WithDetails(ticket, details) with
+            {
+                Session = sessionsByTicket.GetValueOrDefault(line.Id),
+            };
             items.Add(others > 0 ? item with { BookingId = booking, OthersInBooking = others } : item);
         }
 
@@ -42,15 +47,43 @@ internal sealed class DeskAttendeeReader(
         var ids = await ListIdsAsync(slug, booking, cancellationToken);
         var found = await attendees.FindAsync(slug, ids, cancellationToken);
         var details = await GetShownDetailsAsync(slug);
+        var sessionsByTicket = await FindSessionsAsync(slug, found, cancellationToken);
         return
         [
             .. found
                 .Select(attendee =>
                     DeskAttendee.From(attendee, time.GetUtcNow()).WithDetails(attendee.Certificate, details)
                 )
-                .Select(item => item with { BookingId = booking, OthersInBooking = ids.Count - 1 })
+                .Select(item =>
+                    item with
+                    {
+                        BookingId = booking,
+                        OthersInBooking = ids.Count - 1,
+                        Session = sessionsByTicket.GetValueOrDefault(item.Id),
+                    }
+                )
                 .OrderBy(item => ids.IndexOf(item.Id)),
         ];
+    }
+
+    private async Task<Dictionary<Guid, DeskSession>> FindSessionsAsync(
+        string slug,
+        List<Attendee> found,
+        CancellationToken cancellationToken
+    )
+    {
+        var tickets = found.ConvertAll(attendee => attendee.Certificate);
+        var byId = await sessions.FindManyAsync(slug, tickets.Select(ticket => ticket.SessionId), cancellationToken);
+        var byTicket = new Dictionary<Guid, DeskSession>();
+        foreach (var ticket in tickets)
+        {
+            if (ticket.SessionId is { } id && byId.TryGetValue(id, out var session))
+            {
+                byTicket[ticket.Id] = new(id, session.Start, session.End, session.IsCalledOff);
+            }
+        }
+
+        return byTicket;
     }
 
     private async Task<List<Guid>> ListIdsAsync(string slug, Guid booking, CancellationToken cancellationToken)

@@ -33,7 +33,10 @@ internal static class ReaderCertificates
             change.Erased,
             ExtraEntries: change.ExtraEntries,
             Booking: change.BookingId,
-            Details: change.Details is { } details ? CertificateResponses.ToDictionary([.. details]) : null
+            Details: change.Details is { } details ? CertificateResponses.ToDictionary([.. details]) : null,
+            SessionId: change.SessionId,
+            SignedUntil: Times.Format(change.SignedUntil),
+            FirstSignedUntil: Times.Format(change.FirstSignedUntil)
         ));
         return new(Cursors.Format(changes.Cursor, GetCursorPrefix(content.HasNames)), changes.More, [.. items]);
     }
@@ -50,7 +53,8 @@ internal static class ReaderCertificates
             certificate.Blocked,
             certificate.Note,
             certificate.Revision,
-            ExtraEntries: certificate.Pass?.ExtraEntries ?? 0
+            ExtraEntries: certificate.Pass?.ExtraEntries ?? 0,
+            SessionId: certificate.SessionId
         );
 
     public static FoundCertificate ForSearch(CertificateInfo certificate, ShownDetails details) =>
@@ -74,6 +78,7 @@ internal static class ReaderCertificates
         json.WriteNumber("version", certificate.Version);
         json.WriteNumber("revision", certificate.Revision);
         json.WriteIfSet("extraEntries"u8, certificate.ExtraEntries);
+        json.WriteIfSet("sessionId"u8, certificate.SessionId?.ToString());
         if (certificate.Erased)
         {
             json.WriteBoolean("erased", true);
@@ -96,6 +101,8 @@ internal static class ReaderCertificates
         json.WriteIfSet("note"u8, certificate.Note);
         json.WriteIfSet("validityStart"u8, certificate.ValidityStart);
         json.WriteIfSet("validityEnd"u8, certificate.ValidityEnd);
+        json.WriteIfSet("sessionId"u8, certificate.SessionId?.ToString());
+        json.WriteIfSet("signedUntil"u8, certificate.SignedUntil);
     }
 
     private static string[]? NullIfEmpty(string[] hashes) => hashes.Length > 0 ? hashes : null;

@@ -85,13 +85,14 @@ internal sealed class ReaderSearchService(
             return [.. tickets.Select(ticket => ticket.Id)];
         }
 
-        var exact = await attendees.FindByEmailOrReferenceAsync(campaign, text, MaxResults + 1, cancellationToken);
+        var now = time.GetUtcNow();
+        var exact = await attendees.FindByEmailOrReferenceAsync(campaign, text, now, MaxResults + 1, cancellationToken);
         if (!exact.IsEmpty || !SearchTerms.IsSpecific(text))
         {
             return [.. exact];
         }
 
-        var filter = new AttendeeFilter(await rules.GetCurrentAsync(campaign), time.GetUtcNow())
+        var filter = new AttendeeFilter(await rules.GetCurrentAsync(campaign), now)
         {
             SearchedFields = new(details, IncludesData: true),
         };

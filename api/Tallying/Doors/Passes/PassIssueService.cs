@@ -3,6 +3,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>Issues a ticket and emails it in one step. A repeated request completes an interrupted one.</summary>
 internal sealed class PassIssueService(
     Tickets tickets,
+    WalkInSessions sessions,
     HolderStore holders,
     EntryRulesLookup rules,
     NewTicketMailer mailer,
@@ -45,6 +46,7 @@ internal sealed class PassIssueService(
     {
         if (await holders.FindAsync(slug, id, CancellationToken.None) is not { } known)
         {
+            details = details with { SessionId = await sessions.ChooseAsync(slug, details.Type, stated: null) };
             TallyProblems.ThrowIfRejected(await tickets.IssueAsync(slug, new NewTicket(id, details)));
             return;
         }

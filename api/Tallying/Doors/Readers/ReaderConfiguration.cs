@@ -15,9 +15,15 @@ internal sealed class ReaderConfiguration(
     IReaderBadgePrinting badges,
     MailServerProvider mailServer,
     EpochStore epochs,
+    EventSessionStore sessions,
     TimeProvider time
 )
 {
+    /// <summary>A phone that syncs during one weekly session knows the next one.</summary>
+    private const int SessionDaysAhead = 8;
+
+    private const int MaxSessions = 1_000;
+
     private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Creates the configuration object, which is sent to the page as camel-case JSON.</summary>
@@ -33,6 +39,7 @@ internal sealed class ReaderConfiguration(
         var secret = (await secrets.FindAsync(reader.Campaign))!;
         var content = SnapshotContent.For(reader, campaign.Doors);
         var details = ShownDetails.For(reader, campaign.Doors);
+        var nearbySessions = ListNearbySessionsAsync(reader.Campaign, currentRules);
         var (barcodeKinds, generation, printsBadges) = await ReadStoredStateAsync(reader);
         var hasOnlineOnly = barcodeKinds.HasGuessable && !content.HasGuessableBarcodes;
         return new(
@@ -57,7 +64,10 @@ internal sealed class ReaderConfiguration(
             new ConfiguredCampaign(campaign.Slug, campaign.Name, Times.Format(EarlyEntry.GetCutoff(currentRules))),
             JwkSet.From(campaign.Keys).Keys,
             Now: Times.ToUnixSeconds(time.GetUtcNow()),
-            Rules: DescribeRules(currentRules),
+            Rules: DescribeRules(currentRules) with
+            {
+                Sessions = await nearbySessions,
+            },
             LookupKey: Base64Url.EncodeToString(secret.GetLookupKey()),
             Barcodes: barcodeKinds.HasAny || barcodeKinds.HasShop ? new ConfiguredBarcodes(hasOnlineOnly) : null,
             SnapshotKind: content.GetKind(generation),
@@ -89,6 +99,40 @@ internal sealed class ReaderConfiguration(
         {
             return (new BarcodeKinds(HasAny: true, HasGuessable: true), 0, false);
         }
+    }
+
+    /// <summary>Returns null without sessions, and during an outage. A walk-in then gets its session here.</summary>
+    private async Task<ConfiguredSession[]?> ListNearbySessionsAsync(string campaign, EntryRules current)
+    {
+        if (!current.Event.HasSessions)
+        {
+            return null;
+        }
+
+        var now = time.GetUtcNow();
+        var nearby = new TimeWindow(now.AddDays(-1), now.AddDays(SessionDaysAhead));
+        try
+        {
+            var query = sessions.ListAsync(campaign, nearby, MaxSessions, CancellationToken.None).AsTask();
+            return [.. (await query.WaitAsync(s_queryTimeout, time)).Select(DescribeSession)];
+        }
+        catch (Exception exception) when (Outages.IsOutage(exception))
+        {
+            return null;
+        }
+    }
+
+    private static ConfiguredSession DescribeSession(EventSession session)
+    {
+        var validity = session.GetValidity();
+        return new(
+            session.Id,
+            session.Start.UtcDateTime,
+            session.End.UtcDateTime,
+            validity.From.UtcDateTime,
+            validity.Until.UtcDateTime,
+            session.IsCalledOff
+        );
     }
 
     private static ConfiguredRules DescribeRules(EntryRules rules) =>

@@ -56,10 +56,25 @@ internal sealed record ConfiguredCampaign(
 internal sealed record ConfiguredBarcodes(bool HasOnlineOnly);
 
 /// <summary>The campaign's zones and ticket types, by ID.</summary>
+/// <param name="Sessions">
+/// The sessions from yesterday to eight days ahead, in order. Omitted if the campaign has no sessions.
+/// </param>
 internal sealed record ConfiguredRules(
     string TimeZone,
     IReadOnlyDictionary<string, ConfiguredZone> Zones,
-    IReadOnlyDictionary<string, ConfiguredTicketType> Types
+    IReadOnlyDictionary<string, ConfiguredTicketType> Types,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        IReadOnlyList<ConfiguredSession>? Sessions = null
+);
+
+/// <summary>A session, and when its tickets are valid.</summary>
+internal sealed record ConfiguredSession(
+    Guid Id,
+    DateTime Start,
+    DateTime End,
+    DateTime ValidityStart,
+    DateTime ValidityEnd,
+    bool CalledOff
 );
 
 /// <summary>A zone's entry rules.</summary>

@@ -82,6 +82,7 @@ internal sealed class SnapshotWriter : IDisposable
         _json.WriteNumber("tickets", _tickets.Count);
         _json.WriteNumber("entryLimit", _key.EntryLimit);
         _json.WriteNumber("spare", SnapshotEvents.Spare);
+        _json.WriteIfSet("prunedBefore"u8, cursors.PrunedBefore);
         _events.WriteTables(_json);
         _json.WriteStartArray("conflicts");
         foreach (var certificate in _scans.Conflicts.Where(_tickets.ContainsKey))

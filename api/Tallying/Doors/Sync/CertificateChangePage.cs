@@ -13,6 +13,8 @@ internal sealed record CertificateChangePage(
 /// <summary>The state of a changed certificate, with the content that the reader may hold.</summary>
 /// <param name="Barcodes">The keyed hashes of its barcodes.</param>
 /// <param name="Details">The metadata that the reader shows beside the name, if the certificate has any.</param>
+/// <param name="SignedUntil">When the last of a session ticket's QR codes expires. It is omitted for never.</param>
+/// <param name="FirstSignedUntil">What that time was at first, if it has risen since.</param>
 internal sealed record CertificateChangeItem(
     Guid Certificate,
     bool Revoked,
@@ -29,5 +31,8 @@ internal sealed record CertificateChangeItem(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Erased = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? Booking = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int ExtraEntries = 0,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Dictionary<string, string>? Details = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? SessionId = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? SignedUntil = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? FirstSignedUntil = null
 );

@@ -88,7 +88,8 @@ internal sealed record SyncTicket(
     long Version,
     long Revision,
     [property: JsonIgnore(Condition = WhenWritingNull)] bool? Erased = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] int? ExtraEntries = null
+    [property: JsonIgnore(Condition = WhenWritingNull)] int? ExtraEntries = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] Guid? SessionId = null
 );
 
 /// <summary>The occupancy of the main zone and, with protocol 2, of every zone.</summary>

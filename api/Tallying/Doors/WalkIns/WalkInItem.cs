@@ -8,6 +8,9 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="Type">The ID of the ticket type, or null if it is missing or not a valid ID.</param>
 /// <param name="Warning">The code for an address or type that was dropped, or null.</param>
 /// <param name="IsCancelled">Whether the reader has taken the walk-in back.</param>
+/// <param name="SessionId">
+/// The session that the reader chose, <see cref="Guid.Empty"/> if it found none, or null if it does not say.
+/// </param>
 internal sealed record WalkInItem(
     string Key,
     Guid? Certificate,
@@ -15,7 +18,8 @@ internal sealed record WalkInItem(
     string? Email,
     string? Type,
     string? Warning,
-    bool IsCancelled
+    bool IsCancelled,
+    Guid? SessionId
 )
 {
     private const int MaxKeyLength = 64;
@@ -55,7 +59,26 @@ internal sealed record WalkInItem(
         }
 
         var isCancelled = item.TryGetProperty("cancelled", out var flag) && flag.ValueKind == JsonValueKind.True;
-        return new WalkInItem(key, isRandom ? id : null, ReadName(item), email, type, warning, isCancelled);
+        return new WalkInItem(
+            key,
+            isRandom ? id : null,
+            ReadName(item),
+            email,
+            type,
+            warning,
+            isCancelled,
+            ReadSession(item)
+        );
+    }
+
+    private static Guid? ReadSession(JsonElement item)
+    {
+        if (item.TryGetProperty("sessionId", out var value) && value.ValueKind == JsonValueKind.Null)
+        {
+            return Guid.Empty;
+        }
+
+        return Guid.TryParse(ReadLine(item, "sessionId", MaxKeyLength), out var id) ? id : null;
     }
 
     private static string? ParseEmail(string? text) =>

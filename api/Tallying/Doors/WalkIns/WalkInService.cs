@@ -5,6 +5,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>Issues certificates for the walk-ins that a reader uploads.</summary>
 internal sealed partial class WalkInService(
     Tickets tickets,
+    WalkInSessions sessions,
     TicketMailStore mails,
     MailServerProvider mailServer,
     OrganisationProvider organisations,
@@ -75,6 +76,10 @@ internal sealed partial class WalkInService(
         );
         try
         {
+            command = command with
+            {
+                SessionId = await sessions.ChooseAsync(reader.Campaign, item.Type, item.SessionId),
+            };
             var status = await tickets.IssueWalkInAsync(id, command).WaitAsync(options.Value.CallTimeout, time);
             if (status is IssueWalkInStatus.Issued or IssueWalkInStatus.IssuedWithoutMail)
             {

@@ -9,6 +9,16 @@ public sealed class AttendanceStore(Tables tables)
     /// <summary>The value of <see cref="ListQuery.Sort"/> that sorts by surname, and then by given name.</summary>
     public const string SurnameSort = "surname";
 
+    /// <summary>
+    /// How far a ticket's session is from now. Doors and the desk get one short page of results, in which a regular's
+    /// other dates must not hide today's ticket.
+    /// </summary>
+    private const string SessionDistanceSql = """
+        CASE WHEN a.session_id IS NULL THEN 0
+          WHEN a.valid_until < @now THEN @now - a.valid_until
+          WHEN a.valid_from > @now THEN a.valid_from - @now ELSE 0 END
+        """;
+
     private const long TicksPerQuarterHour = 15 * TimeSpan.TicksPerMinute;
     private const int QuarterHoursPerDay = 96;
     private const int MetadataSampleSize = 1_000;
@@ -120,6 +130,7 @@ public sealed class AttendanceStore(Tables tables)
     public ValueTask<ImmutableArray<Guid>> FindByEmailOrReferenceAsync(
         string campaign,
         string text,
+        DateTimeOffset now,
         int limit,
         CancellationToken cancellationToken
     ) =>
@@ -128,13 +139,14 @@ public sealed class AttendanceStore(Tables tables)
             SELECT certificate FROM tally_attendee a
             WHERE campaign = @campaign AND (lower(email) = lower(@contact) OR {BookingStore.HasContactSql}
               OR (reference <> '' AND lower(ltrim(reference, '0')) = lower(ltrim(@contact, '0'))))
-            ORDER BY name_key, certificate LIMIT @limit
+            ORDER BY {SessionDistanceSql}, name_key, certificate LIMIT @limit
             """,
             new
             {
                 campaign,
                 contact = text,
                 contactKey = NameKey.From(text),
+                now = ColumnTypes.ToTicks(now),
                 limit,
             },
             cancellationToken
@@ -166,6 +178,13 @@ public sealed class AttendanceStore(Tables tables)
         }
 
         var list = CreateListSql(sql, query) with { Where = where, NameSearchSql = "a.search_key" };
+        if (
+            filter.Rules.Event.HasSessions && (filter.SearchedFields is not null || filter.EmailOrReference is not null)
+        )
+        {
+            list = list with { Order = $"{SessionDistanceSql}, {list.Order}" };
+        }
+
         if (filter.SearchedFields is { } visible)
         {
             var search = new NameQuery(query.Search);

@@ -11,23 +11,31 @@ namespace Actors.Tallying.Doors;
 /// the pool after each page.
 /// </para>
 /// </remarks>
-public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
+public sealed class SnapshotStore(Tables tables, CertificateStore certificates, TimeProvider time)
 {
     internal const int RowsPerRead = 1_000;
 
     private const string LogRangeSql = "campaign = @campaign AND id > @after AND id <= @upTo";
 
+    private const int TicketsPerScanRead = 200;
+
+    /// <summary>Allows for a phone's clock, and lets a supervisor find the ticket of a late visitor.</summary>
+    private static readonly TimeSpan s_keptAfterExpiry = TimeSpan.FromDays(1);
+
     public async Task<SnapshotCursors> GetCursorsAsync(string campaign, CancellationToken cancellationToken)
     {
-        var cursors = await tables.ListAsync<SnapshotCursors>(
+        var cutoff = DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() - s_keptAfterExpiry).ToUnixTimeSeconds());
+        var rows = await tables.ListAsync<EndsRow>(
             """
             SELECT (SELECT coalesce(max(id), 0) FROM tally_event WHERE campaign = @campaign) AS log,
-              (SELECT coalesce(max(change), 0) FROM tally_certificate WHERE campaign = @campaign) AS feed
+              (SELECT coalesce(max(change), 0) FROM tally_certificate WHERE campaign = @campaign) AS feed,
+              (SELECT coalesce(min(signed_until), @cutoff) FROM tally_certificate WHERE campaign = @campaign) AS expiry
             """,
-            new { campaign },
+            new { campaign, cutoff = ColumnTypes.ToTicks(cutoff) },
             cancellationToken
         );
-        return cursors[0];
+        var ends = rows[0];
+        return new(ends.Log, ends.Feed, ends.Expiry < ColumnTypes.ToTicks(cutoff) ? cutoff : null);
     }
 
     /// <summary>
@@ -80,6 +88,50 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
             cancellationToken
         );
 
+    /// <summary>Returns whether a ticket that a snapshot may have left out has become usable again.</summary>
+    public async Task<bool> HasRevivalsSinceAsync(
+        string campaign,
+        SnapshotCursors cursors,
+        CancellationToken cancellationToken
+    ) =>
+        cursors.PrunedBefore is { } cutoff
+        && await tables.FindAsync<bool>(
+            """
+            SELECT EXISTS (SELECT 1 FROM tally_certificate
+              WHERE campaign = @campaign AND change > @Feed AND first_signed_until < @cutoff AND signed_until >= @cutoff)
+            """,
+            new
+            {
+                campaign,
+                cursors.Feed,
+                cutoff = ColumnTypes.ToTicks(cutoff),
+            },
+            cancellationToken
+        );
+
+    /// <summary>Returns the certificates that remain after pruning, without reading the others.</summary>
+    public async Task<IReadOnlyDictionary<Guid, CertificateChange>> ReadKeptCertificatesAsync(
+        string campaign,
+        DateTimeOffset prunedBefore,
+        ShownDetails details,
+        CancellationToken cancellationToken
+    )
+    {
+        var kept = new Dictionary<Guid, CertificateChange>();
+        var pages = certificates.ReadSignedAsync(campaign, prunedBefore, RowsPerRead, details, cancellationToken);
+        await foreach (var page in pages)
+        {
+            foreach (var certificate in page)
+            {
+                kept[certificate.Id] = certificate;
+            }
+
+            await Task.Yield();
+        }
+
+        return kept;
+    }
+
     /// <summary>
     /// Returns all of a campaign's certificates, in pages. A certificate that changes meanwhile can be returned again,
     /// and the later copy is the newer one.
@@ -107,8 +159,38 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
         var after = 0L;
         while (await FindPageEndAsync(new LogRange(campaign, after, upTo), cancellationToken) is { } pageEnd)
         {
-            await ReadPageAsync(new LogRange(campaign, after, pageEnd), collector, cancellationToken);
+            var range = new LogRange(campaign, after, pageEnd);
+            await ReadPageAsync(campaign, LogRangeSql, range.ToParameters(), collector, cancellationToken);
             after = pageEnd;
+            await Task.Yield();
+        }
+
+        return collector.ToScans();
+    }
+
+    /// <summary>Does what <see cref="ReadScansAsync"/> does, but reads only the rows of some certificates.</summary>
+    public async Task<SnapshotScans> ReadScansOfAsync(
+        string campaign,
+        IEnumerable<Guid> ids,
+        long upTo,
+        CancellationToken cancellationToken
+    )
+    {
+        // The concatenation makes the query find its rows by certificate, not by the primary key.
+        var condition = $"""
+            certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+              AND campaign || '' = @campaign AND id <= @upTo
+            """;
+        var collector = new SnapshotScanCollector();
+        foreach (var chunk in ids.Chunk(TicketsPerScanRead))
+        {
+            var parameters = new
+            {
+                campaign,
+                upTo,
+                ids = ColumnTypes.ToJson(chunk.Select(wanted => new { wanted })),
+            };
+            await ReadPageAsync(campaign, condition, parameters, collector, cancellationToken);
             await Task.Yield();
         }
 
@@ -126,7 +208,9 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
         );
 
     private async Task ReadPageAsync(
-        LogRange range,
+        string campaign,
+        string condition,
+        object parameters,
         SnapshotScanCollector collector,
         CancellationToken cancellationToken
     )
@@ -134,19 +218,21 @@ public sealed class SnapshotStore(Tables tables, CertificateStore certificates)
         var rows = await tables.ListAsync<SnapshotScanRow>(
             $"""
             SELECT {SnapshotScanRow.Columns} FROM tally_event
-            WHERE {LogRangeSql} AND number IS NOT NULL AND (
+            WHERE {condition} AND number IS NOT NULL AND (
               (type = {PassageSql.Entry} AND answer = {(int)ScanAnswer.Admitted})
               OR type = {PassageSql.Exit}
               OR (type IN ({PassageSql.Undo}, {(int)TallyEventType.Resolve}) AND related_event IS NOT NULL))
             """,
-            range.ToParameters(),
+            parameters,
             cancellationToken
         );
         foreach (var row in rows)
         {
-            collector.Add(range.Campaign, row);
+            collector.Add(campaign, row);
         }
     }
+
+    private sealed record EndsRow(long Log, long Feed, long Expiry);
 
     private sealed record BacklogRow(long LogEnd, long FeedEnd, long LogRows, long Changes);
 

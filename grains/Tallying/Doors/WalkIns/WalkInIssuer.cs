@@ -15,13 +15,15 @@ internal sealed class WalkInIssuer(
     TimeProvider time
 )
 {
+    private static readonly TimeSpan s_validityWithoutSession = TimeSpan.FromHours(12);
+
     /// <param name="certificate">The stored certificate with this UUID, or null.</param>
     /// <param name="save">Saves the certificate within the current turn of its grain.</param>
     public async Task<IssueWalkInStatus> IssueAsync(
         Guid id,
         CertificateInfo? certificate,
         IssueWalkIn command,
-        Func<TicketEdit, Task<SaveCertificateOutcome>> save
+        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
     )
     {
         var walkIn = await walkIns.FindAsync(id, CancellationToken.None);
@@ -69,7 +71,7 @@ internal sealed class WalkInIssuer(
         CertificateInfo? certificate,
         WalkIn walkIn,
         IssueWalkIn command,
-        Func<TicketEdit, Task<SaveCertificateOutcome>> save
+        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
     )
     {
         if (certificate is null)
@@ -86,7 +88,7 @@ internal sealed class WalkInIssuer(
                 return refusal;
             }
 
-            certificate = await CreateCertificateAsync(command, save);
+            certificate = await CreateCertificateAsync(id, command, save);
         }
 
         if (walkIn.State == WalkInState.Claimed)
@@ -108,12 +110,25 @@ internal sealed class WalkInIssuer(
         return command.SendsMail && !walkIn.HasMail ? IssueWalkInStatus.IssuedWithoutMail : IssueWalkInStatus.Issued;
     }
 
-    private static async Task<CertificateInfo> CreateCertificateAsync(
+    private async Task<CertificateInfo> CreateCertificateAsync(
+        Guid id,
         IssueWalkIn command,
-        Func<TicketEdit, Task<SaveCertificateOutcome>> save
+        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
     )
     {
-        var saved = await save(new TicketEdit(command.Type, Name: command.Name, Email: command.Email));
+        var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email);
+        var saved = await save(
+            TicketCommands.Issue(command.Campaign, new(id, edit with { SessionId = command.SessionId }))
+        );
+        if (saved.Status is SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff)
+        {
+            // The visitor has already come in. The certificate replaces the phone's provisional ticket, even if the
+            // whole event is called off, but it must not be valid for all later sessions.
+            edit = edit with { Validity = new(Start: null, time.GetUtcNow() + s_validityWithoutSession) };
+            var issue = TicketCommands.Issue(command.Campaign, new(id, edit));
+            saved = await save(issue with { Ticket = issue.Ticket! with { IsReplacement = true } });
+        }
+
         if (saved.Status != SaveCertificateStatus.Saved)
         {
             throw new InvalidOperationException($"The walk-in's certificate was rejected: {saved.Status}.");

@@ -125,10 +125,12 @@ internal static class TicketWithdrawals
 
     private static async Task WriteAsync(RestoreComparison comparison, CertificateInfo previous, CertificateInfo next)
     {
+        // QR codes for later sessions may have been signed since the backup, so scanners must keep the ticket.
         await comparison.ExecuteAsync(
-            """
+            $"""
             UPDATE tally_certificate SET change = @change, version = @Version, revision = @Revision, revoked = @Revoked,
-              blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes
+              blocked = @Blocked, past_terms = @pastTerms, barcodes = @barcodes,
+              signed_until = {CertificateStore.Forever}
             WHERE certificate = @Id;
             DELETE FROM tally_barcode
             WHERE certificate = @Id AND hash NOT IN (SELECT value FROM json_each(@hashes))

@@ -1,8 +1,16 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Tallying.Ticketing;
 
 /// <summary>Stores certificates, batching concurrent reads and writes. Only its own grain changes one.</summary>
 public class CertificateStore : IDisposable
 {
+    /// <summary>The value of <c>signed_until</c> for a ticket that scanners always keep.</summary>
+    internal const long Forever = long.MaxValue;
+
+    private const string SavedColumnDefinitions =
+        $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, signed_until bigint, first_signed_until bigint";
+
     /// <summary>The columns that an update sets. SQLite would rewrite the indexes of unchanged keys.</summary>
     private static readonly string s_columns = string.Join(
         ", ",
@@ -62,10 +70,10 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text, import_baseline text",
+                $"{SavedColumnDefinitions}, import_baseline text",
                 "ON CONFLICT (certificate) DO NOTHING",
                 rows.ConvertAll<object?[]>(row =>
-                    [.. CertificateRow.ToColumnValues(row.Certificate, row.ShortCode), row.ImportBaseline]
+                    [.. ToSavedValues(row.Certificate, row.ShortCode), row.ImportBaseline]
                 ),
                 BarcodeStore.CreateIndexUpdate(_tables, certificates.FindAll(added => added.Barcodes is not null))
             )
@@ -98,10 +106,9 @@ public class CertificateStore : IDisposable
         CancellationToken cancellationToken
     )
     {
-        var metadata = details.IsEmpty ? "'[]'" : "metadata";
         var rows = await _tables.ListAsync<ChangeRow>(
             $"""
-            SELECT change, {ReaderCertificateRow.ReaderColumns}, {metadata} AS metadata FROM tally_certificate
+            SELECT {ChangeRow.GetColumns(details)} FROM tally_certificate
             WHERE campaign = @campaign AND change > @after ORDER BY change LIMIT @limit
             """,
             new
@@ -119,6 +126,46 @@ public class CertificateStore : IDisposable
             more,
             [.. rows.Select(row => row.ToChange(details))]
         );
+    }
+
+    /// <summary>Returns the certificates that have a QR code that is valid at a given time or later, in pages.</summary>
+    /// <remarks>A change only moves a row forward in this order, so a row can be repeated but not missed.</remarks>
+    internal async IAsyncEnumerable<ImmutableArray<CertificateChange>> ReadSignedAsync(
+        string campaign,
+        DateTimeOffset from,
+        int limit,
+        ShownDetails details,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var until = ColumnTypes.ToTicks(from);
+        var after = 0L;
+        while (true)
+        {
+            var rows = await _tables.ListAsync<ChangeRow>(
+                $"""
+                SELECT {ChangeRow.GetColumns(details)} FROM tally_certificate
+                WHERE campaign = @campaign AND (signed_until, change) > (@until, @after)
+                ORDER BY signed_until, change LIMIT @limit
+                """,
+                new
+                {
+                    campaign,
+                    until,
+                    after,
+                    limit,
+                },
+                cancellationToken
+            );
+            yield return [.. rows.Select(row => row.ToChange(details))];
+            if (rows.Length < limit)
+            {
+                yield break;
+            }
+
+            until = rows[^1].SignedUntil;
+            after = rows[^1].Change;
+        }
     }
 
     /// <summary>
@@ -145,6 +192,14 @@ public class CertificateStore : IDisposable
         GC.SuppressFinalize(this);
         _writeBatcher.Dispose();
         _readBatcher.Dispose();
+    }
+
+    private static object?[] ToSavedValues(CertificateInfo certificate, string code)
+    {
+        var signedUntil = certificate is { SessionId: not null, ValidityEnd: { } end }
+            ? ColumnTypes.ToTicks(end)
+            : Forever;
+        return [.. CertificateRow.ToColumnValues(certificate, code), signedUntil, signedUntil];
     }
 
     private async Task<StoredCertificate[]> ReadAsync(List<Guid> certificates)
@@ -174,11 +229,13 @@ public class CertificateStore : IDisposable
                 LogPositionCounter.GetPositionAt(_time.GetUtcNow()),
                 "tally_certificate",
                 "change",
-                $"{CertificateRow.OverwrittenColumnDefinitions}, barcodes text",
+                SavedColumnDefinitions,
                 $"""
                 ON CONFLICT (certificate) DO UPDATE SET ({s_columns}, change) = ({newValues}, excluded.change),
                   import_baseline = CASE WHEN NOT excluded.erased THEN tally_certificate.import_baseline
                     WHEN excluded.revoked AND NOT excluded.deleted THEN {ImportBaselineStore.GetErasedSql(_tables)} END,
+                  signed_until = CASE WHEN excluded.signed_until > tally_certificate.signed_until
+                    THEN excluded.signed_until ELSE tally_certificate.signed_until END,
                   before_import = CASE WHEN excluded.erased THEN NULL ELSE tally_certificate.before_import END,
                   barcodes = CASE WHEN excluded.revoked AND NOT excluded.deleted
                     THEN tally_certificate.barcodes ELSE excluded.barcodes END
@@ -193,7 +250,7 @@ public class CertificateStore : IDisposable
                       AND (excluded.revoked OR (tally_certificate.revision < excluded.revision
                         AND tally_certificate.version <= excluded.version)) END
                 """,
-                [.. rows.Select(row => CertificateRow.ToColumnValues(row.Certificate, row.Code))],
+                [.. rows.Select(row => ToSavedValues(row.Certificate, row.Code))],
                 BarcodeStore.CreateIndexUpdate(_tables, withBarcodes)
             )
         );
@@ -210,10 +267,26 @@ public class CertificateStore : IDisposable
 
         public required string Metadata { get; init; }
 
+        public required long SignedUntil { get; init; }
+
+        public required long FirstSignedUntil { get; init; }
+
+        public static string GetColumns(ShownDetails details)
+        {
+            var metadata = details.IsEmpty ? "'[]'" : "metadata";
+            return $"change, signed_until, first_signed_until, {ReaderColumns}, {metadata} AS metadata";
+        }
+
         public CertificateChange ToChange(ShownDetails details)
         {
             var shown = details.IsEmpty ? [] : details.SelectFrom(TextPairColumn.Parse(Metadata));
-            return shown.IsEmpty ? ToChange() : ToChange() with { Details = [.. shown] };
+            return ToChange() with
+            {
+                Details = shown.IsEmpty ? null : [.. shown],
+                SignedUntil = SignedUntil == Forever ? null : DateTimeOffset.UnixEpoch.AddTicks(SignedUntil),
+                FirstSignedUntil =
+                    FirstSignedUntil < SignedUntil ? DateTimeOffset.UnixEpoch.AddTicks(FirstSignedUntil) : null,
+            };
         }
     }
 

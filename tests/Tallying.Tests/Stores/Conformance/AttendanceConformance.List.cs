@@ -42,7 +42,10 @@ public abstract partial class AttendanceConformance<THarness>
             .SaveAsync(new(Guid.NewGuid(), "expo", [], metadata, null, null, 1, Revoked: false, "AC1:"), "ABCD1234");
         await UpdateIndexAsync(Index);
 
-        Assert.Equal(count, (await Store.FindByEmailOrReferenceAsync("expo", text, 10, Cancellation)).Length);
+        Assert.Equal(
+            count,
+            (await Store.FindByEmailOrReferenceAsync("expo", text, DateTimeOffset.UnixEpoch, 10, Cancellation)).Length
+        );
     }
 
     [Fact]

@@ -146,7 +146,15 @@ public abstract class AttendeeErasureConformance<THarness> : StorageConformance<
         };
 
         Assert.Equal(booking, Assert.Single(await bookings.ListTicketsAsync("expo", booking.Id, Cancellation)).Booking);
-        Assert.Single(await attendees.FindByEmailOrReferenceAsync("expo", "ord7", limit: 5, Cancellation));
+        Assert.Single(
+            await attendees.FindByEmailOrReferenceAsync(
+                "expo",
+                "ord7",
+                DateTimeOffset.UnixEpoch,
+                limit: 5,
+                Cancellation
+            )
+        );
         Assert.Single((await attendees.ListAsync("expo", new("falk"), byName, certificate: null, Cancellation)).Items);
         Assert.Empty(
             (await attendees.ListAsync("expo", new("example"), byName, certificate: null, Cancellation)).Items

@@ -9,6 +9,8 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
 
     private SnapshotStore Store => Storage.GetService<SnapshotStore>();
 
+    private DateTimeOffset Now => Storage.GetService<TimeProvider>().GetUtcNow();
+
     [Fact]
     public async Task Read_EmptyCampaignNextToAnother_ReturnsNothing()
     {
@@ -98,6 +100,71 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
         Assert.False(await AreRecentAsync(cursors, includesScans: false));
     }
 
+    [Theory]
+    [InlineData(-72, -48, false, false)]
+    [InlineData(-48, -48, true, false)]
+    [InlineData(-48, -12, false, true)]
+    [InlineData(48, -48, false, true)]
+    [InlineData(48, -48, true, true)]
+    [InlineData(null, -48, false, true)]
+    [InlineData(-48, null, false, true)]
+    public async Task ReadKept_MovedTicket_StaysUntilADayAfterItsLatestEnd(
+        int? firstHours,
+        int? laterHours,
+        bool revoked,
+        bool isKept
+    )
+    {
+        await SaveAsync(Guid.NewGuid(), sessionEnd: Now.AddDays(-7));
+        await SaveAsync(_ticket, revision: 1, Now + (firstHours * TimeSpan.FromHours(1)));
+        await SaveAsync(_ticket, revision: 2, Now + (laterHours * TimeSpan.FromHours(1)), revoked);
+
+        var cursors = await Store.GetCursorsAsync(Campaign, Cancellation);
+        var kept = await Store.ReadKeptCertificatesAsync(
+            Campaign,
+            cursors.PrunedBefore!.Value,
+            ShownDetails.None,
+            Cancellation
+        );
+
+        Assert.Equal(isKept ? [_ticket] : Array.Empty<Guid>(), kept.Keys);
+    }
+
+    [Fact]
+    public async Task ReadKept_MoreThanAPageInOneSession_ReturnsAll()
+    {
+        var end = Now.AddDays(1);
+        await SaveAsync(_ticket);
+        await Task.WhenAll(
+            Enumerable.Range(0, SnapshotStore.RowsPerRead + 1).Select(_ => SaveAsync(Guid.NewGuid(), sessionEnd: end))
+        );
+
+        var kept = await Store.ReadKeptCertificatesAsync(Campaign, Now, ShownDetails.None, Cancellation);
+
+        Assert.Equal(SnapshotStore.RowsPerRead + 2, kept.Count);
+    }
+
+    [Fact]
+    public async Task HasRevivals_IsTrueOnlyAfterAPrunedTicketHasMoved_WhoseScansAreReadAgain()
+    {
+        var other = Guid.NewGuid();
+        var scans = new SampleScans(Storage);
+        await SaveAsync(_ticket, revision: 1, Now.AddDays(-7));
+        var entry = await scans.EnterAsync(_ticket);
+        await scans.EnterAsync(other);
+        var cursors = await Store.GetCursorsAsync(Campaign, Cancellation);
+        await scans.ExitAsync(_ticket);
+        await SaveAsync(other, revision: 1, Now.AddDays(1));
+        await SaveAsync(other, revision: 2, Now.AddDays(7));
+        Assert.False(await Store.HasRevivalsSinceAsync(Campaign, cursors, Cancellation));
+
+        await SaveAsync(_ticket, revision: 2, Now.AddDays(7));
+
+        Assert.True(await Store.HasRevivalsSinceAsync(Campaign, cursors, Cancellation));
+        var read = await Store.ReadScansOfAsync(Campaign, [_ticket], cursors.Log, Cancellation);
+        Assert.Equal(entry.Scan.EventId, Assert.Single(Assert.Single(read.ByCertificate).Value).EventId);
+    }
+
     private Task<bool> AreRecentAsync(SnapshotCursors cursors, bool includesScans) =>
         Store.AreRecentAsync(Campaign, cursors, includesScans, maxChanges: 1, Cancellation);
 
@@ -108,7 +175,7 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
         await Storage.GetService<ITallyLog>().AppendAsync(row with { Scan = refusal });
     }
 
-    private async Task SaveAsync(Guid id, long revision = 1)
+    private async Task SaveAsync(Guid id, long revision = 1, DateTimeOffset? sessionEnd = null, bool revoked = false)
     {
         var certificate = new CertificateInfo(
             id,
@@ -116,11 +183,12 @@ public abstract class SnapshotStoreConformance<THarness> : StorageConformance<TH
             [new TextPair("key", "Zoé \"Ω\" \n")],
             [new TextPair("email", "zoe@example.org"), new TextPair("reference", " "), new TextPair("seat", "A2")],
             ValidityStart: null,
-            ValidityEnd: null,
+            ValidityEnd: sessionEnd,
             Version: 1,
-            Revoked: false,
+            revoked,
             "AC1:…",
-            revision
+            revision,
+            SessionId: sessionEnd is null ? null : Guid.AllBitsSet
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
     }

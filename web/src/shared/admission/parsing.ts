@@ -1,4 +1,12 @@
-import { asNumberOrNull, asString, isJsonObject, parseMap, parseUnixSeconds, type JsonObject } from '../json';
+import {
+  asNumberOrNull,
+  asObjectList,
+  asString,
+  isJsonObject,
+  parseMap,
+  parseUnixSeconds,
+  type JsonObject,
+} from '../json';
 import { answers, isOverridable, type Answer, type OverridableRefusal } from './answers';
 import { isKnownTimeZone } from './days';
 import {
@@ -6,6 +14,7 @@ import {
   defaultZone,
   policies,
   weekdays,
+  type EventSession,
   type Policy,
   type Rules,
   type TimeWindow,
@@ -28,8 +37,18 @@ export function parseRules(value: unknown): Rules {
       max: asNumberOrNull(type.max),
       weekStarts: weekdays.find((day) => day === type.weekStarts),
     })),
+    ...(Array.isArray(value.sessions) && { sessions: asObjectList(value.sessions).map(parseSession) }),
   };
 }
+
+const parseSession = (session: JsonObject): EventSession => ({
+  id: asString(session.id),
+  start: parseUnixSeconds(session.start) ?? 0,
+  end: parseUnixSeconds(session.end) ?? 0,
+  validityStart: parseUnixSeconds(session.validityStart) ?? 0,
+  validityEnd: parseUnixSeconds(session.validityEnd) ?? 0,
+  calledOff: session.calledOff === true,
+});
 
 function parseZone(zone: JsonObject): Zone {
   return {

@@ -48,12 +48,25 @@ export interface TicketType {
   readonly weekStarts?: Weekday | undefined;
 }
 
+/** One date or time slot of an event. Times are Unix seconds. */
+export interface EventSession {
+  readonly id: string;
+  readonly start: number;
+  readonly end: number;
+  /** When its tickets are valid. */
+  readonly validityStart: number;
+  readonly validityEnd: number;
+  readonly calledOff: boolean;
+}
+
 /** One version of a campaign's entry rules. Phones hold only the current version. */
 export interface Rules {
   /** An IANA time zone name. */
   readonly timeZone: string;
   readonly zones: ReadonlyMap<string, Zone>;
   readonly types: ReadonlyMap<string, TicketType>;
+  /** The nearby sessions in order, if the event has sessions. No answer depends on them. */
+  readonly sessions?: readonly EventSession[];
 }
 
 /** The properties of a certificate that the rules read. Times are Unix seconds. */
@@ -110,3 +123,11 @@ export function getHighestLimit(rules: Rules, zone: string): number {
 
 export const isWithin = (windows: readonly TimeWindow[] | null, time: number): boolean =>
   windows === null || windows.some(([from, until]) => from <= time && time < until);
+
+/** Returns the running session that started last, or else the next one whose doors are open. */
+export function findCurrentSession({ sessions = [] }: Rules, now: number): EventSession | undefined {
+  const open = sessions.filter(
+    ({ calledOff, validityStart, end }) => !calledOff && validityStart <= now && now < end,
+  );
+  return open.filter(({ start }) => start <= now).pop() ?? open[0];
+}

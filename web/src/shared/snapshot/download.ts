@@ -1,3 +1,4 @@
+import { estimateApiTime } from '../clock';
 import type { ActorsDb, SnapshotHeader, SnapshotPage, StoredCursor, StoredReader } from '../database';
 import { normaliseSearchKeys } from '../names';
 import { deleteSupersededCertificates } from '../tally/certificates';
@@ -7,6 +8,8 @@ import { activateSnapshot, deleteUnusedPages, savePages } from './storage';
 
 /** A download fails after this long without data. It has no total timeout, because a door's network can be slow. */
 const idleTimeoutMs = 30_000;
+/** In an event with sessions, a new snapshot drops the tickets of those that have passed. */
+const maxAgeWithSessionsSeconds = 86_400;
 const pagesPerTransaction = 16;
 const sectionTerminator = 0x0c;
 
@@ -16,8 +19,11 @@ const sectionTerminator = 0x0c;
  */
 export type DownloadResult = 'stored' | 'offline' | 'failed';
 
-export const needsSnapshot = (reader: StoredReader, cursor: StoredCursor): boolean =>
-  !cursor.snapshot || isSnapshotOutdated(reader, cursor);
+export function needsSnapshot(reader: StoredReader, cursor: StoredCursor): boolean {
+  if (!cursor.snapshot || isSnapshotOutdated(reader, cursor)) return true;
+  const age = estimateApiTime(reader) - (cursor.snapshot.storedAt ?? 0);
+  return reader.rules.sessions !== undefined && age > maxAgeWithSessionsSeconds;
+}
 
 /**
  * Downloads a snapshot and makes it current. The previous one stays in use until then. The caller must prevent

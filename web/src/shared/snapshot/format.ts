@@ -2,7 +2,14 @@
 import { parseAnswer, parseOverride, parseTerms } from '../admission/parsing';
 import { mainZone } from '../admission/rules';
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../database';
-import { asNumberOrNull, asObjectList, asString, asStringList, isJsonObject } from '../json';
+import {
+  asNumberOrNull,
+  asObjectList,
+  asString,
+  asStringList,
+  isJsonObject,
+  parseUnixSeconds,
+} from '../json';
 import { splitNameIntoWords } from '../names';
 
 const supportedFormat = 1;
@@ -24,6 +31,7 @@ export function parseHeader(text: string): SnapshotHeader | null {
     ticketCount: asNumberOrNull(header.tickets) ?? 0,
     entryLimit: asNumberOrNull(header.entryLimit) ?? 0,
     spare: asNumberOrNull(header.spare) ?? 0,
+    prunedBefore: parseUnixSeconds(header.prunedBefore) ?? undefined,
     readers: asObjectList(header.readers).map(({ id, name, staff }) => ({
       id: asString(id),
       name: asString(name),

@@ -1,5 +1,5 @@
 import type { SnapshotHeader, SnapshotPage, StoredCertificate, TallyRecord } from '../database';
-import { asString, type JsonObject } from '../json';
+import { asString, parseUnixSeconds, type JsonObject } from '../json';
 import { parseCertificateState } from '../reader-api';
 import { findToken, getPageNumber, parseBarcodes, parseEvent, toBarcodeToken } from './format';
 import { getLineAt, getParallelLine } from './lines';
@@ -48,6 +48,7 @@ export class Snapshot {
       barcodes: parseBarcodes(getParallelLine(page.tickets, offset, page.keys)),
       replacedBy: asString(ticket.replacedBy) || undefined,
       booking: asString(ticket.booking) || undefined,
+      signedUntil: parseUnixSeconds(ticket.signedUntil) ?? undefined,
     };
     return { certificate, campaign: this.campaign, ...state, aliases };
   }

@@ -2,6 +2,7 @@
  * Stores a reader's snapshot as a few hundred pages, because the cost of IndexedDB is per request. A new snapshot is
  * written beside the current one under its own ID. One write to the reader's cursor then makes it current.
  */
+import { estimateApiTime } from '../clock';
 import type { ActorsDb, SnapshotHeader, SnapshotPage, StoredCursor, StoredReader } from '../database';
 import { yieldToScans } from '../scan-priority';
 import { createEmptyCursor, loadCursor } from '../tally/cursors';
@@ -91,7 +92,11 @@ export async function activateSnapshot(
     hasAllEvents: false,
     hasAllCertificates: false,
   };
-  const activated = { ...cursor, ...progress, snapshot: { id, kind, entryLimit } };
+  const activated = {
+    ...cursor,
+    ...progress,
+    snapshot: { id, kind, entryLimit, storedAt: estimateApiTime(reader) },
+  };
   await Promise.all([
     cursors.put(activated),
     tx.objectStore('snapshotHeaders').put(header, reader.uuid),

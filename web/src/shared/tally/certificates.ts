@@ -106,7 +106,7 @@ export async function applyCertificates(
   );
   const erased = page.certificates.filter((entry) => entry.erased).map((entry) => entry.certificate);
   if (erased.length > 0) await removeErasedAttendees(db, campaign, erased, priority);
-  if (page.certificates.some((entry) => lacksEntries(snapshot, entry)))
+  if (page.certificates.some((entry) => lacksEntries(snapshot, entry) || isRevived(snapshot, entry)))
     await markSnapshotOutdated(db, reader.uuid);
 
   const tx = db.transaction('cursors', 'readwrite');
@@ -130,6 +130,18 @@ function lacksEntries(
 ): boolean {
   if (!extraEntries || snapshot.findCertificate(certificate)?.extraEntries) return false;
   return snapshot.findHistory(certificate).isShortened;
+}
+
+/** Returns whether a ticket that the snapshot left out, together with its scans, has been moved to a later session. */
+function isRevived(
+  snapshot: Snapshot,
+  { certificate, aliases }: Pick<StoredCertificate, 'certificate' | 'aliases'>,
+): boolean {
+  const prunedBefore = snapshot.header?.prunedBefore ?? -Infinity;
+  const { firstSignedUntil = Infinity, signedUntil = Infinity } = aliases ?? {};
+  return (
+    firstSignedUntil < prunedBefore && prunedBefore <= signedUntil && !snapshot.findCertificate(certificate)
+  );
 }
 
 /** Removes attendees from the walk-ins and from the campaign's snapshots. Only their pages are rewritten. */

@@ -9,7 +9,7 @@ import { postResentEvents, type ApiReply } from '../reader-api';
 import { processInSteps } from '../scan-priority';
 import { loadEpochState, updateEpochState } from './epoch';
 
-const maxAgeSeconds = 7 * 86_400;
+export const maxResendAgeSeconds = 7 * 86_400;
 const maxEvents = 20_000;
 /** The reader's grain handles one request at a time, so a question can have to wait for this many events. */
 const batchSize = 100;
@@ -56,7 +56,7 @@ async function loadResendable(
     const { store } = db.transaction('pointage');
     records.push(...(await Promise.all(step.map((id) => store.get(id)))));
   });
-  const oldest = estimateApiTime(reader) - maxAgeSeconds;
+  const oldest = estimateApiTime(reader) - maxResendAgeSeconds;
   // A question without an answer was withdrawn. The door's own answer is a separate event.
   return records
     .filter((record) => record !== undefined)

@@ -1,9 +1,12 @@
-import type { ActorsDb, StoredReader } from '../database';
+import type { ActorsDb, StoredCertificate, StoredReader } from '../database';
 import { processInSteps } from '../scan-priority';
-import { deleteSnapshot } from '../snapshot/storage';
+import type { Snapshot } from '../snapshot/snapshot';
+import { deleteSnapshot, loadSnapshot } from '../snapshot/storage';
+import { findCertificate } from './certificates';
 import { getCountersKey } from './counters';
 import { loadCursor } from './cursors';
 import { isOpenQuestion } from './questions';
+import { maxResendAgeSeconds } from './resend';
 
 /** A campaign's data is deleted this long after its last reader on this device expired or was removed. */
 const endedReaderRetentionSeconds = 24 * 3600;
@@ -29,6 +32,46 @@ export async function deleteOldData(db: ActorsDb, now: number): Promise<void> {
     }
     await deleteCampaign(db, campaign);
   }
+}
+
+/** Deletes what this device still holds of the tickets that the reader's snapshot leaves out. */
+export async function deletePastSessions(db: ActorsDb, reader: StoredReader): Promise<void> {
+  const snapshot = await loadSnapshot(db, reader);
+  const prunedBefore = snapshot.header?.prunedBefore;
+  if (prunedBefore === undefined) return;
+  const campaign = reader.campaign.slug;
+  await processInSteps(await db.getAllKeysFromIndex('certificates', 'campaign', campaign), async (batch) => {
+    const tx = db.transaction('certificates', 'readwrite');
+    for (const id of batch.filter((id) => !snapshot.findCertificate(id))) {
+      const stored = await tx.store.get(id);
+      if (stored && !stored.isAwaitingIssue && getSignedUntil(stored) < prunedBefore)
+        await tx.store.delete(id);
+    }
+    await tx.done;
+  });
+  // The database may lose recent scans, which this device then has to send again.
+  await deleteScansWithoutTicket(db, snapshot, campaign, prunedBefore - maxResendAgeSeconds);
+}
+
+/** A ticket without aliases has not come from the feed yet. If it is still needed, the feed will bring it. */
+const getSignedUntil = ({ aliases, validityEnd }: StoredCertificate): number =>
+  (aliases ? aliases.signedUntil : validityEnd) ?? Infinity;
+
+async function deleteScansWithoutTicket(
+  db: ActorsDb,
+  snapshot: Snapshot,
+  campaign: string,
+  before: number,
+): Promise<void> {
+  const obsolete: string[] = [];
+  await processInSteps(await db.getAllKeysFromIndex('pointage', 'campaign', campaign), async (batch) => {
+    const { store } = db.transaction('pointage');
+    for (const record of await Promise.all(batch.map((event) => store.get(event)))) {
+      if (!record || (record.received ?? record.time) >= before) continue;
+      if (!(await findCertificate(db, snapshot, record.certificate_uuid))) obsolete.push(record.event_uuid);
+    }
+  });
+  await deleteSettled(db, obsolete);
 }
 
 async function isInUse(db: ActorsDb, reader: StoredReader, now: number): Promise<boolean> {

@@ -3,6 +3,8 @@
  * in at once. The ticket's scans are neither uploaded nor shared until the API has issued it, because the API would log
  * them as scans of an unknown ticket.
  */
+import { findCurrentSession } from '../admission/rules';
+import { estimateApiTime } from '../clock';
 import type { ActorsDb, PendingWalkIn, StoredCertificate, StoredReader } from '../database';
 import { postWalkIns, type ApiReply, type WalkInOutcome } from '../reader-api';
 import { writeHolder } from '../ticket-holder';
@@ -18,13 +20,16 @@ export async function recordWalkIn(
   reader: StoredReader,
   details: WalkInDetails,
 ): Promise<StoredCertificate> {
+  const session = findCurrentSession(reader.rules, estimateApiTime(reader));
+  const choice = reader.rules.sessions && { sessionId: session?.id ?? null };
   const certificate: StoredCertificate = {
     certificate: details.certificate,
     campaign: reader.campaign.slug,
     type: details.type,
     revoked: false,
-    validityStart: null,
-    validityEnd: null,
+    sessionId: session?.id,
+    validityStart: session?.validityStart ?? null,
+    validityEnd: session?.validityEnd ?? null,
     version: 0,
     data: writeHolder(details),
     dataVersion: 0,
@@ -34,7 +39,7 @@ export async function recordWalkIn(
   const stored = await tx.objectStore('certificates').get(details.certificate);
   if (stored) return stored;
   await Promise.all([
-    tx.objectStore('walkIns').add({ ...details, reader: reader.uuid }),
+    tx.objectStore('walkIns').add({ ...details, ...choice, reader: reader.uuid }),
     tx.objectStore('certificates').add(certificate),
     tx.done,
   ]);
