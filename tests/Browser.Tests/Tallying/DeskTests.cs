@@ -36,6 +36,48 @@ public sealed class DeskTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sessions_Offline_AreNamedAndTakeTheWalkIn()
+    {
+        var start = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds());
+        var path = $"/api/campaigns/{_slug}";
+        await PostAsync(
+            $"{path}/sessions",
+            new
+            {
+                start,
+                end = start.AddHours(2),
+                places = 12,
+                repeat = "FREQ=WEEKLY;COUNT=2",
+            }
+        );
+        var sessions = (await _staff.GetFromJsonAsync<JsonNode>($"{path}/sessions", Cancellation))!["items"]!;
+        var body = new { data = new { name = "Anna Costa" }, sessionId = sessions[1]!["id"] };
+        using var issued = await _staff.PutAsJsonAsync($"{path}/certificates/{Guid.NewGuid()}", body, Cancellation);
+        var ticket = await _campaign.FindCertificateAsync("Anna", Cancellation);
+        await _phone.OpenAsync("en-GB", cameras: 0);
+        await _desk.OpenAsync(await AddDeskReaderAsync());
+        await _desk.WaitUntilReadyForOfflineUseAsync();
+        await _phone.Browser.SetOfflineAsync(true);
+        await _desk.ExpectTextAsync("#link", "Offline");
+
+        await _desk.ScanAndExpectRefusalAsync(ticket.QrText, "For ", "session-early");
+        await _desk.SearchAsync("Costa");
+        await Expect(_desk.SearchResults).ToContainTextAsync("For ");
+        await Page.Locator("#add-walk-in").ClickAsync();
+        await _desk.ExpectTextAsync("#walk-in-session", "For ");
+        await Page.Locator("#walk-in-surname").FillAsync("Roy");
+        await _desk.SaveScreenshotAsync("session-walk-in");
+        await Page.Locator("#walk-in-submit").ClickAsync();
+        await _desk.ExpectResultAsync("admitted");
+        await _desk.ExpectTextAsync("#pending", "to sync");
+        await _phone.Browser.SetOfflineAsync(false);
+        await _desk.ExpectTextAsync("#pending", "All scans sent");
+
+        sessions = (await _staff.GetFromJsonAsync<JsonNode>($"{path}/sessions", Cancellation))!["items"]!;
+        Assert.Equal([11, 11], sessions.AsArray().Select(session => (int)session!["free"]!));
+    }
+
+    [Fact]
     public async Task Desk_SearchUndoAndWalkIns_WorkOnlineAndOffline_UntilTheReaderIsVoided()
     {
         await SaveTicketTypeAsync("day", "Day pass", "#0a7580");
