@@ -16,7 +16,7 @@ public interface ITicketReplacementGrain : IGrainWithStringKey
     /// </summary>
     /// <returns>
     /// The replacement's UUID, which is the same for every call, or null if the certificate does not exist in this
-    /// campaign or has been erased.
+    /// campaign, has been erased, or is for a session or an event that was called off.
     /// </returns>
     [Alias("replace"), Idempotent]
     Task<Guid?> ReplaceAsync(string campaign);

@@ -28,5 +28,6 @@ public enum SaveCertificateStatus
     /// <summary>The campaign has no session with this ID.</summary>
     UnknownSession,
 
+    /// <summary>The session, or the whole event, has been called off.</summary>
     SessionCalledOff,
 }

@@ -9,12 +9,14 @@ internal sealed class CampaignCopyGrain(
     CampaignStore campaigns,
     TicketMailStore mails,
     SignUpPageStore signUpPages,
+    EventSessionStore sessions,
     CertificateSecrets secrets,
     TimeProvider time,
     ILogger<CampaignCopyGrain> logger
 ) : DurableWorkGrain<CopyCampaign>(state, logger), ICampaignCopyGrain
 {
     private const int MaxConcurrentCalls = 8;
+    private const int SessionsPerCall = 5_000;
 
     private CopyCampaignStatus _lastOutcome;
 
@@ -67,6 +69,7 @@ internal sealed class CampaignCopyGrain(
             await mails.AddTemplateAsync(template with { Campaign = Slug }, CancellationToken.None);
         }
 
+        await CopySessionsAsync(command.Source, shift);
         await CopySignUpSettingsAsync(command.Source, shift);
         if (command.WithReaders)
         {
@@ -74,6 +77,27 @@ internal sealed class CampaignCopyGrain(
         }
 
         return CopyCampaignStatus.Copied;
+    }
+
+    private async Task CopySessionsAsync(string source, DateShift shift)
+    {
+        var originals = await sessions.ListNextAsync(
+            source,
+            DateTimeOffset.UnixEpoch,
+            EventSession.MaxPerCampaign,
+            CancellationToken.None
+        );
+        foreach (var group in originals.GroupBy(session => session.Places))
+        {
+            // A change of the clocks can make the longest session too long, which must not cost the copy the others.
+            var times = group
+                .Select(session => shift.Move(new TimeWindow(session.Start, session.End)))
+                .Where(window => SessionRules.Validate([window], group.Key) is null);
+            foreach (var chunk in times.Chunk(SessionsPerCall))
+            {
+                await GrainFactory.GetEventScheduleGrain(Slug).AddAsync([.. chunk], group.Key);
+            }
+        }
     }
 
     /// <remarks>The copy stays private until staff publish it.</remarks>

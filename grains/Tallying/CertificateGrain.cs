@@ -121,7 +121,13 @@ internal sealed partial class CertificateGrain(
         command = SessionTickets.ApplyTo(command, session);
         if (campaignExists)
         {
-            command = PassPeriods.ApplyTo(command, _cached.Content, await GetRulesAsync(command.Campaign), GetNow());
+            var currentRules = await GetRulesAsync(command.Campaign);
+            if (SessionTickets.IsTooLate(command, _cached.Content, currentRules.Event))
+            {
+                return Reject(SaveCertificateStatus.SessionCalledOff);
+            }
+
+            command = PassPeriods.ApplyTo(command, _cached.Content, currentRules, GetNow());
         }
 
         var next = _cached.Content;

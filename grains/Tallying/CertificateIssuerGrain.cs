@@ -31,6 +31,11 @@ internal sealed class CertificateIssuerGrain(
         }
 
         var rules = (await entryRules.GetAsync(Slug)).GetCurrent();
+        if (rules.Event.IsCalledOff)
+        {
+            return [];
+        }
+
         var candidates = saves.DistinctBy(save => save.Id).Where(IsValid).ToList();
         var baselines = candidates.ToDictionary(save => save.Id, save => save.ImportBaseline);
         var seenBarcodes = new HashSet<BarcodeHash>();

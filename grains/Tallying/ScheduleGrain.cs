@@ -1,42 +1,290 @@
 namespace Actors.Tallying;
 
 /// <inheritdoc cref="IScheduleGrain"/>
+/// <remarks>
+/// A command stores the intent, changes the sessions in one write, and answers. A pass over the affected tickets
+/// follows. It is repeated a minute later, for the saves that had read a session before it changed (ADR 119).
+/// </remarks>
 [CampaignPlacement]
 [GrainType("eventschedule")]
-internal sealed class ScheduleGrain(EventSessionStore store, CertificateSecrets secrets, EntryRulesCache rules)
-    : Grain,
-        IScheduleGrain
+internal sealed class ScheduleGrain(
+    [PersistentState("event-schedule-intent")] IPersistentState<ScheduleIntent> state,
+    EventSessionStore sessions,
+    ScheduleStore store,
+    HolderStore holders,
+    Tickets tickets,
+    ScheduleNotices notices,
+    CertificateSecrets secrets,
+    TimeProvider time,
+    ILogger<ScheduleGrain> logger
+) : DurableWorkGrain<ScheduleIntent>(state, logger), IScheduleGrain
 {
+    private const int TicketsPerStep = 200;
+
+    /// <summary>Longer than a grain call may take, and short enough to be over at the next reminder.</summary>
+    private static readonly TimeSpan s_repeatDelay = TimeSpan.FromSeconds(45);
+
+    /// <summary>The pass that is under way, or null. After a crash, a new one finds the remaining tickets.</summary>
+    private ScheduleFollowUp? _pass;
+    private Queue<Guid[]> _batches = [];
+    private WorkProgress _progress = new(WorkStatus.Running);
+
+    /// <summary>Whether only the precautionary repeats are left, which users need not wait for.</summary>
+    private bool _isUpToDate;
+
     private string Slug => this.GetId();
+
+    private IEntryRulesGrain Rules => GrainFactory.GetEntryRulesGrain(Slug);
 
     public async Task<ScheduleOutcome> AddAsync(ImmutableArray<TimeWindow> times, int? places)
     {
-        if (SessionRules.Validate(times, places) is { } problem)
+        if ((SessionRules.Validate(times, places) ?? await CheckEventAsync()) is { } problem)
         {
             return new(problem, []);
         }
 
-        if (await secrets.FindAsync(Slug) is null || (await rules.GetAsync(Slug)).IsClosed)
-        {
-            return new(ScheduleStatus.CampaignClosed, []);
-        }
-
-        var existing = await store.ListByTimesAsync(Slug, times, CancellationToken.None);
+        var existing = await sessions.ListByTimesAsync(Slug, times, CancellationToken.None);
         var added = times
             .Except(existing.Select(session => new TimeWindow(session.Start, session.End)))
             .Select(window => new EventSession(Guid.NewGuid(), window.From, window.Until, places))
             .ToList();
-        if (await store.CountAsync(Slug, CancellationToken.None) + added.Count > EventSession.MaxPerCampaign)
+        if (await sessions.CountAsync(Slug, CancellationToken.None) + added.Count > EventSession.MaxPerCampaign)
         {
             return new(ScheduleStatus.TooMany, []);
         }
 
-        await store.AddAsync(Slug, added, CancellationToken.None);
-        var span = new SessionSpan(await store.FindSpanAsync(Slug, CancellationToken.None));
-        await GrainFactory.GetEntryRulesGrain(Slug).ChangeAsync(new EntryRulesChange(Sessions: span));
-        GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+        await BeginChangeAsync();
+        await sessions.AddAsync(Slug, added, CancellationToken.None);
+        await PublishAsync();
 
         // A duplicate activation may have added some of these times first, with other IDs.
-        return new(ScheduleStatus.Saved, await store.ListByTimesAsync(Slug, times, CancellationToken.None));
+        return new(ScheduleStatus.Saved, await sessions.ListByTimesAsync(Slug, times, CancellationToken.None));
+    }
+
+    public async Task<ScheduleOutcome> ChangeAsync(Guid id, SessionChange change)
+    {
+        if (await sessions.FindAsync(Slug, id, CancellationToken.None) is not { } current)
+        {
+            return new(ScheduleStatus.UnknownSession, []);
+        }
+
+        var times = change.Times ?? new(current.Start, current.End);
+        var places = change.Places is { } limit ? limit.Count : current.Places;
+        if ((SessionRules.Validate([times], places) ?? await CheckEventAsync()) is { } problem)
+        {
+            return new(problem, []);
+        }
+
+        if (current.IsCalledOff)
+        {
+            return new(ScheduleStatus.CalledOff, []);
+        }
+
+        if ((await sessions.ListByTimesAsync(Slug, [times], CancellationToken.None)).Any(other => other.Id != id))
+        {
+            return new(ScheduleStatus.TimesTaken, []);
+        }
+
+        await BeginChangeAsync(change.Site);
+        var changed = current with { Start = times.From, End = times.Until, Places = places };
+        await store.ChangeAsync(changed, CancellationToken.None);
+        await PublishAsync();
+        await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
+        return await ReadOutcomeAsync(id);
+    }
+
+    public async Task<ScheduleOutcome> CallOffAsync(Guid? id, string site, string? text)
+    {
+        if (await CheckEventAsync() is ScheduleStatus.CampaignClosed)
+        {
+            return new(ScheduleStatus.CampaignClosed, []);
+        }
+
+        if (id is null)
+        {
+            return new(await CallOffEventAsync(site, text), []);
+        }
+
+        if (await sessions.FindAsync(Slug, id, CancellationToken.None) is not { } session)
+        {
+            return new(ScheduleStatus.UnknownSession, []);
+        }
+
+        if (!session.IsCalledOff && session.End <= time.GetUtcNow())
+        {
+            return new(ScheduleStatus.Ended, []);
+        }
+
+        await BeginChangeAsync(site);
+        await store.CallOffAsync(session.Id, text, CancellationToken.None);
+        await PublishAsync();
+        return await ReadOutcomeAsync(session.Id);
+    }
+
+    public async Task<int> DeleteUnusedAsync(TimeWindow period, Guid? id)
+    {
+        await BeginChangeAsync();
+        var count = await store.DeleteUnusedAsync(Slug, period, id, CancellationToken.None);
+        await PublishAsync();
+        return count;
+    }
+
+    public Task<WorkProgress> GetProgressAsync() =>
+        Task.FromResult(_progress with { Status = _isUpToDate ? WorkStatus.Done : Status });
+
+    protected override async Task<NextStep> StepAsync(ScheduleIntent intent, CancellationToken cancellationToken)
+    {
+        if (await CheckEventAsync() is ScheduleStatus.CampaignClosed)
+        {
+            return NextStep.None;
+        }
+
+        if (_pass is not { } pass)
+        {
+            return await StartPassAsync(intent, cancellationToken);
+        }
+
+        if (_batches.TryPeek(out var batch))
+        {
+            var failed = await ProcessItemsAsync(batch, id => UpdateTicketAsync(pass, id), cancellationToken);
+            _batches.Dequeue();
+            _progress = _progress.Add(batch.Length, failed);
+        }
+        else
+        {
+            await EndPassAsync(intent, pass, cancellationToken);
+        }
+
+        return NextStep.Now;
+    }
+
+    /// <summary>Returns why the event's sessions cannot be changed, or null.</summary>
+    private async Task<ScheduleStatus?> CheckEventAsync()
+    {
+        if (await secrets.FindAsync(Slug) is null || await Rules.GetAsync() is not { IsClosed: false } history)
+        {
+            return ScheduleStatus.CampaignClosed;
+        }
+
+        return history.GetCurrent().Event.IsCalledOff || Intent?.CallOff is not null ? ScheduleStatus.CalledOff : null;
+    }
+
+    private async Task<ScheduleStatus> CallOffEventAsync(string site, string? text)
+    {
+        var now = time.GetUtcNow();
+        var rules = (await Rules.GetAsync()).GetCurrent();
+        if (!rules.Event.IsCalledOff && EventHours.IsOver(rules, now))
+        {
+            return ScheduleStatus.Ended;
+        }
+
+        await BeginChangeAsync(site, new EventCallOff(now, text));
+        await PublishAsync();
+        return ScheduleStatus.Saved;
+    }
+
+    private async Task BeginChangeAsync(string site = "", EventCallOff? callOff = null)
+    {
+        var pending = Intent ?? new();
+        await BeginAsync(new(site.Length > 0 ? site : pending.Site, pending.CallOff ?? callOff));
+
+        // The change may overtake the pass that is under way, whose email would then be wrong.
+        _pass = null;
+        _progress = new(WorkStatus.Running);
+        _isUpToDate = false;
+        ContinueInBackground();
+    }
+
+    /// <summary>Brings the event's dates, its call-off and its scanners into line with what is stored.</summary>
+    private async Task PublishAsync()
+    {
+        var callOff = Intent?.CallOff;
+        var span = new SessionSpan(await sessions.FindSpanAsync(Slug, CancellationToken.None));
+        await Rules.ChangeAsync(new EntryRulesChange(CallOff: callOff is not null, Sessions: span));
+        if (callOff is not null)
+        {
+            await store.CallOffRemainingAsync(Slug, callOff.At, CancellationToken.None);
+        }
+
+        GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+    }
+
+    private async Task<ScheduleOutcome> ReadOutcomeAsync(Guid id) =>
+        new(ScheduleStatus.Saved, [.. (await sessions.FindManyAsync(Slug, [id], CancellationToken.None)).Values]);
+
+    private async Task<NextStep> StartPassAsync(ScheduleIntent intent, CancellationToken cancellationToken)
+    {
+        // The command may have been interrupted before it got this far.
+        await PublishAsync();
+        var next = intent.CallOff is { } callOff
+            ? new ScheduleFollowUp(Session: null, callOff.Text, callOff.RepeatAt)
+            : await store.FindFollowUpAsync(Slug, cancellationToken);
+        if (next is null || next.RepeatAt > time.GetUtcNow())
+        {
+            _isUpToDate = _progress.Failed == 0;
+            return next is null ? NextStep.None : NextStep.Later;
+        }
+
+        var outdated = await store.ListOutdatedTicketsAsync(Slug, next.Session, cancellationToken);
+        if (next.IsCallOff)
+        {
+            // The audience must be fixed while the tickets are unrevoked and the waiting list exists.
+            await notices.RequestAsync(Slug, next.ToNotice(intent.Site), cancellationToken);
+        }
+
+        _pass = next;
+        _batches = new(outdated.Chunk(TicketsPerStep));
+        _progress = new(WorkStatus.Running, Total: outdated.Length);
+        return NextStep.Now;
+    }
+
+    private async Task UpdateTicketAsync(ScheduleFollowUp pass, Guid id)
+    {
+        if (!pass.IsCallOff)
+        {
+            // Every save takes the validity from the session.
+            await tickets.ChangeAsync(Slug, id, new TicketEdit());
+            return;
+        }
+
+        // Staff may have rescued the ticket by moving it to another session.
+        if (
+            pass.Session is not { } session
+            || (await holders.FindAsync(Slug, id, CancellationToken.None))?.SessionId == session.Id
+        )
+        {
+            await tickets.RevokeAsync(Slug, id);
+        }
+    }
+
+    private async Task EndPassAsync(ScheduleIntent intent, ScheduleFollowUp pass, CancellationToken cancellationToken)
+    {
+        var isFirst = pass.RepeatAt is null;
+        if (pass.IsCallOff)
+        {
+            await GrainFactory.GetSignUpGrain(Slug).CloseAsync(pass.Session?.Id);
+        }
+        else if (isFirst || _progress.Total > 0)
+        {
+            // A repeat that changed no ticket would only reach people who signed up for the new times.
+            await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
+            if (pass.Session?.End > time.GetUtcNow())
+            {
+                await notices.RequestAsync(Slug, pass.ToNotice(intent.Site), cancellationToken);
+            }
+        }
+
+        DateTimeOffset? repeatAt = isFirst || _progress.Failed > 0 ? time.GetUtcNow() + s_repeatDelay : null;
+        if (pass.Session is { } session)
+        {
+            await store.EndPassAsync(session, repeatAt, cancellationToken);
+        }
+        else
+        {
+            var callOff = repeatAt is null ? null : intent.CallOff! with { RepeatAt = repeatAt };
+            await CheckpointAsync(intent with { CallOff = callOff });
+        }
+
+        _pass = null;
     }
 }

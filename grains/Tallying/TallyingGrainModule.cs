@@ -123,6 +123,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceIndex>()
             .AddSingleton<HolderStore>()
             .AddSingleton<EventSessionStore>()
+            .AddSingleton<ScheduleStore>()
             .AddSingleton<Tickets>()
             .AddSingleton<PassStore>()
             .AddSingleton<TicketTimesStore>()

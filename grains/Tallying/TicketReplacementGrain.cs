@@ -52,6 +52,13 @@ internal sealed class TicketReplacementGrain(
             return null;
         }
 
+        // A replacement would revive a ticket that the call-off has revoked.
+        var session = await sessions.FindAsync(campaign, certificate.SessionId, CancellationToken.None);
+        if (session?.IsCalledOff ?? (await rules.GetAsync(campaign)).GetCurrent().Event.IsCalledOff)
+        {
+            return null;
+        }
+
         await BeginAsync(new ReplacementIntent(campaign, IsReplacement: true));
         await RunStepAsync(CancellationToken.None);
         return await GetReplacementIdAsync(campaign);

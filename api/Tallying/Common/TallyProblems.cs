@@ -73,10 +73,16 @@ public static class TallyProblems
         Translatable("This event has no such session.")
     );
 
+    public static readonly Problem HasSessions = new(
+        "campaign_has_sessions",
+        409,
+        Translatable("This event takes its dates and times from its sessions. Change the sessions instead.")
+    );
+
     public static readonly Problem SessionCalledOff = new(
         "session_called_off",
         409,
-        Translatable("This session has been called off.")
+        Translatable("This session or event has been called off.")
     );
 
     public static readonly Problem CodeUnknown = new("code_unknown", 404, Translatable("No ticket has this code."));

@@ -52,6 +52,17 @@ internal static class TallyingAuditPhrases
         new(Translatable("Synchronised a ticket shop"), "SynchroniseShop", "POST /api/campaigns/*/shop/sync"),
         new(Translatable("Disconnected a ticket shop"), "DisconnectShop", "DELETE /api/campaigns/*/shop"),
         new(Translatable("Added sessions to an event"), "AddSessions", "POST /api/campaigns/*/sessions"),
+        new(Translatable("Changed a session of an event"), "ChangeSession", "PATCH /api/campaigns/*/sessions/*"),
+        new(
+            Translatable("Deleted unused sessions"),
+            "DeleteSession",
+            "DeleteUnusedSessions",
+            "DELETE /api/campaigns/*/sessions/*",
+            "POST /api/campaigns/*/sessions/delete"
+        ),
+        new(Translatable("Called off a session"), "CallOffSession", "POST /api/campaigns/*/sessions/*/call-off"),
+        new(Translatable("Called off an event"), "CallOffEvent", "POST /api/campaigns/*/call-off"),
+        new(Translatable("Told the waiting list of a move"), "TellWaitingList", "POST /api/campaigns/*/move/notice"),
         new(Translatable("Saved a zone"), "SaveZone", "PUT /api/campaigns/*/zones/*"),
         new(Translatable("Closed a zone"), "CloseZone", "POST /api/campaigns/*/zones/*/close"),
         new(Translatable("Reopened a zone"), "ReopenZone", "POST /api/campaigns/*/zones/*/reopen"),

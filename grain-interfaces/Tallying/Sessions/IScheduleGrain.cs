@@ -6,9 +6,40 @@ public interface IScheduleGrain : IGrainWithStringKey
 {
     /// <summary>Adds all sessions or none. Safe to retry: a session with the same times is kept as it is.</summary>
     /// <param name="places">The places of each new session, or null for no limit.</param>
-    [Alias("add")]
+    [Alias("add"), Idempotent]
     Task<ScheduleOutcome> AddAsync(ImmutableArray<TimeWindow> times, int? places);
+
+    /// <summary>Moves or resizes a session. Its tickets and the emails follow in the background.</summary>
+    [Alias("change"), Idempotent]
+    Task<ScheduleOutcome> ChangeAsync(Guid id, SessionChange change);
+
+    /// <summary>Closes sign-up for good. The emails and the revocations follow in the background.</summary>
+    /// <param name="id">A session, or null for the whole event except the sessions that have ended.</param>
+    /// <param name="site">The base URL of the links in the emails, or empty for that of the sign-up page.</param>
+    /// <param name="text">What the organiser adds to the emails, or null.</param>
+    [Alias("call-off"), Idempotent]
+    Task<ScheduleOutcome> CallOffAsync(Guid? id, string site, string? text);
+
+    /// <summary>Deletes the sessions that start in a period and have neither a ticket nor a sign-up.</summary>
+    /// <param name="id">The only session to delete, or null for all.</param>
+    /// <returns>The number of deleted sessions.</returns>
+    [Alias("delete-unused"), Idempotent]
+    Task<int> DeleteUnusedAsync(TimeWindow period, Guid? id);
+
+    /// <summary>Returns how far the tickets have followed the moves and call-offs.</summary>
+    [Alias("progress"), Idempotent, AlwaysInterleave]
+    Task<WorkProgress> GetProgressAsync();
 }
+
+/// <summary>A change to a session. Null keeps a value.</summary>
+/// <param name="Site">The base URL of the links in the emails, or empty for that of the sign-up page.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.session-change")]
+public sealed record SessionChange(TimeWindow? Times = null, PlaceLimit? Places = null, string Site = "");
+
+/// <summary>The places of a session.</summary>
+/// <param name="Count">Null for no limit.</param>
+[GenerateSerializer, Immutable, Alias("actors.tallying.place-limit")]
+public sealed record PlaceLimit(int? Count);
 
 /// <summary>The result of a change to a campaign's sessions.</summary>
 /// <param name="Sessions">The requested sessions in order, or none if the change was rejected.</param>
@@ -24,4 +55,12 @@ public enum ScheduleStatus
     InvalidTimes,
     InvalidPlaces,
     TooMany,
+    UnknownSession,
+    CalledOff,
+
+    /// <summary>Another session has the same start and end.</summary>
+    TimesTaken,
+
+    /// <summary>The session or the event is over, so it can no longer be called off.</summary>
+    Ended,
 }

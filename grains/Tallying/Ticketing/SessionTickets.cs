@@ -33,6 +33,10 @@ internal static class SessionTickets
         };
     }
 
+    /// <summary>Returns whether the command would give a called-off event a new ticket.</summary>
+    public static bool IsTooLate(SaveCertificate command, CertificateInfo? current, EventDetails details) =>
+        details.IsCalledOff && current is null && command.Ticket is not { IsReplacement: true };
+
     public static SaveCertificate ApplyTo(SaveCertificate command, EventSession? session) =>
         session?.GetValidity() is { } validity
             ? command with

@@ -124,7 +124,8 @@ internal static class CampaignEndpoints
                 ? EntryRulesParser.EndOfDay
                 : EntryRulesParser.FormatTimeOfDay(rules.Event.EndTime),
             rules.Event.Description,
-            campaign.Doors?.SharesMetadata
+            campaign.Doors?.SharesMetadata,
+            rules.Event.IsCalledOff
         );
     }
 }
@@ -156,5 +157,6 @@ public sealed record CampaignResponse(
     string? StartTime,
     string? EndTime,
     string? Description,
-    bool? SharesMetadata
+    bool? SharesMetadata,
+    bool CalledOff
 );

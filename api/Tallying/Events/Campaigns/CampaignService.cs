@@ -212,7 +212,13 @@ internal sealed class CampaignService(
         }
 
         var history = await grains.GetEntryRulesGrain(slug).GetAsync();
-        return EntryRulesParser.ParseEventDetails(campaign, history.GetCurrent().Event);
+        var current = history.GetCurrent().Event;
+        var details = EntryRulesParser.ParseEventDetails(campaign, current);
+
+        // With sessions, stated dates are ignored, so that a client can repeat the request that created the event.
+        return current.HasSessions && details.TimeZone != current.TimeZone
+            ? throw new ProblemException(TallyProblems.HasSessions)
+            : details;
     }
 
     /// <summary>Saves the settings that belong to the entry rules. The campaign's capacity is the main zone's.</summary>

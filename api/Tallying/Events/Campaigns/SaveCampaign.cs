@@ -14,6 +14,7 @@ namespace Actors.Api.Tallying.Events;
 /// </param>
 /// <param name="StartDate">
 /// The first day, as <c>yyyy-MM-dd</c>, or an empty string to remove it. The dates do not restrict entry.
+/// Dates and times are ignored while the campaign has sessions, because they follow these.
 /// </param>
 /// <param name="EndDate">The last day, as <c>yyyy-MM-dd</c>, or an empty string to remove it.</param>
 /// <param name="Place">Where the event takes place, or an empty string to remove it.</param>

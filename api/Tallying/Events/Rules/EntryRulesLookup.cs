@@ -4,8 +4,9 @@ namespace Actors.Api.Tallying.Events;
 public sealed class EntryRulesLookup(IGrainFactory grains, PublicOptions organisation)
 {
     /// <summary>Returns the rules that are in force. The campaign must exist.</summary>
-    public async Task<EntryRules> GetCurrentAsync(string campaign) =>
-        (await grains.GetEntryRulesGrain(campaign).GetAsync()).GetCurrent();
+    public async Task<EntryRules> GetCurrentAsync(string campaign) => (await GetHistoryAsync(campaign)).GetCurrent();
+
+    public Task<EntryRulesHistory> GetHistoryAsync(string campaign) => grains.GetEntryRulesGrain(campaign).GetAsync();
 
     /// <summary>
     /// Returns the time zone for times that a request gives without an offset. For an unknown campaign, it is the

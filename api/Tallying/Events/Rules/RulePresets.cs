@@ -52,7 +52,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             ),
             Describe(
                 MultiEntry,
-                language.L("Series of sessions"),
+                language.L("Fixed number of entries"),
                 language.L("Every ticket gets in the same number of times. For a course.")
             ),
         ];

@@ -29,6 +29,17 @@ internal static class EventMoveEndpoints
             )
             .WithName("getCampaignMove")
             .WithSummary("Returns whether a move is still running.");
+        campaign
+            .MapPost("move/notice", TellWaitingListAsync)
+            .ProducesProblem(StatusCodes.Status409Conflict)
+            .WithName("sendCampaignMoveNotice")
+            .WithSummary("Emails the last change of dates or times to the waiting list, once for each address.");
+    }
+
+    private static async Task<NoContent> TellWaitingListAsync(Caller caller, EventMoveService moves, string slug)
+    {
+        await moves.TellWaitingListAsync(caller, slug);
+        return TypedResults.NoContent();
     }
 
     private static Task<MovePreview> PreviewAsync(

@@ -7,6 +7,7 @@ internal sealed class EventMoveService(
     SignUpPageStore signUpPages,
     TicketMailCounter mails,
     EarlyEntryReadiness earlyEntries,
+    ScheduleNotices notices,
     PollCache cache,
     CampaignActions actions,
     TimeProvider time
@@ -93,6 +94,21 @@ internal sealed class EventMoveService(
         return new MoveProgress(IsRunning: false, counts.Outdated, counts.WithoutAddress);
     }
 
+    /// <summary>Emails the last change of date or time to the waiting list, once for each address.</summary>
+    /// <returns>False if there has been no such change.</returns>
+    public Task<bool> TellWaitingListAsync(Caller caller, string slug) =>
+        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable, async _ =>
+        {
+            if (MovedRules.FindLastMove(await grains.GetEntryRulesGrain(slug).GetAsync()) is not { } revision)
+            {
+                return false;
+            }
+
+            var notice = new ScheduleNotice(ScheduleNoticeKind.Moved, SessionId: null, revision, Site: "");
+            await notices.RequestAsync(slug, notice, CancellationToken.None);
+            return true;
+        });
+
     private async Task<bool> MayShortenOffersAsync(string slug, EntryRules current, EntryRules moved) =>
         current.Event.GetSchedule() != moved.Event.GetSchedule()
         && await signUpPages.FindEventAsync(slug, CancellationToken.None) is { IsPublic: true } page
@@ -108,6 +124,11 @@ internal sealed class EventMoveService(
         var history = await grains.GetEntryRulesGrain(slug).GetAsync();
         var current = history.GetCurrent().Event;
         var schedule = request.ParseSchedule(current);
+        if (current.HasSessions && schedule != current.GetSchedule())
+        {
+            throw new ProblemException(TallyProblems.HasSessions);
+        }
+
         var command = new MoveEvent(
             schedule,
             request.TicketTypes,

@@ -37,13 +37,10 @@ public sealed record AddSessionsRequest(
             );
         }
 
-        var first = new TimeWindow(TruncateToSeconds(start.Value), TruncateToSeconds(end.Value));
+        var first = SessionRules.ToWholeSeconds(start.Value, end.Value);
         ScheduleProblems.ThrowIfRejected(SessionRules.Validate([first], Places));
         var rule = new RepeatRule(first, Repeat) { SlotMinutes = SlotMinutes, Except = Except ?? [] };
         var result = rule.Generate(timeZone);
         return result.Problem is { } problem ? throw ScheduleProblems.ForRule(problem) : result.Times;
     }
-
-    private static DateTimeOffset TruncateToSeconds(DateTimeOffset time) =>
-        DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds());
 }

@@ -20,14 +20,104 @@ internal static class ScheduleEndpoints
             .WithSummary("Lists the sessions in order of time.")
             .WithDescription("`from` and `to` are dates or times, and select the sessions that overlap that period.");
         campaign
-            .MapPost("sessions", AddAsync)
+            .MapGet(
+                "sessions/{id}/audience",
+                (Caller caller, ScheduleService schedule, string slug, Guid id, CancellationToken cancellationToken) =>
+                    schedule.CountAudienceAsync(caller, slug, [id], cancellationToken)
+            )
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("getEventSessionAudience")
+            .WithSummary("Counts the people whom moving or calling off a session would affect.");
+        campaign
+            .MapGet(
+                "audience",
+                (Caller caller, ScheduleService schedule, string slug, CancellationToken cancellationToken) =>
+                    schedule.CountAudienceAsync(caller, slug, [null], cancellationToken)
+            )
+            .RequireCampaignScope(TallyScopes.Admin)
+            .WithName("getCampaignAudience")
+            .WithSummary("Counts the people whom calling off the campaign would affect.");
+        MapChanges(campaign);
+    }
+
+    private static void MapChanges(RouteGroupBuilder campaign)
+    {
+        const string Final =
+            "It closes sign-up, revokes the tickets, and emails holders and the waiting list. "
+            + "It cannot be undone. For many tickets, the work continues after the response. A retry is safe.";
+
+        var changes = campaign
+            .MapGroup("")
             .RequireCampaignScope(TallyScopes.Admin)
             .WithMetadata(new RequestSizeLimitAttribute(RequestBodies.MaxEntityBytes))
-            .ProducesProblem(StatusCodes.Status409Conflict)
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        changes
+            .MapPost("sessions", AddAsync)
             .WithExample(Example)
             .WithName("addEventSessions")
             .WithSummary("Creates a session or a series of sessions.")
             .WithDescription("A session that has the same times is returned unchanged, so a retry is safe.");
+        changes
+            .MapPatch(
+                "sessions/{id}",
+                (Caller caller, ScheduleService schedule, string slug, Guid id, ChangeSessionRequest body) =>
+                    schedule.ChangeSessionAsync(caller, slug, id, body)
+            )
+            .WithName("changeEventSession")
+            .WithSummary("Moves a session, or changes its number of places.")
+            .WithDescription("Its tickets follow a move, and their holders and the waiting list get an email.");
+        changes
+            .MapDelete("sessions/{id}", DeleteAsync)
+            .WithName("deleteEventSession")
+            .WithSummary("Deletes a session that has neither tickets nor sign-ups.");
+        changes
+            .MapPost(
+                "sessions/delete",
+                (Caller caller, ScheduleService schedule, string slug, DeleteSessionsRequest body) =>
+                    schedule.DeleteUnusedSessionsAsync(caller, slug, body)
+            )
+            .WithExample("""{"from":"2036-08-01","to":"2036-08-31"}""")
+            .WithName("deleteUnusedEventSessions")
+            .WithSummary("Deletes the sessions of a period that have neither tickets nor sign-ups.");
+        changes
+            .MapPost("sessions/{id}/call-off", CallOffSessionAsync)
+            .WithName("callOffEventSession")
+            .WithSummary("Calls off a session.")
+            .WithDescription(Final);
+        changes
+            .MapPost("call-off", CallOffEventAsync)
+            .WithName("callOffCampaign")
+            .WithSummary("Calls off a campaign, except the sessions that have ended.")
+            .WithDescription(Final);
+    }
+
+    private static async Task<NoContent> DeleteAsync(Caller caller, ScheduleService schedule, string slug, Guid id)
+    {
+        await schedule.DeleteSessionAsync(caller, slug, id);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> CallOffSessionAsync(
+        Caller caller,
+        ScheduleService schedule,
+        string slug,
+        Guid id,
+        CallOffRequest body
+    )
+    {
+        await schedule.CallOffSessionAsync(caller, slug, id, body);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> CallOffEventAsync(
+        Caller caller,
+        ScheduleService schedule,
+        string slug,
+        CallOffRequest body
+    )
+    {
+        await schedule.CallOffEventAsync(caller, slug, body);
+        return TypedResults.NoContent();
     }
 
     private static Task<ListPage<EventSessionView>> ListAsync(

@@ -3,6 +3,23 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>The errors of changes to sessions.</summary>
 internal static class ScheduleProblems
 {
+    public static readonly Problem InUse = new(
+        "event_session_in_use",
+        409,
+        Translatable("This session has had tickets or sign-ups, so it cannot be deleted. Call it off instead.")
+    );
+
+    private static readonly Problem s_timesTaken = new(
+        "event_session_exists",
+        409,
+        Translatable("Another session has the same start and end.")
+    );
+    private static readonly Problem s_ended = new(
+        "event_ended",
+        409,
+        Translatable("A session or event that is over cannot be called off.")
+    );
+
     public static ProblemException ForTime(string field) =>
         ProblemException.ForField(field, Translatable("'{field}' must be an ISO 8601 time.", field));
 
@@ -42,6 +59,10 @@ internal static class ScheduleProblems
                 "repeat",
                 Translatable("An event can have at most {max} sessions.", EventSession.MaxPerCampaign)
             ),
+            ScheduleStatus.UnknownSession => new ProblemException(TallyProblems.SessionUnknown),
+            ScheduleStatus.CalledOff => new ProblemException(TallyProblems.SessionCalledOff),
+            ScheduleStatus.TimesTaken => new ProblemException(s_timesTaken),
+            ScheduleStatus.Ended => new ProblemException(s_ended),
             _ => new ProblemException(TallyProblems.CampaignClosed),
         };
     }

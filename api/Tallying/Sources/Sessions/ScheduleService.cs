@@ -5,17 +5,123 @@ internal sealed class ScheduleService(
     IGrainFactory grains,
     EventSessionStore store,
     EntryRulesLookup rules,
+    ScheduleStore schedules,
+    ScheduleNotices notices,
+    EventSites sites,
+    MailServerProvider mailServer,
     CampaignActions actions
 )
 {
+    private const Needs ToChange = Needs.Admin | Needs.Exists | Needs.Editable;
+
+    private static readonly TimeSpan s_maxWait = TimeSpan.FromSeconds(10);
+
     public Task<ListPage<EventSessionView>> AddSessionsAsync(Caller caller, string slug, AddSessionsRequest request) =>
-        actions.RunAsync(caller, slug, Needs.Admin | Needs.Exists | Needs.Editable, async _ =>
+        actions.RunAsync(caller, slug, ToChange, async _ =>
         {
             var times = request.ToTimes(await rules.GetTimeZoneAsync(slug));
             var outcome = await grains.GetEventScheduleGrain(slug).AddAsync(times, request.Places);
             ScheduleProblems.ThrowIfRejected(outcome.Status);
             return await ToViewsAsync(new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
         });
+
+    /// <summary>Moves or resizes a session, and waits a few seconds for its tickets to follow.</summary>
+    public Task<EventSessionView> ChangeSessionAsync(
+        Caller caller,
+        string slug,
+        Guid id,
+        ChangeSessionRequest request
+    ) => actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+        {
+            var change = request.ToChange(await GetSessionAsync(slug, id), await rules.GetTimeZoneAsync(slug));
+            var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
+            var grain = grains.GetEventScheduleGrain(slug);
+            var outcome = await grain.ChangeAsync(id, change with { Site = site });
+            ScheduleProblems.ThrowIfRejected(outcome.Status);
+            await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+            return (await ToViewsAsync(new(outcome.Sessions, Total: 1), CancellationToken.None)).Items[0];
+        });
+
+    public Task<WorkProgress> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
+        actions.RunAsync(caller, slug, ToChange, $"{id}", _ => CallOffAsync(caller, slug, id, request));
+
+    public Task<WorkProgress> CallOffEventAsync(Caller caller, string slug, CallOffRequest request) =>
+        actions.RunAsync(caller, slug, ToChange, _ => CallOffAsync(caller, slug, id: null, request));
+
+    public Task<DeletedSessions> DeleteSessionAsync(Caller caller, string slug, Guid id) =>
+        actions.RunAsync(caller, slug, ToChange, $"{id}", async _ =>
+        {
+            var session = await GetSessionAsync(slug, id);
+            var count = await grains.GetEventScheduleGrain(slug).DeleteUnusedAsync(new(session.Start, session.End), id);
+            return count > 0 ? new DeletedSessions(count) : throw new ProblemException(ScheduleProblems.InUse);
+        });
+
+    public Task<DeletedSessions> DeleteUnusedSessionsAsync(Caller caller, string slug, DeleteSessionsRequest request) =>
+        actions.RunAsync(caller, slug, ToChange, async _ =>
+        {
+            ProblemException.ThrowIfInvalid(request);
+            var period = await ParsePeriodAsync(slug, request.From, request.To);
+            return new DeletedSessions(await grains.GetEventScheduleGrain(slug).DeleteUnusedAsync(period, id: null));
+        });
+
+    /// <summary>Returns how many sessions <see cref="DeleteUnusedSessionsAsync"/> would delete.</summary>
+    public async Task<int> CountUnusedAsync(
+        Caller caller,
+        string slug,
+        DeleteSessionsRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
+        var period = await ParsePeriodAsync(slug, request.From, request.To);
+        return await schedules.CountUnusedAsync(slug, period, cancellationToken);
+    }
+
+    /// <param name="ids">The sessions. Null stands for the whole event.</param>
+    public async Task<ScheduleAudience> CountAudienceAsync(
+        Caller caller,
+        string slug,
+        IReadOnlyList<Guid?> ids,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Admin | Needs.Exists);
+        var known = await store.FindManyAsync(slug, ids, cancellationToken);
+        if (!ids.OfType<Guid>().All(known.ContainsKey))
+        {
+            throw new ProblemException(TallyProblems.SessionUnknown);
+        }
+
+        var audience = new ScheduleAudience(0, 0, 0, 0, HasMailServer: mailServer.Current.Host is not null);
+        foreach (var id in ids)
+        {
+            var people = await notices.ListAudienceAsync(slug, ScheduleNoticeKind.CalledOff, id, cancellationToken);
+            audience = audience.Add(people);
+        }
+
+        return audience;
+    }
+
+    public async Task<WorkProgress> GetProgressAsync(Caller caller, string slug)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await grains.GetEventScheduleGrain(slug).GetProgressAsync();
+    }
+
+    /// <summary>Returns the sessions of the series' last weeks, which are enough to recognise its pattern.</summary>
+    public async Task<IReadOnlyList<EventSession>> ListLastAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        const int Days = 71;
+
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await store.FindSpanAsync(slug, cancellationToken) is { Until: var end }
+            ? await store.ListAsync(slug, new(end.AddDays(-Days), end), RepeatRule.MaxTimes, cancellationToken)
+            : [];
+    }
 
     /// <summary>Lists the sessions that overlap a period. Its limits are ISO 8601 dates or times, or null.</summary>
     public async Task<ListPage<EventSessionView>> ListAsync(
@@ -28,13 +134,32 @@ internal sealed class ScheduleService(
     )
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var page = await store.PageAsync(slug, await ParsePeriodAsync(slug, from, to), query, cancellationToken);
+        return await ToViewsAsync(page, cancellationToken);
+    }
+
+    private async Task<WorkProgress> CallOffAsync(Caller caller, string slug, Guid? id, CallOffRequest request)
+    {
+        ProblemException.ThrowIfInvalid(request);
+        var site = await sites.ChooseAsync(caller, slug, TallyScopes.Admin);
+        var grain = grains.GetEventScheduleGrain(slug);
+        var outcome = await grain.CallOffAsync(id, site, request.GetPlainText());
+        ScheduleProblems.ThrowIfRejected(outcome.Status);
+        return await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
+    }
+
+    private async Task<EventSession> GetSessionAsync(string slug, Guid id) =>
+        await store.FindAsync(slug, id, CancellationToken.None)
+        ?? throw new ProblemException(TallyProblems.SessionUnknown);
+
+    private async Task<TimeWindow> ParsePeriodAsync(string slug, string? from, string? to)
+    {
         var timeZone = await rules.GetTimeZoneAsync(slug);
         var period = new OwnValidity(
             Times.TryParse(from, timeZone, out var start) ? start : throw ScheduleProblems.ForTime(nameof(from)),
             Times.TryParseEnd(to, timeZone, out var end) ? end : throw ScheduleProblems.ForTime(nameof(to))
         );
-        var page = await store.PageAsync(slug, period.ToWindow(), query, cancellationToken);
-        return await ToViewsAsync(page, cancellationToken);
+        return period.ToWindow();
     }
 
     private async Task<ListPage<EventSessionView>> ToViewsAsync(

@@ -11,8 +11,11 @@ internal sealed class ReplacementService(Tickets tickets, HolderStore holders, C
         actions.RunAsync(caller, slug, Needs.Write | Needs.Exists | Needs.Open, uuid, async _ =>
         {
             var id = (await GetHolderAsync(slug, uuid)).Id;
-            var replacement = await tickets.ReplaceAsync(slug, id)
-                ?? throw new ProblemException(TallyProblems.CertificateErased);
+            if (await tickets.ReplaceAsync(slug, id) is not { } replacement)
+            {
+                var isErased = (await GetHolderAsync(slug, uuid)).Erased;
+                throw new ProblemException(isErased ? TallyProblems.CertificateErased : TallyProblems.SessionCalledOff);
+            }
 
             // Checking afterwards also covers a transfer that was still in progress.
             await holders.EnsureNotTransferredAsync(id);

@@ -11,7 +11,13 @@ public static class MovedRules
         var dayEnds = command.Zones ? MoveDayEnd(current.Zones[0]) : current.Zones[0].DayEnds;
         var moved = current with
         {
-            Event = command.Schedule with { Place = current.Event.Place, Description = current.Event.Description },
+            Event = current.Event.HasSessions
+                ? current.Event
+                : command.Schedule with
+                {
+                    Place = current.Event.Place,
+                    Description = current.Event.Description,
+                },
             Zones = command.Zones ? [.. current.Zones.Select(MoveZone)] : current.Zones,
             Types = command.Types ? [.. current.Types.Select(MoveType)] : current.Types,
         };
@@ -41,6 +47,18 @@ public static class MovedRules
                     dayEnds
                 ),
             };
+    }
+
+    /// <summary>Returns the revision that last changed the event's own dates or times, or null.</summary>
+    public static int? FindLastMove(EntryRulesHistory history)
+    {
+        var current = history.GetCurrent().Event;
+        var since = history
+            .Versions.Reverse()
+            .TakeWhile(rules => rules.Event.GetSchedule() == current.GetSchedule())
+            .Count();
+        var hadDates = history.Versions.SkipLast(since).Any(rules => rules.Event.StartDate is not null);
+        return hadDates && !current.HasSessions ? (int)history.Revision - since + 1 : null;
     }
 
     /// <summary>Returns the opening times that a zone had before it was closed, on the event's current dates.</summary>

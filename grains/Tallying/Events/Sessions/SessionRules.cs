@@ -4,7 +4,7 @@ namespace Actors.Tallying.Events;
 public static class SessionRules
 {
     /// <summary>Leaves room to add margins and retention periods to any session's end.</summary>
-    private const int MaxYear = 3000;
+    public const int MaxYear = 3000;
 
     /// <summary>Returns why sessions cannot be saved, or null if they can.</summary>
     public static ScheduleStatus? Validate(IReadOnlyList<TimeWindow> times, int? places)
@@ -16,6 +16,12 @@ public static class SessionRules
 
         return places is < 0 or > EventSession.MaxPlaces ? ScheduleStatus.InvalidPlaces : null;
     }
+
+    public static TimeWindow ToWholeSeconds(DateTimeOffset start, DateTimeOffset end) =>
+        new(
+            DateTimeOffset.FromUnixTimeSeconds(start.ToUnixTimeSeconds()),
+            DateTimeOffset.FromUnixTimeSeconds(end.ToUnixTimeSeconds())
+        );
 
     /// <summary>
     /// Returns the session for a person who arrives now: the running one that started last, or else the next one whose

@@ -39,6 +39,7 @@ internal sealed class DateShift
 
     public DateTimeOffset Move(DateTimeOffset time) => _change.AddDays(time, _days);
 
-    private TimeWindow[]? Move(TimeWindow[]? windows) =>
-        windows?.Select(window => _change.AddDays(window, _days)).ToArray();
+    public TimeWindow Move(TimeWindow window) => _change.AddDays(window, _days);
+
+    private TimeWindow[]? Move(TimeWindow[]? windows) => windows?.Select(Move).ToArray();
 }

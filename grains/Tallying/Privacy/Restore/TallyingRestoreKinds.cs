@@ -14,6 +14,11 @@ internal static class TallyingRestoreKinds
     public static readonly ComparedTable Campaigns = ComparedTable.ForState("campaign");
 
     private static readonly ComparedTable s_shops = ComparedTable.ForState(ShopState.Name);
+    private static readonly ComparedTable s_rules = ComparedTable.ForState("entry-rules");
+    private static readonly ComparedTable s_sessions = new("tally_session", "id", "is_called_off, revision")
+    {
+        IsOptional = true,
+    };
     private static readonly ComparedTable s_campaignList = new("tally_campaign_list", "slug");
     private static readonly ComparedTable s_readerList = new("tally_reader_list", "reader");
     private static readonly ComparedTable s_signUps = new("tally_sign_up", "id", "state");
@@ -101,6 +106,16 @@ internal static class TallyingRestoreKinds
             WHERE coalesce(postponed_until, 0) < excluded.postponed_until
             """
         ),
+        new("called-off-campaigns", Translatable("called-off events"), [s_rules], KeepCalledOffEventsAsync),
+        RestoreKind.FromSql(
+            "called-off-sessions",
+            Translatable("called-off sessions"),
+            s_sessions,
+            """
+            UPDATE tally_session AS own SET is_called_off = TRUE, revision = max(own.revision + 1, other.revision)
+            FROM replaced.tally_session other WHERE other.id = own.id AND other.is_called_off AND NOT own.is_called_off
+            """
+        ),
         new("unpublished-pages", Translatable("unpublished sign-up pages"), [s_pages], KeepUnpublishedPagesAsync)
         {
             IsInferred = true,
@@ -129,6 +144,7 @@ internal static class TallyingRestoreKinds
     public static IReadOnlyList<RestoreKind> Losses { get; } =
     [
         RestoreKind.FromAdditions("campaigns", Translatable("events"), s_campaignList),
+        RestoreKind.FromAdditions("event-sessions", Translatable("sessions of events"), s_sessions),
         new(
             "tickets",
             Translatable("tickets"),
@@ -150,6 +166,40 @@ internal static class TallyingRestoreKinds
         RestoreKind.FromAdditions("readers", Translatable("scanners"), s_readerList),
         RestoreKind.FromAdditions("scans", Translatable("scans"), s_scans, $"type <> {(int)TallyEventType.Revoked}"),
     ];
+
+    private static async Task<int> KeepCalledOffEventsAsync(RestoreComparison comparison)
+    {
+        var known = await comparison.ListAsync<string>("SELECT slug FROM main.tally_campaign_list");
+        var count = 0;
+        foreach (var pair in await comparison.ReadStatesAsync<EntryRulesHistory>(s_rules))
+        {
+            if (
+                pair.Replaced?.GetCurrent().Event is not { IsCalledOff: true } later
+                || pair.Restored?.GetCurrent().Event is { IsCalledOff: true }
+                || !known.Contains(pair.Id)
+            )
+            {
+                continue;
+            }
+
+            var history = pair.Restored
+                ?? new(Revision: 0, [EntryRules.CreateDefault(later.TimeZone)], HighestLimit: 1);
+            var rules = EntryRulesEditor.Apply(history.GetCurrent(), new EntryRulesChange(CallOff: true));
+            var next = EntryRulesEditor.AddVersion(history, rules, comparison.Now);
+            await comparison.WriteStateAsync(s_rules, pair.Key, next);
+            count += await comparison.ExecuteAsync(
+                "REPLACE INTO tally_campaign_details (campaign, revision, details) VALUES (@Id, @Revision, @details)",
+                new
+                {
+                    pair.Id,
+                    next.Revision,
+                    details = EventDetailsColumn.Format(rules.Event),
+                }
+            );
+        }
+
+        return count;
+    }
 
     private static async Task<int> KeepUnpublishedPagesAsync(RestoreComparison comparison)
     {

@@ -60,6 +60,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("bulk-scan-intent", Pseudonymous, "A running check-out or void"),
             new("shop", NotPersonal, "The token, list and cursors of a connection to a shop"),
             new("entry-rules", NotPersonal, "Zones, ticket types and dates"),
+            new("event-schedule-intent", NotPersonal, "The public notice of an event that is being called off"),
             new("event-move-intent", NotPersonal, "The new dates of an event that is being moved"),
             new("campaign-copy-intent", NotPersonal, "An event that is being copied"),
         ];

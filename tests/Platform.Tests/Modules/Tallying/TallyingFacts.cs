@@ -47,6 +47,14 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /api/campaigns/{slug}/latest-scans
             tally.read                GET    /api/campaigns/{slug}/sessions
             tally.admin               POST   /api/campaigns/{slug}/sessions
+            tally.admin               PATCH  /api/campaigns/{slug}/sessions/{id}
+            tally.admin               DELETE /api/campaigns/{slug}/sessions/{id}
+            tally.admin               POST   /api/campaigns/{slug}/sessions/delete
+            tally.admin               POST   /api/campaigns/{slug}/sessions/{id}/call-off
+            tally.admin               GET    /api/campaigns/{slug}/sessions/{id}/audience
+            tally.admin               POST   /api/campaigns/{slug}/call-off
+            tally.admin               GET    /api/campaigns/{slug}/audience
+            tally.admin               POST   /api/campaigns/{slug}/move/notice
             tally.read                GET    /api/campaigns/{slug}/visits
             tally.read                GET    /api/campaigns/{slug}/visits.csv
             tally.write               POST   /api/campaigns/{slug}/conflicts/{conflictId}/resolve
@@ -228,6 +236,12 @@ internal sealed class TallyingFacts : ModuleFacts
             "POST /api/campaigns/{slug}/move/preview",
             "POST /api/campaigns/{slug}/keys",
             "POST /api/campaigns/{slug}/sessions",
+            "PATCH /api/campaigns/{slug}/sessions/{id}",
+            "DELETE /api/campaigns/{slug}/sessions/{id}",
+            "POST /api/campaigns/{slug}/sessions/delete",
+            "POST /api/campaigns/{slug}/sessions/{id}/call-off",
+            "POST /api/campaigns/{slug}/call-off",
+            "POST /api/campaigns/{slug}/move/notice",
             "PUT /api/campaigns/{slug}/sign-up",
             "POST /api/campaigns/{slug}/sign-up/preview",
             "POST /api/campaigns/{slug}/presets/{presetId}",
@@ -287,11 +301,11 @@ internal sealed class TallyingFacts : ModuleFacts
         """
             state:bulk-action-intent tally_bulk_action tally_bulk_batch
             state:attendee-intent state:bulk-scan-intent state:campaign-copy-intent state:campaign-zone-counts
-            state:entry-rules state:event-move-intent tally_attendee tally_attendee_cursor tally_barcode
+            state:event-schedule-intent state:event-move-intent tally_attendee tally_attendee_cursor tally_barcode
             tally_campaign_details tally_campaign_list tally_contact tally_data_generation tally_entry
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_replacement tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
-            tally_session tally_speed_warning tally_stay tally_walk_in
+            tally_speed_warning tally_stay tally_walk_in
             """;
 }
