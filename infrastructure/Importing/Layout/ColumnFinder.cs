@@ -52,7 +52,7 @@ internal sealed class ColumnFinder(
             (> 0, 0, > 0) when Complements(known.Full, known.Surname) => new(0, known.Full, known.Surname),
             (> 0, 0, 0) when Mostly(known.Full, IsSingleWord) => FindLabelledPair(known.Full) ?? known,
             (0, > 0, 0) => FindLabelledPair(known.Given) ?? known,
-            (0, 0, > 0) => FindLabelledPair(known.Surname) ?? known,
+            (0, 0, > 0) => FindLabelledPair(known.Surname) ?? known with { Given = FindOtherName(known.Surname) },
             _ => known,
         };
     }
@@ -111,6 +111,15 @@ internal sealed class ColumnFinder(
                 )
             );
     }
+
+    /// <summary>Returns the neighbour of a surname that holds any other name, as "Christian name" does, or 0.</summary>
+    private int FindOtherName(int surname) =>
+        _free.Find(column =>
+            Math.Abs(column - surname) == 1
+            && Mentions(column, FieldContent.Name)
+            && IsVaried(column)
+            && Mostly(column, IsSingleWord)
+        );
 
     /// <summary>Returns whether a column's header contains a known one.</summary>
     private bool Mentions(int column, FieldContent content)

@@ -183,7 +183,11 @@ public sealed class RowScreening
             var isClear = mark is RowMark.Summary && summaries.TrueForAll(row => IsNamedTotal(row) || IsHeader(row));
             var topic = Translatable("Rows that may not belong to the list");
             var answer = _questions.Ask(
-                new ImportQuestion(id, topic, text, rows.Count, s_rowChoices) { Suggestion = isClear ? Skip : null }
+                new ImportQuestion(id, topic, text, rows.Count, s_rowChoices)
+                {
+                    Suggestion = isClear ? Skip : null,
+                    Answer = mark is RowMark.Summary && rows.TrueForAll(IsClosingTotal) ? Skip : null,
+                }
             );
             if (answer != Import)
             {
@@ -198,6 +202,13 @@ public sealed class RowScreening
         var isSummary = isOdd || BeginsWithTotal(row) || IsHeader(row) || IsTitle(row);
         return isSummary ? RowMark.Summary : row.Mark;
     }
+
+    /// <summary>Returns whether a row such as "Total: 16 members" ends the list, below an empty row.</summary>
+    private bool IsClosingTotal(SheetRow row) =>
+        row.Line == _table.Rows[^1].Line
+        && OddRowFinder.FollowsEmptyRow(_table.Rows, _table.Rows.Count - 1)
+        && BeginsWithTotal(row)
+        && row.Cells.Any(cell => cell.Any(char.IsDigit));
 
     /// <summary>Returns whether a row repeats the header, as it does where two lists were pasted together.</summary>
     private bool IsHeader(SheetRow row) =>

@@ -16,6 +16,9 @@ internal sealed class SectionHeadings
     private readonly List<Heading> _candidates;
     private readonly Dictionary<int, RowStatus> _statusesByLine = [];
 
+    /// <summary>Whether the whole list is in groups, such as classes, with no evidence of a status.</summary>
+    private readonly bool _onlyGroups;
+
     /// <param name="isTotal">Returns whether a row is a total, which does not begin a section.</param>
     public SectionHeadings(ImportTable table, Func<SheetRow, bool> isTotal)
     {
@@ -23,6 +26,12 @@ internal sealed class SectionHeadings
         var indexes = FindIndexes(table).FindAll(index => !isTotal(table.Rows[index]));
         var ends = indexes.Skip(1).Append(_rows.Count);
         _candidates = [.. indexes.Zip(ends, CreateHeading)];
+        _onlyGroups =
+            indexes is [0, _, ..]
+            && _candidates.Skip(1).All(heading => heading.IsSetApart)
+            && indexes.TrueForAll(index => _rows[index + 1].FilledCount >= MinFilledForContrast)
+            && _candidates.TrueForAll(heading => StatusWords.ReadValue(heading.Text) is null)
+            && !ShopExports.IsOne(table);
     }
 
     /// <summary>The numbers of the rows that may be headings, whatever the answers are.</summary>
@@ -84,7 +93,11 @@ internal sealed class SectionHeadings
         {
             var count = asked.Sum(heading => heading.RowCount);
             var answer = questions.Ask(
-                new ImportQuestion(id, topic, label, count, answers) { Suggestion = choices.ToAnswer(likely) }
+                new ImportQuestion(id, topic, label, count, answers)
+                {
+                    Suggestion = choices.ToAnswer(likely),
+                    Answer = _onlyGroups ? StatusChoices.Valid : null,
+                }
             );
             if (answer != NotAHeading)
             {

@@ -39,6 +39,9 @@ public sealed class ImportTableTests
     [InlineData("Child;Allergy|Emma;Peanuts|Liam;Gluten", "name:1")]
     [InlineData("Name;Parent first name|Emma;John", "name:1")]
     [InlineData("School;Pupil|Oak Park;Ada King|Oak Park;Bo Li|Elm Road;Cy Roy", "name:2")]
+    [InlineData("Familienname;Rufname|Koch;Lea", "lastName:1 firstName:2")]
+    [InlineData("Christian name;Surname|Ada;King", "firstName:1 lastName:2")]
+    [InlineData("Surname;Parent name|King;Bo King", "lastName:1")]
     [InlineData("Who;Contact|Ada King;a@example.org", "name:1 email:2")]
     [InlineData("Barcode;Block|A7K2;North Stand", "barcode:1")]
     public void NameColumns_BelowAConfirmedHeader_AreFoundByHeadersAndValues(string file, string expected)
@@ -69,10 +72,31 @@ public sealed class ImportTableTests
         Assert.Equal(isOdd, OddRowFinder.FindLines(Parse($"Name;Class;Phone;Email|{rows}{last}", 1)).Contains(7));
     }
 
+    [Theory]
+    [InlineData("Ada;1;x|Bo;2;x||Total : 2 inscrits", false)]
+    [InlineData("Ada;1;x|Bo;2;x|Total : 2 inscrits", true)]
+    [InlineData("Woodwind|Ada;1;x||Brass|Bo;2;x", false)]
+    [InlineData("Woodwind|Ada;1;x||Waiting list|Bo;2;x", true)]
+    [InlineData("Ada;1;x||Reserves|Bo;2;x", true)]
+    public void ClosingTotalAndGroupHeadings_NeedNoAnswerIfTheyAreClear(string rows, bool isAsked)
+    {
+        var table = Parse($"Name;Seat;Meal|{rows}", headerLine: 1);
+        var questions = new QuestionList(table);
+
+        var screening = new RowScreening(table, questions, StatusChoices.ForTickets, (_, text) => text);
+
+        Assert.Equal(isAsked, questions.Questions.Any(question => question.Answer is null));
+        Assert.DoesNotContain(table.Rows, row => row.FilledCount == 1 && screening.GetStatus(row) is RowStatus.Valid);
+    }
+
     private static ImportTable Parse(string file, int? headerLine)
     {
         var rows = file.Split('|').Select((line, index) => new SheetRow(index + 1, [.. line.Split(';')]));
-        return ImportTable.FromBestSheet([new Sheet("Sheet", [.. rows])], AttendeeFields.All, headerLine: headerLine);
+        return ImportTable.FromBestSheet(
+            [new Sheet("Sheet", [.. rows.Where(row => row.FilledCount > 0)])],
+            AttendeeFields.All,
+            headerLine: headerLine
+        );
     }
 
     private static ImportTable Read(string header, params string[] cells)
