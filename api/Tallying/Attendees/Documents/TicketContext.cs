@@ -49,7 +49,7 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
     }
 
     /// <summary>Makes up a ticket for previews and tests.</summary>
-    public IssuedTicket CreateSample(Language language, string site)
+    public IssuedTicket CreateSample(Language language, string site, TimeWindow? session)
     {
         var type = Rules.Types.FirstOrDefault();
         return new(
@@ -61,7 +61,7 @@ public sealed record TicketContext(CampaignInfo Campaign, EntryRules Rules, Cert
             TicketTypeColours.Get(Rules, type?.Id),
             s_sampleQrText,
             "XXXX-XXXX",
-            new TicketValidity(Rules, type, Start: null, End: null),
+            new TicketValidity(Rules, type, Start: null, End: null) { Session = session },
             CreateLinks(Guid.Empty, site)
         );
     }

@@ -9,7 +9,8 @@ internal sealed class TicketLookup(
     CertificateSecrets secrets,
     EventSessionStore sessions,
     TicketTimesStore times,
-    EntryRulesLookup rules
+    EntryRulesLookup rules,
+    TimeProvider time
 )
 {
     /// <summary>Returns what a campaign's tickets have in common, or null if the campaign does not exist.</summary>
@@ -50,7 +51,7 @@ internal sealed class TicketLookup(
 
         if (id == Guid.Empty)
         {
-            return context.CreateSample(language, site: "");
+            return await CreateSampleAsync(context, language, site: "", cancellationToken);
         }
 
         var ticket = await FindAsync(context, id, site: "", cancellationToken);
@@ -85,6 +86,18 @@ internal sealed class TicketLookup(
 
         var status = await GetStatusAsync(context, holder, cancellationToken);
         return context.CreateTicket(holder, site) with { Status = status };
+    }
+
+    /// <summary>Makes up a ticket for previews and tests. It is for the next session, if there is one.</summary>
+    public async Task<IssuedTicket> CreateSampleAsync(
+        TicketContext context,
+        Language language,
+        string site,
+        CancellationToken cancellationToken
+    )
+    {
+        var next = await sessions.ListNextAsync(context.Campaign.Slug, time.GetUtcNow(), limit: 1, cancellationToken);
+        return context.CreateSample(language, site, next is [var session] ? new(session.Start, session.End) : null);
     }
 
     /// <summary>Returns the SEQUENCE of a ticket's calendar entries.</summary>

@@ -48,7 +48,7 @@ internal sealed class SampleMailService(
         await actions.AuthorizeAsync(caller, slug, Needs.Write);
         var context = await GetContextAsync(slug);
         var template = message.ToTemplate(context, await sites.ChooseAsync(caller, slug));
-        var mail = compose("preview", template, CreateSample(context, template, "camille@example.org"));
+        var mail = compose("preview", template, await CreateSampleAsync(context, template, "camille@example.org"));
         return new TicketMailPreview(mail.Subject, mail.Text, MailBuilder.GetStandaloneHtml(mail));
     }
 
@@ -78,13 +78,21 @@ internal sealed class SampleMailService(
 
         await actionLimiter.CountAsync(caller, s_testLimit, CancellationToken.None);
         var id = $"{TallyingMailKinds.TestTicket.IdPrefix}{Guid.NewGuid():N}";
-        var mail = compose(id, template, CreateSample(context, template, request.To));
+        var mail = compose(id, template, await CreateSampleAsync(context, template, request.To));
         await queue.EnqueueAsync(mail, CancellationToken.None);
         return new MailCountResponse(Count: 1, Emails: 1);
     }
 
-    private TicketBundle CreateSample(TicketContext context, AttendeeMailTemplate template, string address) =>
-        new(MailAddresses.Parse(address), [context.CreateSample(eventMail.GetLanguage(template), template.Site)]);
+    private async Task<TicketBundle> CreateSampleAsync(
+        TicketContext context,
+        AttendeeMailTemplate template,
+        string address
+    )
+    {
+        var language = eventMail.GetLanguage(template);
+        var sample = await tickets.CreateSampleAsync(context, language, template.Site, CancellationToken.None);
+        return new(MailAddresses.Parse(address), [sample]);
+    }
 
     private async Task<TicketContext> GetContextAsync(string slug) =>
         await tickets.FindContextAsync(slug) ?? throw new ProblemException(TallyProblems.CampaignUnknown);
