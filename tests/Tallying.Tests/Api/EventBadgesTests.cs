@@ -89,6 +89,24 @@ public sealed class EventBadgesTests
         Assert.Equal(expected, _badges.Describe(ticket).Company);
     }
 
+    [Fact]
+    public void Describe_TicketOfASession_ShowsItsTimesWithoutTheMargins()
+    {
+        var start = DayEnds.ToInstant(
+            new DateOnly(2027, 3, 17),
+            new TimeOnly(14, 30),
+            TimeZones.Find(s_event.TimeZone)
+        );
+        var ticket = Create("Ada", "King") with
+        {
+            ValidityStart = start.AddMinutes(-15),
+            ValidityEnd = start.AddMinutes(45),
+            SessionTimes = new(start, start.AddMinutes(30)),
+        };
+
+        Assert.Equal("17 March, 14:30–15:00", _badges.Describe(ticket).Dates);
+    }
+
     private static TimeWindow GetDay(int day) =>
         ZoneDays.GetPeriod(s_event, new Zone(Zone.MainId).DayEnds, new DateOnly(2027, 3, day));
 

@@ -5,7 +5,7 @@ internal static class ReminderRules
 {
     public static readonly TimeSpan Lead = TimeSpan.FromHours(24);
 
-    /// <summary>Gives the reminder of a late evening time to leave, although its day begins at midnight.</summary>
+    /// <summary>A reminder expires at midnight, which would leave one for a late evening too little time.</summary>
     private static readonly TimeSpan s_minDuration = TimeSpan.FromHours(2);
 
     /// <summary>Stands in for a missing start time, so that no reminder is sent at midnight.</summary>

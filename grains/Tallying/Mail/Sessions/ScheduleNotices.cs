@@ -103,7 +103,7 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
             FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}
               LEFT JOIN tally_session e ON e.id = c.session_id
             WHERE {isConcerned} AND NOT c.revoked AND NOT c.erased AND (NOT c.blocked OR @isForBlocked)
-              AND (c.validity_end IS NULL OR coalesce(e.ends_at, c.validity_end) > @now) AND c.change < @before
+              AND coalesce(e.ends_at > @now, c.validity_end > @now, TRUE) AND c.change < @before
             """,
             new
             {

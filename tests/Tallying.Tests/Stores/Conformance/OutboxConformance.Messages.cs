@@ -164,7 +164,7 @@ public abstract partial class OutboxConformance<THarness>
         List<string> recipients = [];
         foreach (var mail in await Outbox.ListRequestedAsync(10, Cancellation))
         {
-            if (mail.Tickets.IsEmpty)
+            if (mail.IsEmpty)
             {
                 await Outbox.SkipAsync(mail, Cancellation);
                 continue;

@@ -366,7 +366,8 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
         bool revoked = false,
         string? buyer = null,
         DateTimeOffset? end = null,
-        string campaign = "expo"
+        string campaign = "expo",
+        EventSession? session = null
     )
     {
         var certificate = new CertificateInfo(
@@ -374,13 +375,14 @@ public abstract partial class OutboxConformance<THarness> : StorageConformance<T
             campaign,
             [new("name", name)],
             [new("email", email)],
-            null,
-            end,
+            session?.GetValidity().From,
+            session?.GetValidity().Until ?? end,
             ++_lastCertificateVersion,
             revoked,
             "AC1:",
             Revision: _lastCertificateVersion,
-            Booking: buyer is null ? null : new Booking(Guid.NewGuid(), BuyerEmail: buyer)
+            Booking: buyer is null ? null : new Booking(Guid.NewGuid(), BuyerEmail: buyer),
+            SessionId: session?.Id
         );
         await Storage.GetService<CertificateStore>().SaveAsync(certificate, "ABCD1234");
         return certificate.Id;
