@@ -78,6 +78,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<AttendanceExportLimiter>();
         services.AddSingleton<AttendanceService>();
         services.AddSingleton<SessionChoiceService>();
+        services.AddSingleton<SessionAttendanceService>();
         services.AddSingleton<EventTotalsReader>();
         services.AddSingleton<VisitService>();
         services.AddSingleton<ScheduleService>();
@@ -100,6 +101,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, EarlyEntryReadiness>();
         services.AddSingleton<IReadinessSource, PassReadiness>();
+        services.AddSingleton<IReadinessSource, SessionReadiness>();
         services.AddSingleton<IReadinessSource, ShopReadiness>();
         services.AddSingleton<IReadinessSource, SignUpReadiness>();
         services.AddSingleton<IReadinessSource, BarcodeReadiness>();

@@ -118,6 +118,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendanceStore>()
             .AddSingleton<VisitStore>()
             .AddSingleton<AttestationReader>()
+            .AddSingleton<SessionAttendanceStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()

@@ -132,6 +132,7 @@ internal static class TallyingAuditPhrases
         new(Translatable("Issued a pass"), "IssuePass", "POST /api/campaigns/*/desk/members"),
         new(Translatable("Emailed a new ticket"), "SendNewTicket"),
         new(Translatable("Changed the type of tickets"), "ChangeTicketTypes"),
+        new(Translatable("Changed the session of tickets"), "ChangeTicketSessions"),
         new(Translatable("Previewed the undo of an import"), "PreviewUndo"),
         new(Translatable("Undid an import"), "UndoImport", "POST /api/campaigns/*/imports/*/undo"),
         new(Translatable("Changed the validity of tickets"), "ChangeTicketValidities"),

@@ -30,4 +30,7 @@ public enum PassStatus
 
     /// <summary>The deduction exceeds the balance.</summary>
     TooFewEntries,
+
+    /// <summary>A session sets the validity, so the certificate cannot be renewed.</summary>
+    InSession,
 }

@@ -1,3 +1,5 @@
+using Actors.Privacy;
+
 namespace Actors.Tallying.Tests.Grains;
 
 public sealed class CampaignLifecycleTests
@@ -149,6 +151,35 @@ public sealed class CampaignLifecycleTests
         var eraser = world.Cluster.Services.GetRequiredService<CertificateEraser>();
         await eraser.AnonymiseAsync(Slug, card, due.Revision, Cancellation);
         Assert.Empty(await ListErasedAsync(world, card));
+    }
+
+    [Fact]
+    public async Task Retention_InAnUnusedSeriesThatGoesOn_CountsFromEachSessionsEnd()
+    {
+        await using var world = await TallyWorld.StartAsync();
+        var services = world.Cluster.Services;
+        var period = await services
+            .GetRequiredService<RetentionPeriods>()
+            .GetAsync(TallyingRetention.Campaigns, Cancellation);
+        var start = DateTimeOffset.FromUnixTimeSeconds(world.Now.ToUnixTimeSeconds());
+        int[] days = [10, 20, period.Days + 100];
+        var added = await world
+            .Cluster.Grains.GetEventScheduleGrain(Slug)
+            .AddAsync(
+                [.. days.Select(day => new TimeWindow(start.AddDays(day), start.AddDays(day).AddHours(1)))],
+                places: null
+            );
+        Guid[] ids = [Guid.NewGuid(), Guid.NewGuid()];
+        foreach (var (id, session) in ids.Zip(added.Sessions))
+        {
+            await services
+                .GetRequiredService<Tickets>()
+                .IssueAsync(Slug, new NewTicket(id, new(Name: "Ada", SessionId: session.Id)));
+        }
+
+        await ApplyRetentionAsync(world, afterDays: period.Days + 11);
+
+        Assert.Equal([ids[0]], await ListErasedAsync(world, ids));
     }
 
     private static async Task<string> AddCoordinatorAsync(TallyWorld world, string campaign)

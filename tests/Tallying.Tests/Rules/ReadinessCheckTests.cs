@@ -226,6 +226,21 @@ public sealed class ReadinessCheckTests
     }
 
     [Fact]
+    public void Run_FullSlotsWhoseValiditiesOverlap_FindsNothing()
+    {
+        _event = s_dates with { HasSessions = true };
+        _main = _main with { Policy = EntryPolicy.Once, Capacity = 30, RefuseWhenFull = true };
+        _readers = [s_door with { Direction = ReaderDirection.Entry }];
+        _tickets =
+        [
+            new(Type: null, At(16, 9), At(16, 12), 30, IsForSession: true),
+            new(Type: null, At(16, 11), At(16, 14), 30, IsForSession: true),
+        ];
+
+        Assert.Empty(Summarise());
+    }
+
+    [Fact]
     public void Run_HundredThousandDifferentValidities_IsOneFinding()
     {
         var ends = Enumerable.Range(1, 100_000).Select(minutes => At(16, 7).AddMinutes(minutes));

@@ -63,7 +63,12 @@ internal sealed class AttestationPdf(FontLibrary fonts, OrganisationProvider org
                 MaxHeight: 62,
                 Gap: 2
             ),
-            new Block(Attestation.FormatHours(ticket.Validity.Rules, language), soft, MaxHeight: 18, Gap: 2),
+            new Block(
+                Attestation.FormatHours(ticket.Validity.Rules, language, attestation.Session),
+                soft,
+                MaxHeight: 18,
+                Gap: 2
+            ),
             new Block(ticket.Place, soft, MaxHeight: 34, Gap: 0)
         );
         var issuedOn = EventDateTexts.FormatDays(language, attestation.IssuedOn, attestation.IssuedOn);

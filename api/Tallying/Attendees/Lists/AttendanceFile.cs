@@ -49,6 +49,7 @@ internal sealed class AttendanceFile(
                 language.L("Buyer’s email")
             ),
             .. questions.Select(question => language.L("Answer: {question}", question)),
+            .. SelectSessionColumns(language.L("Session")),
         ];
 
     private string[] CommonHeader =>
@@ -115,7 +116,7 @@ internal sealed class AttendanceFile(
     public Task WriteStaysCsvAsync(Stream output, string slug, CancellationToken cancellationToken)
     {
         var ids = attendees.Read(cancellationToken).Select(line => line.Uuid);
-        var rows = new StayTable(store, rules, language).ReadAsync(slug, ids, cancellationToken);
+        var rows = new StayTable(store, rules, attendees.Sessions, language).ReadAsync(slug, ids, cancellationToken);
         return WriteRowsAsync(output, rows, cancellationToken);
     }
 
@@ -241,6 +242,9 @@ internal sealed class AttendanceFile(
                 .. nameParts,
                 .. booking,
                 .. answers,
+                .. SelectSessionColumns(
+                    line.Session is { } session ? SessionTexts.FormatCell(session, _timeZone) : null
+                ),
             ];
         }
     }
@@ -250,6 +254,8 @@ internal sealed class AttendanceFile(
         key is HolderKeys.Name or HolderKeys.Email or Holder.ReferenceField
             ? AttendanceLabels.GetFieldLabel(key, language)
             : key;
+
+    private T[] SelectSessionColumns<T>(T column) => rules.Event.HasSessions ? [column] : [];
 
     private T[] SelectBookingColumns<T>(params T[] columns) => attendees.HasBookings ? columns : [];
 

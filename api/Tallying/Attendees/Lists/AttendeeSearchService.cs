@@ -6,6 +6,7 @@ internal sealed class AttendeeSearchService(
     AttendeeListReader lists,
     AttendeeCodeLookup codes,
     EntryRulesLookup rules,
+    EventSessionStore sessions,
     PollCache cache,
     CampaignActions actions,
     TimeProvider time
@@ -55,7 +56,16 @@ internal sealed class AttendeeSearchService(
     {
         query = query with { Sort = query.Sort ?? AttendanceStore.SurnameSort };
         var page = await ListCertificatesAsync(caller, slug, query, filters, cancellationToken);
-        return await cache.ReadAsync(caller, page, cancel => store.AddDetailsAsync(page, cancel), cancellationToken);
+        return await cache.ReadAsync(caller, page, AddDetailsAsync, cancellationToken);
+
+        async Task<ListPage<AttendeeListItem>> AddDetailsAsync(CancellationToken cancel)
+        {
+            var items = await store.AddDetailsAsync(page, cancel);
+            var found = await sessions.FindManyAsync(slug, page.Items.Select(line => line.SessionId), cancel);
+            return items.Select(item =>
+                item.Line.SessionId is { } id ? item with { Session = found.GetValueOrDefault(id) } : item
+            );
+        }
     }
 
     /// <summary>

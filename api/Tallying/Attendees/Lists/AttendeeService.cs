@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying.Attendees;
 internal sealed class AttendeeService(
     IGrainFactory grains,
     AttendanceStore store,
+    EventSessionStore sessions,
     RetentionPeriods retention,
     CampaignActions actions,
     TimeProvider time
@@ -26,6 +27,16 @@ internal sealed class AttendeeService(
         var person = await GetAttendeeOrThrowAsync(slug, uuid, cancellationToken);
         await access.RecordReadAsync($"{person.Certificate.Id}");
         return person;
+    }
+
+    public async Task<EventSession?> FindSessionAsync(
+        Caller caller,
+        CertificateInfo ticket,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, ticket.Campaign, Needs.Read);
+        return await sessions.FindAsync(ticket.Campaign, ticket.SessionId, cancellationToken);
     }
 
     /// <summary>Returns the name of the reader that added a walk-in, or null for any other certificate.</summary>

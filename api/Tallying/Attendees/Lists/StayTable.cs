@@ -3,7 +3,12 @@ using System.Runtime.CompilerServices;
 namespace Actors.Api.Tallying.Attendees;
 
 /// <summary>The rows of the export of check-ins and check-outs, starting with the header.</summary>
-internal sealed class StayTable(AttendanceStore store, EntryRules rules, Language language)
+internal sealed class StayTable(
+    AttendanceStore store,
+    EntryRules rules,
+    IReadOnlyDictionary<Guid, EventSession> sessions,
+    Language language
+)
 {
     private const int AttendeesPerRead = 200;
 
@@ -26,6 +31,7 @@ internal sealed class StayTable(AttendanceStore store, EntryRules rules, Languag
             language.L("Check-out ({timeZone})", _timeZone.Id),
             language.L("Time inside"),
             "uuid",
+            .. SelectSessionColumns(language.L("Session")),
         ];
         foreach (var ids in certificates.Chunk(AttendeesPerRead))
         {
@@ -49,5 +55,13 @@ internal sealed class StayTable(AttendanceStore store, EntryRules rules, Languag
             stay.Exit is { } exit ? _timeZone.ToLocalTime(exit) : null,
             stay.Exit - stay.Entry is { } time ? $"{(int)time.TotalHours}:{time.Minutes:00}:{time.Seconds:00}" : null,
             attendee.Certificate.Id,
+            .. SelectSessionColumns(FormatSession(attendee.Certificate)),
         ];
+
+    private string?[] SelectSessionColumns(string? column) => rules.Event.HasSessions ? [column] : [];
+
+    private string? FormatSession(CertificateInfo ticket) =>
+        ticket.SessionId is { } id && sessions.TryGetValue(id, out var session)
+            ? SessionTexts.FormatCell(session, _timeZone)
+            : null;
 }

@@ -33,7 +33,7 @@ internal sealed class ReadinessService(
             caller,
             (slug, version),
             ReadinessContext.CacheLifetime,
-            cancel => store.ListClassesAsync(slug, cancel),
+            cancel => store.ListClassesAsync(slug, now, cancel),
             cancellationToken
         );
         return await cache.ReadAsync(

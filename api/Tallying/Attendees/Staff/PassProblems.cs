@@ -19,6 +19,12 @@ internal static class PassProblems
         Translatable("This ticket type has no period.")
     );
 
+    public static readonly Problem InSession = new(
+        "validity_from_session",
+        409,
+        Translatable("This ticket is valid during its session. Change its session instead.")
+    );
+
     public static Problem? FromStatus(PassStatus status) =>
         status switch
         {
@@ -50,6 +56,7 @@ internal static class PassProblems
                 409,
                 Translatable("The validity has changed since this renewal. Take back the later change first.")
             ),
+            PassStatus.InSession => InSession,
             _ => null,
         };
 }

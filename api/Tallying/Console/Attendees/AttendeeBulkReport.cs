@@ -23,6 +23,14 @@ public sealed record AttendeeBulkReport(BulkActionResult Result, string Summary)
                 language.N("{count} ticket changed.", "{count} tickets changed.", result.Done),
                 language.N("{count} kept its validity.", "{count} kept their validity.", result.Unchanged)
             ),
+            BulkActionKind.ChangeSession => (
+                language.N("{count} ticket changed.", "{count} tickets changed.", result.Done),
+                language.N(
+                    "{count} was already for this session.",
+                    "{count} were already for this session.",
+                    result.Unchanged
+                )
+            ),
             BulkActionKind.Block => (
                 language.N("{count} ticket blocked.", "{count} tickets blocked.", result.Done),
                 language.N("{count} was already blocked.", "{count} were already blocked.", result.Unchanged)

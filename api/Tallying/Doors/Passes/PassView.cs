@@ -9,6 +9,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="ValidityEnd">The exclusive end of the validity period, or null for no limit.</param>
 /// <param name="RenewedEnd">The end after a renewal for the ticket type's period, or null if there is none.</param>
 /// <param name="Extensions">The last 100 top-ups and renewals, newest first.</param>
+/// <param name="SessionId">The session that sets the validity, or null. Such a ticket cannot be renewed.</param>
 public sealed record PassView(
     Guid CertificateId,
     string? Type,
@@ -17,7 +18,8 @@ public sealed record PassView(
     int? EntriesLeft,
     DateTimeOffset? ValidityEnd,
     DateTimeOffset? RenewedEnd,
-    IReadOnlyList<PassExtension> Extensions
+    IReadOnlyList<PassExtension> Extensions,
+    Guid? SessionId = null
 )
 {
     internal static PassView Create(
@@ -37,7 +39,8 @@ public sealed record PassView(
             PassRules.GetEntriesLeft(rules, certificate.GetCurrentTerms(), state),
             certificate.ValidityEnd,
             PassPeriods.FindRenewedEnd(certificate, rules, now),
-            [.. (certificate.Pass ?? Pass.Empty).Extensions.Reverse()]
+            [.. (certificate.Pass ?? Pass.Empty).Extensions.Reverse()],
+            certificate.SessionId
         );
     }
 }

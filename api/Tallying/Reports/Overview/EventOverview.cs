@@ -6,6 +6,7 @@ namespace Actors.Api.Tallying.Reports;
 /// <param name="Inside">The number of attendees in the main zone.</param>
 /// <param name="Scanners">The number of scanners that have not been closed.</param>
 /// <param name="OfflineScanners">The scanners that went quiet recently, while the event is running.</param>
+/// <param name="Session">The current or next session, or null.</param>
 public sealed record EventOverview(
     string Slug,
     string Name,
@@ -19,5 +20,6 @@ public sealed record EventOverview(
     int ScannersOnline,
     IReadOnlyList<OfflineScanner> OfflineScanners,
     long OpenConflicts,
-    long FailedEmails
+    long FailedEmails,
+    SessionAttendance? Session = null
 );

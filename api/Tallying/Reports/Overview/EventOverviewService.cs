@@ -172,6 +172,7 @@ internal sealed class EventOverviewService(
         var query = new ListQuery(Limit: MaxScanners);
         var scanners = (await readers.ListReadersAsync(caller, schedule.Slug, query, cancellationToken)).Items;
         var isRunning = schedule.GetPhase(now) == CampaignPhase.Running;
+        var session = await figures.FindSessionAsync(caller, schedule, now, cancellationToken);
         return new EventOverview(
             schedule.Slug,
             schedule.Name,
@@ -179,13 +180,16 @@ internal sealed class EventOverviewService(
             isRunning,
             totals.Attendees,
             totals.CheckedIn,
-            await figures.FindTodayAsync(caller, schedule, now, cancellationToken),
+            session is { Expected: > 0 }
+                ? null
+                : await figures.FindTodayAsync(caller, schedule, now, cancellationToken),
             counters.Inside,
             scanners.Count(scanner => scanner.Status != "ended"),
             scanners.Count(scanner => scanner.Status == "online"),
             isRunning ? FindOfflineScanners(scanners, now) : [],
             totals.OpenConflicts,
-            totals.FailedEmails
+            totals.FailedEmails,
+            session
         );
     }
 }

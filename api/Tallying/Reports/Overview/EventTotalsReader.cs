@@ -4,6 +4,7 @@ namespace Actors.Api.Tallying.Reports;
 internal sealed class EventTotalsReader(
     CampaignOverviewStore store,
     AttendanceStore attendees,
+    SessionAttendanceStore sessions,
     AttendanceIndex index,
     EntryRulesLookup rules,
     PollCache cache
@@ -45,6 +46,22 @@ internal sealed class EventTotalsReader(
             cancellationToken
         );
     }
+
+    /// <inheritdoc cref="SessionAttendanceStore.FindCurrentOrNextAsync"/>
+    public async Task<SessionAttendance?> FindSessionAsync(
+        Caller caller,
+        CampaignSchedule schedule,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        schedule.Details.HasSessions
+            ? await cache.ReadAsync(
+                caller,
+                (schedule.Slug, nameof(FindSessionAsync)),
+                cancel => sessions.FindCurrentOrNextAsync(schedule.Slug, now, cancel),
+                cancellationToken
+            )
+            : null;
 
     /// <summary>Returns today's figures during an event of several days, or else null.</summary>
     /// <remarks>Read the totals first, because that brings the index up to date.</remarks>

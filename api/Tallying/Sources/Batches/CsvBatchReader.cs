@@ -6,8 +6,8 @@ namespace Actors.Api.Tallying.Sources;
 
 /// <summary>
 /// Reads a batch of certificates from CSV. The header names the columns: <c>id</c>, <c>validityStart</c>,
-/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, and one <c>data.{key}</c> or
-/// <c>metadata.{key}</c> column per field. Empty cells are ignored.
+/// <c>validityEnd</c>, <c>type</c>, <c>note</c>, <c>blocked</c>, <c>barcodes</c>, <c>sessionId</c>, and one
+/// <c>data.{key}</c> or <c>metadata.{key}</c> column per field. Empty cells are ignored.
 /// </summary>
 internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
 {
@@ -24,6 +24,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
         "note",
         "blocked",
         "barcodes",
+        "sessionId",
     ];
     private static readonly CsvConfiguration s_format = new(CultureInfo.InvariantCulture)
     {
@@ -235,6 +236,7 @@ internal sealed class CsvBatchReader(TimeZoneInfo zone, Charset charset)
             Note = Value("note"),
             Blocked = blocked,
             Barcodes = barcodes,
+            SessionId = Value("sessionId")?.Trim(),
         };
         return BatchRow.From(line, certificate, zone);
 

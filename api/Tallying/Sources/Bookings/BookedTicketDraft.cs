@@ -32,13 +32,14 @@ internal sealed class BookedTicketDraft(BookedTicketView? stored)
     /// <summary>
     /// Returns only what was edited, so that a colleague's change stays, and a transfer does not keep the old address.
     /// </summary>
-    public BookedTicketRequest ToRequest(Booking booking) =>
+    public BookedTicketRequest ToRequest(Booking booking, Guid? sessionIfNew) =>
         new(
             Id,
             Name == Stored?.Name ? null : Name,
             Email == Stored?.Email ? null : Email,
             Type == (Stored?.Type ?? "") ? null : Type,
             Decision.Length > 0 && NamesAnotherPerson(booking) ? Decision == Transfer : null,
-            IsDetached
+            IsDetached,
+            Stored is null ? sessionIfNew?.ToString() : null
         );
 }

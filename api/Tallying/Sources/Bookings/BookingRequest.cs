@@ -49,7 +49,8 @@ public sealed record BookingRequest(
             ticket.Type,
             Booking: ticket.Detach ? Booking.None : null,
             Name: ReadText($"{path}.name", ticket.Name),
-            Email: ReadEmail($"{path}.email", ticket.Email)
+            Email: ReadEmail($"{path}.email", ticket.Email),
+            SessionId: CertificateRequest.ParseSessionId(ticket.SessionId, $"{path}.sessionId")
         );
         return new(ticket.Id, edit, ticket.Transfer);
     }
@@ -90,11 +91,13 @@ public sealed record BookingRequest(
 /// True if a new name or address means another person, who gets a new certificate. False if it is a correction.
 /// </param>
 /// <param name="Detach">Whether to take the ticket out of the booking. It stays valid.</param>
+/// <param name="SessionId">The session, or an empty string to leave it.</param>
 public sealed record BookedTicketRequest(
     Guid Id,
     string? Name = null,
     string? Email = null,
     string? Type = null,
     bool? Transfer = null,
-    bool Detach = false
+    bool Detach = false,
+    string? SessionId = null
 );

@@ -25,7 +25,13 @@ public sealed record BookingView(
             [
                 .. tickets
                     .Take(BookingRules.MaxTickets)
-                    .Select(ticket => new BookedTicketView(ticket.Id, ticket.NameOrEmpty, ticket.Email, ticket.Type)),
+                    .Select(ticket => new BookedTicketView(
+                        ticket.Id,
+                        ticket.NameOrEmpty,
+                        ticket.Email,
+                        ticket.Type,
+                        ticket.SessionId
+                    )),
             ],
             tickets.Length > BookingRules.MaxTickets
         );
@@ -33,4 +39,4 @@ public sealed record BookingView(
 
 /// <summary>A ticket of a booking. The name and the address are the attendee's own, or empty strings.</summary>
 /// <param name="Id">The certificate's UUID.</param>
-public sealed record BookedTicketView(Guid Id, string Name, string Email, string? Type);
+public sealed record BookedTicketView(Guid Id, string Name, string Email, string? Type, Guid? SessionId = null);

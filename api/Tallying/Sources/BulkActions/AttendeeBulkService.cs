@@ -49,6 +49,21 @@ internal sealed class AttendeeBulkService(
         return [.. printable.Select(attendee => attendee.Certificate.Id).Intersect(uuids)];
     }
 
+    /// <summary>Returns what a change of session must warn about, for each ticket that it can change.</summary>
+    public async Task<IReadOnlyList<(Guid? SessionId, bool IsUsed)>> ListMovableAsync(
+        Caller caller,
+        string slug,
+        IReadOnlyCollection<Guid> uuids,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        AttendeeSelection.EnsureWithinLimit(uuids.Count);
+        var found = await FindAsync(slug, uuids, cancellationToken);
+        var movable = found.Values.Where(BulkRules.HasValidTicket);
+        return [.. movable.Select(attendee => (attendee.Certificate.SessionId, attendee.FirstEntry is not null))];
+    }
+
     /// <summary>Checks attendees in or out, or edits their tickets. A zone's refusals are never overridden.</summary>
     public async Task<BulkActionResult> ChangeAsync(
         Caller caller,
@@ -132,6 +147,7 @@ internal sealed class AttendeeBulkService(
             BulkActionKind.CheckOut => ("CheckOutAttendees", "CheckOut", ""),
             BulkActionKind.ChangeType => ("ChangeTicketTypes", "ChangeTicket", " type"),
             BulkActionKind.ChangeValidity => ("ChangeTicketValidities", "SaveCertificate", ""),
+            BulkActionKind.ChangeSession => ("ChangeTicketSessions", "ChangeTicket", " session"),
             BulkActionKind.Block => ("BlockTickets", "ChangeTicket", " block"),
             BulkActionKind.Unblock => ("UnblockTickets", "ChangeTicket", " unblock"),
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),

@@ -51,6 +51,8 @@ internal sealed class BulkResultService(BulkActionClient client, BulkActionStore
         {
             { Refusal: { } answer } => ScanAnswerTexts.Describe(answer),
             { Undo: { } outcome } => KeptTicket.Describe(outcome),
+            { Rejection: { } status } => TallyProblems.FromStatus(status)!.Title,
+            { IsInSession: true } => PassProblems.InSession.Title,
             { WasEdited: true } => Translatable("Not processed, because the ticket has changed since."),
             { Outcome: BulkOutcome.Pending } => Translatable("Not processed, because the event has changed since."),
             _ => Translatable("The result was not confirmed. It is safe to try again."),

@@ -16,6 +16,8 @@ internal sealed class ImportSupervisor(
         AttendeeRowProblems.TicketRevoked,
         AttendeeRowProblems.TicketErased,
         AttendeeRowProblems.EditedDuringImport,
+        AttendeeRowProblems.SessionCalledOff,
+        new(TallyProblems.SessionUnknown.Code, TallyProblems.SessionUnknown.Title),
         new(TallyProblems.CampaignUnknown.Code, TallyProblems.CampaignUnknown.Title),
         new(TallyProblems.OtherCampaign.Code, TallyProblems.OtherCampaign.Title),
         new(TallyProblems.CertificateTooLarge.Code, TallyProblems.CertificateTooLarge.Title),

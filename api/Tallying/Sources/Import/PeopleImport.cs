@@ -10,12 +10,25 @@ internal sealed class PeopleImport(
     ImportSteps steps,
     ImportJournal journal,
     ImportProgressStore progressStore,
+    EventSessionStore sessions,
     BulkLimiter limiter,
     GuessableBarcodeService guessable,
     CampaignActions actions
 )
 {
     public static ImportTarget GetTarget(string slug) => new("attendees", slug);
+
+    /// <summary>Returns the fields that the campaign's files can have.</summary>
+    public async Task<IReadOnlyList<ImportField>> ListFieldsAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Write);
+        var hasSessions = TextRules.IsSlug(slug) && await sessions.FindSpanAsync(slug, cancellationToken) is not null;
+        return hasSessions ? AttendeeFields.WithSessions : AttendeeFields.All;
+    }
 
     /// <summary>Returns what an import would do, without saving anything.</summary>
     public async Task<ImportResult> PreviewAsync(

@@ -44,7 +44,8 @@ internal static class PeopleImportEndpoints
         bool preview = false
     )
     {
-        var table = await ImportEndpoints.ReadTableAsync(http, query, AttendeeFields.All);
+        var fields = await people.ListFieldsAsync(caller, slug, http.RequestAborted);
+        var table = await ImportEndpoints.ReadTableAsync(http, query, fields);
         var result = preview
             ? await people.PreviewAsync(caller, slug, table, http.RequestAborted)
             : await people.ImportPeopleAsync(caller, slug, table, progress: null, http.RequestAborted);
@@ -59,7 +60,8 @@ internal static class PeopleImportEndpoints
         [AsParameters] ImportQuery query
     )
     {
-        var table = await ImportEndpoints.ReadTableAsync(http, query, AttendeeFields.All);
+        var fields = await people.ListFieldsAsync(caller, slug, http.RequestAborted);
+        var table = await ImportEndpoints.ReadTableAsync(http, query, fields);
         var result = await people.PreviewAsync(caller, slug, table, http.RequestAborted);
         return await ImportEndpoints.ExportRefusedAsync(http, result);
     }

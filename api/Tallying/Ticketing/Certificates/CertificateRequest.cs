@@ -32,13 +32,13 @@ public record CertificateRequest
 
     /// <summary>Returns the value for <see cref="TicketEdit.SessionId"/>.</summary>
     /// <exception cref="ProblemException">The text is not a UUID.</exception>
-    internal static Guid? ParseSessionId(string? text) =>
+    internal static Guid? ParseSessionId(string? text, string field = "sessionId") =>
         text switch
         {
             null => null,
             "" => Guid.Empty,
             _ when Uuids.TryParse(text, out var id) => id,
-            _ => throw ProblemException.ForField("sessionId", TallyProblems.SessionUnknown.Title),
+            _ => throw ProblemException.ForField(field, TallyProblems.SessionUnknown.Title),
         };
 
     internal static ImmutableArray<TextPair> ToPairs(IReadOnlyDictionary<string, string?>? fields) =>

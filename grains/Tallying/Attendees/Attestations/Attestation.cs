@@ -2,11 +2,22 @@ namespace Actors.Tallying.Attendees;
 
 /// <summary>A certificate of attendance. It has another name in the code, where a certificate is a ticket.</summary>
 /// <param name="Days">The days on which the attendee checked in, in order. There is at least one.</param>
-public sealed record Attestation(string Name, ImmutableArray<DateOnly> Days, DateOnly IssuedOn)
+/// <param name="Session">The session that was attended, or null.</param>
+public sealed record Attestation(
+    string Name,
+    ImmutableArray<DateOnly> Days,
+    DateOnly IssuedOn,
+    EventSession? Session = null
+)
 {
-    /// <summary>Returns the event's hours, or an empty string. They are not the attendee's own.</summary>
-    public static string FormatHours(EntryRules rules, Language language)
+    /// <summary>Returns the session's or event's hours, or an empty string. They are not the attendee's own.</summary>
+    public static string FormatHours(EntryRules rules, Language language, EventSession? session = null)
     {
+        if (session is not null)
+        {
+            return language.L("Session: {session}", SessionTexts.FormatName(language, session, rules.Event));
+        }
+
         if (new EventHours(rules).GetPeriod() is not { Start: not null } period)
         {
             return "";

@@ -5,6 +5,7 @@ public sealed class AttestationReader(
     SignUpPageStore signUpPages,
     AttendeeRecordStore records,
     AttendanceStore attendance,
+    EventSessionStore sessions,
     TimeProvider time
 )
 {
@@ -22,8 +23,9 @@ public sealed class AttestationReader(
     {
         // Tickets that are opened at the door need no query.
         var now = time.GetUtcNow();
+        var eventEnd = EventHours.GetEventWindow(rules)?.Until;
         if (
-            now < EventHours.GetEventWindow(rules)?.Until
+            (now < eventEnd && !rules.Event.HasSessions)
             || await signUpPages.FindEventAsync(campaign, cancellationToken)
                 is not { Settings.AllowsCertificates: true }
         )
@@ -41,6 +43,12 @@ public sealed class AttestationReader(
             return default;
         }
 
+        var session = await sessions.FindAsync(campaign, latest.SessionId, cancellationToken);
+        if (now < (session?.End ?? eventEnd))
+        {
+            return default;
+        }
+
         var current = await attendance.FindReplacementAsync(certificate, cancellationToken) ?? certificate;
         var rows = await attendance.ReadRowsAsync([current], cancellationToken);
         var history = new AttendeeHistory([.. rows[current]]);
@@ -49,7 +57,8 @@ public sealed class AttestationReader(
             .GetEntries(current)
             .Where(entry => own.Contains(history.GetScannedCertificate(entry)))
             .ToList();
-        var days = AttestationRules.GetDays(rules, entries.Select(entry => entry.Scan.Time), now);
+        var times = entries.ConvertAll(entry => entry.Scan.Time);
+        var days = AttestationRules.GetDays(rules, times, now, session);
         if (days.IsEmpty)
         {
             return (null, entries.Count == 0 ? AttestationObstacle.NotCheckedIn : AttestationObstacle.DayNotOver);
@@ -61,6 +70,8 @@ public sealed class AttestationReader(
             return (null, latest.Revoked ? null : AttestationObstacle.Nameless);
         }
 
-        return (new Attestation(name, days, EventDays.GetDate(now, rules.Event)), null);
+        // An attendee who was let in on another day, or was moved afterwards, did not attend this session.
+        var attended = session is not null && times.Exists(session.GetValidity().Contains) ? session : null;
+        return (new Attestation(name, days, EventDays.GetDate(now, rules.Event), attended), null);
     }
 }

@@ -3,15 +3,21 @@ namespace Actors.Tallying.Attendees;
 /// <summary>Decides which days an attestation (a certificate of attendance) states.</summary>
 internal static class AttestationRules
 {
-    /// <summary>Returns the days of some entries in order, or none while the event is not over.</summary>
+    /// <summary>Returns the days of some entries in order, or none while the session or event is not over.</summary>
     /// <remarks>An event without dates is never over, so each of its days counts once it has ended.</remarks>
     public static ImmutableArray<DateOnly> GetDays(
         EntryRules rules,
         IEnumerable<DateTimeOffset> entries,
-        DateTimeOffset now
+        DateTimeOffset now,
+        EventSession? session = null
     )
     {
         var days = entries.Select(entry => GetDay(rules, entry)).Distinct().Order();
+        if (session is not null)
+        {
+            return session.End <= now ? [.. days] : [];
+        }
+
         if (EventHours.GetEventWindow(rules) is null)
         {
             return [.. days.Where(day => day < GetDay(rules, now))];

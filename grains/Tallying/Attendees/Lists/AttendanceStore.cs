@@ -215,7 +215,7 @@ public sealed class AttendanceStore(Tables tables)
             {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate, a.ticket_type AS type, a.blocked,
             {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
             EXISTS (SELECT 1 FROM tally_certificate c WHERE c.certificate = a.certificate AND c.erased) AS erased,
-            a.revoked
+            a.revoked, {sql.SessionId} AS session_id
             """;
 
         // The order by surname must match its index, which has no name_key.

@@ -30,6 +30,9 @@ public sealed record AttendeeFilter(
     /// <summary>The session that the tickets are for, or null for all tickets.</summary>
     public Guid? SessionId { get; init; }
 
+    /// <summary>A session is over if the validity of its tickets ends by this time.</summary>
+    internal DateTimeOffset EndedValidity => Now.AddMinutes(EventSession.MinMarginMinutes);
+
     internal IEnumerable<Zone> Zones => Rules.Zones.Where(zone => ZoneId is null || zone.Id == ZoneId);
 
     /// <summary>Returns the period that the filter covers in a zone.</summary>

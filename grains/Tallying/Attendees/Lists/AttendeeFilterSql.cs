@@ -36,6 +36,12 @@ internal sealed class AttendeeFilterSql
         };
         _isEntitled = CreateEntitlementCondition(tables, "whole", filter.GetPeriod);
         _wasEntitled = CreateEntitlementCondition(tables, "elapsed", filter.GetElapsedPeriod);
+        if (filter.Rules.Event.HasSessions)
+        {
+            Parameters["endedValidity"] = ColumnTypes.ToTicks(filter.EndedValidity);
+            _wasEntitled += " AND (a.valid_until <= @endedValidity OR a.session_id IS NULL)";
+        }
+
         _entryCondition = CreateEntryCondition();
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
@@ -69,6 +75,9 @@ internal sealed class AttendeeFilterSql
 
     public string FirstEntry => HasZoneOrDay ? SelectFromFirstEntry("time") : "a.first_entry";
 
+    /// <summary>The lists' covering indexes lack this column, so it is read only if it can have a value.</summary>
+    public string SessionId => _filter.Rules.Event.HasSessions ? "a.session_id" : "NULL";
+
     public string Gate => HasZoneOrDay ? SelectFromFirstEntry("gate") : "a.gate";
 
     /// <summary>The condition that the attendee may enter the zone on the day.</summary>
@@ -77,7 +86,7 @@ internal sealed class AttendeeFilterSql
     /// <summary>The condition that the attendee has arrived, or has a valid ticket for the zone and day.</summary>
     public string IsExpected => HasZoneOrDay ? $"({IsEntitled} OR {HasEntered})" : IsExpectedAtEvent;
 
-    /// <summary>The condition that the attendee could already have entered, but has not.</summary>
+    /// <summary>The condition that the attendee could have entered but has not, and any session is over.</summary>
     public string IsNoShow => $"({IsValid} AND NOT {HasEntered} AND {_wasEntitled})";
 
     /// <summary>The condition that the attendee checked in to the zone on the day.</summary>

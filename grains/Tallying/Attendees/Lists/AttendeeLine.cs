@@ -15,6 +15,7 @@ namespace Actors.Tallying.Attendees;
 /// <param name="WalkInReaderName">For a walk-in, the name of the reader that added it. Otherwise null.</param>
 /// <param name="Erased">Whether the attendee's personal data has been erased.</param>
 /// <param name="Revoked">Whether the certificate is revoked. Its attendee can still be inside.</param>
+/// <param name="SessionId">The session that the ticket is for, or null.</param>
 public sealed record AttendeeLine(
     Guid Id,
     string Name,
@@ -27,5 +28,6 @@ public sealed record AttendeeLine(
     bool Blocked,
     string? WalkInReaderName,
     bool Erased,
-    bool Revoked
+    bool Revoked,
+    Guid? SessionId = null
 );

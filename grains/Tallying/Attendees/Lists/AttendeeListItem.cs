@@ -10,5 +10,6 @@ public sealed record AttendeeListItem(
     bool IsEmailUndelivered,
     string? Booking = null,
     DateTimeOffset? ValidityEnd = null,
-    bool IsSelfCancelled = false
+    bool IsSelfCancelled = false,
+    EventSession? Session = null
 );

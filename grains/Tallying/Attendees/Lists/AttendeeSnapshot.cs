@@ -21,9 +21,14 @@ public sealed class AttendeeSnapshot : IDisposable
     private readonly Dictionary<Guid, Booking> _bookings = [];
     private readonly FileStream _file;
 
-    private AttendeeSnapshot(ImmutableArray<Line> lines, Func<FileStream> createFile)
+    private AttendeeSnapshot(
+        ImmutableArray<Line> lines,
+        IReadOnlyDictionary<Guid, EventSession> sessions,
+        Func<FileStream> createFile
+    )
     {
         _lines = lines;
+        Sessions = sessions;
         _locations = lines.ToDictionary(line => line.Certificate, _ => default(FieldsLocation));
         _file = createFile();
     }
@@ -33,6 +38,9 @@ public sealed class AttendeeSnapshot : IDisposable
 
     /// <summary>Whether any of the attendees is a walk-in.</summary>
     public bool HasWalkIns => _lines.Any(line => line.WalkInReaderName is not null);
+
+    /// <summary>The sessions of the attendees' tickets.</summary>
+    public IReadOnlyDictionary<Guid, EventSession> Sessions { get; }
 
     public bool HasBookings => _bookings.Count > 0;
 
@@ -63,7 +71,8 @@ public sealed class AttendeeSnapshot : IDisposable
                 metadata,
                 line.WalkInReaderName,
                 _bookings.GetValueOrDefault(line.Certificate),
-                answers
+                answers,
+                line.SessionId is { } id ? Sessions.GetValueOrDefault(id) : null
             );
         }
     }
@@ -94,7 +103,9 @@ public sealed class AttendeeSnapshot : IDisposable
         // Use a single query. Paging by name would omit or repeat an attendee who is renamed between two pages.
         var sql = new AttendeeFilterSql(tables, campaign, filter);
         var lines = await tables.ListAsync<Line>(CreateLinesSql(sql), sql.Parameters, cancellationToken);
-        var snapshot = new AttendeeSnapshot(lines, createFile);
+        var sessionIds = lines.Select(line => line.SessionId);
+        var sessions = await new EventSessionStore(tables).FindManyAsync(campaign, sessionIds, cancellationToken);
+        var snapshot = new AttendeeSnapshot(lines, sessions, createFile);
         try
         {
             await snapshot.CopyFieldsAsync(tables, campaign, cancellationToken);
@@ -110,7 +121,8 @@ public sealed class AttendeeSnapshot : IDisposable
     internal static string CreateLinesSql(AttendeeFilterSql sql) =>
         $"""
             SELECT a.certificate, {sql.Status} AS status, {sql.FirstEntry} AS first_entry, {sql.Gate} AS gate,
-              a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name
+              a.ticket_type, {TicketOriginStore.WalkInReaderNameSql} AS walk_in_reader_name,
+              {sql.SessionId} AS session_id
             FROM tally_attendee a WHERE {sql.ExportWhere} ORDER BY a.surname_key, a.certificate
             """;
 
@@ -167,7 +179,8 @@ public sealed class AttendeeSnapshot : IDisposable
         DateTimeOffset? FirstEntry,
         string? Gate,
         string? TicketType,
-        string? WalkInReaderName
+        string? WalkInReaderName,
+        Guid? SessionId
     );
 
     private sealed record CertificateFields(

@@ -14,5 +14,6 @@ public sealed record ExportedAttendee(
     ImmutableArray<TextPair> Metadata,
     string? WalkInReaderName,
     Booking? Booking,
-    ImmutableArray<TextPair> Answers
+    ImmutableArray<TextPair> Answers,
+    EventSession? Session = null
 );

@@ -16,6 +16,14 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
 
     private string TypeCondition => filter.Type is null ? "" : "AND ticket_type = @type";
 
+    private string SessionCondition =>
+        filter.SessionId is null
+            ? ""
+            : """
+                AND certificate IN (
+                  SELECT certificate FROM tally_attendee WHERE campaign = @campaign AND session_id = @SessionId)
+                """;
+
     /// <summary>Returns the counts that are not zero, ordered by zone, day and ticket type.</summary>
     public async Task<IReadOnlyList<AttendanceCount>> ReadAsync(CancellationToken cancellationToken)
     {
@@ -28,18 +36,24 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         var attendees = await tables.ListAsync<Group>(
             $"""
             SELECT {GroupColumns}, count(*) AS count FROM tally_attendee
-            WHERE campaign = @campaign {TypeCondition} GROUP BY {GroupColumns}
+            WHERE campaign = @campaign {TypeCondition} {SessionCondition} GROUP BY {GroupColumns}
             """,
-            new { campaign, type = filter.Type },
+            new
+            {
+                campaign,
+                type = filter.Type,
+                filter.SessionId,
+            },
             cancellationToken
         );
         var attendeesByType = attendees.ToLookup(group => group.TicketType, StringComparer.Ordinal);
+        var unended = await ListUnendedValiditiesAsync(cancellationToken);
         var counts = new List<AttendanceCount>();
         foreach (var zone in filter.Zones)
         {
             foreach (var day in days.TakeWhile(_ => counts.Count < MaxCounts))
             {
-                counts.AddRange(await CountAsync(zone, day, attendeesByType, cancellationToken));
+                counts.AddRange(await CountAsync(zone, day, attendeesByType, unended, cancellationToken));
             }
         }
 
@@ -50,6 +64,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         Zone zone,
         DateOnly day,
         ILookup<string?, Group> attendeesByType,
+        HashSet<TimeWindow> unended,
         CancellationToken cancellationToken
     )
     {
@@ -59,6 +74,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             $"""
             SELECT {GroupColumns}, count(DISTINCT certificate) AS count FROM tally_entry
             WHERE campaign = @campaign AND zone = @zone AND time >= @From AND time < @Until {TypeCondition}
+              {SessionCondition}
             GROUP BY {GroupColumns}
             """,
             new
@@ -68,6 +84,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
                 period.From,
                 period.Until,
                 type = filter.Type,
+                filter.SessionId,
             },
             cancellationToken
         );
@@ -78,23 +95,35 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         foreach (var type in attendeesByType.Select(groups => groups.Key).Order(StringComparer.Ordinal))
         {
             var arrived = cameByType[type].Sum(group => group.Count);
-            var expected = arrived + CountAbsent(type, period);
+            var expected = arrived + CountAbsent(type, period, except: []);
             if (expected > 0)
             {
-                counts.Add(new AttendanceCount(zone.Id, day, type, expected, arrived, CountAbsent(type, elapsed)));
+                counts.Add(
+                    new AttendanceCount(zone.Id, day, type, expected, arrived, CountAbsent(type, elapsed, unended))
+                );
             }
         }
 
         return counts;
 
-        long CountAbsent(string? type, TimeWindow during)
+        long CountAbsent(string? type, TimeWindow during, HashSet<TimeWindow> except)
         {
             var windows = Entitlements.GetWindows(filter.Rules, zone, type, during).ToList();
 
             // The queries do not share a snapshot, so an attendee who was just added can make this negative.
-            var absent = CountEntitled(attendeesByType[type], windows) - CountEntitled(notAwaited[type], windows);
+            var absent =
+                CountEntitled(attendeesByType[type], windows, except)
+                - CountEntitled(notAwaited[type], windows, except);
             return Math.Max(0, absent);
         }
+    }
+
+    /// <summary>Returns the validities of the sessions whose doors are open, which have no no-shows yet.</summary>
+    private async Task<HashSet<TimeWindow>> ListUnendedValiditiesAsync(CancellationToken cancellationToken)
+    {
+        var soon = new TimeWindow(filter.Now, filter.Now.AddMinutes(EventSession.MaxMarginMinutes));
+        var sessions = await new EventSessionStore(tables).ListAsync(campaign, soon, MaxCounts, cancellationToken);
+        return [.. sessions.Select(session => session.GetValidity())];
     }
 
     /// <summary>Returns the attendees who did not come in a period, and had no entries left for it.</summary>
@@ -113,6 +142,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         {
             ["campaign"] = campaign,
             ["zone"] = zone.Id,
+            ["SessionId"] = filter.SessionId ?? Guid.Empty,
             ["from"] = ColumnTypes.ToTicks(period.From),
             ["until"] = ColumnTypes.ToTicks(period.Until),
         };
@@ -121,7 +151,7 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
             $"""
             SELECT {GroupColumns}, count(*) AS count FROM (
               SELECT certificate, {GroupColumns}, count(*) AS entries FROM tally_entry
-              WHERE campaign = @campaign AND zone = @zone AND time < @until
+              WHERE campaign = @campaign AND zone = @zone AND time < @until {SessionCondition}
               GROUP BY {GroupColumns}, certificate HAVING max(time) < @from) AS a
             WHERE entries >= {allowance} GROUP BY {GroupColumns}
             """,
@@ -130,9 +160,14 @@ internal sealed class AttendanceBreakdown(Tables tables, string campaign, Attend
         );
     }
 
-    private static long CountEntitled(IEnumerable<Group> groups, List<TimeWindow> windows) =>
+    private static long CountEntitled(
+        IEnumerable<Group> groups,
+        List<TimeWindow> windows,
+        HashSet<TimeWindow> except
+    ) =>
         groups
             .Where(group => !group.Revoked && !group.Blocked)
+            .Where(group => !except.Contains(new(group.ValidFrom, group.ValidUntil)))
             .Where(group => windows.Exists(window => window.From < group.ValidUntil && group.ValidFrom < window.Until))
             .Sum(group => group.Count);
 

@@ -23,16 +23,22 @@ public sealed class ReadinessStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the classes of all usable tickets, except those of past sessions.</summary>
     public async Task<IReadOnlyList<TicketClass>> ListClassesAsync(
         string campaign,
+        DateTimeOffset now,
         CancellationToken cancellationToken
     ) =>
         await tables.ListAsync<TicketClass>(
             $"""
-            SELECT c.ticket_type AS type, {s_classColumns}, count(*) AS count FROM tally_certificate c
-            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql} GROUP BY 1, 2, 3
+            SELECT c.ticket_type AS type, {s_classColumns}, count(*) AS count,
+              c.session_id IS NOT NULL AS is_for_session
+            FROM tally_certificate c
+            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}
+              AND (c.session_id IS NULL OR c.validity_end > @now)
+            GROUP BY 1, 2, 3, 5
             """,
-            new { campaign },
+            new { campaign, now },
             cancellationToken
         );
 

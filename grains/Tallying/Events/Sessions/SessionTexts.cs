@@ -20,6 +20,10 @@ public static class SessionTexts
             : $"{firstDay}, {start} – {lastDay}, {end}";
     }
 
+    /// <summary>Returns a name such as "2027-01-13 14:30–15:00", which sorts well and can be imported.</summary>
+    public static string FormatCell(EventSession session, TimeZoneInfo timeZone) =>
+        $"{timeZone.ToLocalTime(session.Start):yyyy-MM-dd HH:mm}–{timeZone.ToLocalTime(session.End):HH:mm}";
+
     private static string FormatDay(Language language, DateOnly day) =>
         $"{day.ToString("dddd", language.Culture)} {EventDateTexts.FormatDays(language, day, day)}";
 }

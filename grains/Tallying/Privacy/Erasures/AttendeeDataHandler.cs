@@ -11,6 +11,7 @@ internal sealed class AttendeeDataHandler(
     AttendeeRecordStore records,
     AttendanceStore attendance,
     AttendanceIndex index,
+    EventSessionStore sessions,
     CertificateEraser eraser,
     BuyerDataHandler buyers,
     SignUpDataHandler signUps,
@@ -74,7 +75,16 @@ internal sealed class AttendeeDataHandler(
             .DistinctBy(row => row.Scan.EventId);
         var messages = await records.ListMessagesAsync(ids, cancellationToken);
         var signUp = await signUps.ExportForAttendeeAsync(chain, cancellationToken);
-        return [.. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages), .. signUp];
+        var booked = await sessions.FindManyAsync(
+            chain[0].Campaign,
+            chain.Select(ticket => ticket.SessionId),
+            cancellationToken
+        );
+        return
+        [
+            .. AttendeeExport.Create(chain, distinctRows.OrderBy(row => row.Position), messages, booked),
+            .. signUp,
+        ];
     }
 
     /// <remarks>

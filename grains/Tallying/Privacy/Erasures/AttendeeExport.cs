@@ -10,7 +10,8 @@ internal static class AttendeeExport
     public static IReadOnlyList<PersonalDataSection> Create(
         ImmutableArray<AttendeeTicket> tickets,
         IEnumerable<TallyRow> rows,
-        IEnumerable<ReceivedMessage> messages
+        IEnumerable<ReceivedMessage> messages,
+        IReadOnlyDictionary<Guid, EventSession>? sessions = null
     )
     {
         var certificates = tickets.Select(ticket => ticket.ToCertificate()).ToList();
@@ -34,6 +35,7 @@ internal static class AttendeeExport
                         DescribeTicket(
                             certificate,
                             tickets[index].CampaignName,
+                            sessions?.GetValueOrDefault(certificate.SessionId ?? Guid.Empty),
                             certificates.ElementAtOrDefault(index + 1)
                         )
                 )
@@ -78,11 +80,13 @@ internal static class AttendeeExport
     private static PersonalDataField[] DescribeTicket(
         CertificateInfo certificate,
         string campaignName,
+        EventSession? session,
         CertificateInfo? replacement
     ) =>
         [
             new("certificate", Translatable("Ticket"), certificate.Id.ToString()),
             new("campaign", Translatable("Event"), campaignName),
+            .. DescribeSession(session),
             new("type", Translatable("Ticket type"), certificate.Type),
             new("validityStart", Translatable("Valid from"), certificate.ValidityStart),
             new("validityEnd", Translatable("Valid until"), certificate.ValidityEnd, IsEnd: true),
@@ -93,6 +97,9 @@ internal static class AttendeeExport
             new("replacedBy", Translatable("Replaced by"), replacement?.Id.ToString()),
             new("barcodeCount", Translatable("Barcodes of other ticket shops"), certificate.Barcodes?.Length ?? 0),
         ];
+
+    private static PersonalDataField[] DescribeSession(EventSession? session) =>
+        session is null ? [] : [new("sessionStart", Translatable("Session"), session.Start)];
 
     private static PersonalDataField[] DescribeExtension(PassExtension extension) =>
         [

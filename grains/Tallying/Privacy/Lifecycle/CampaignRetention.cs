@@ -6,7 +6,7 @@ namespace Actors.Tallying.Privacy;
 /// <remarks>
 /// Once a campaign has been unused for the period and staff have been warned, it is anonymised as a whole. If some of
 /// its tickets must still be kept, only the others are anonymised. An ever-running campaign, such as a membership
-/// scheme, never gets there. Only in such a campaign are ended tickets anonymised without a warning.
+/// scheme, never gets there. Only its ended tickets, and those of past sessions, are anonymised without a warning.
 /// </remarks>
 internal sealed class CampaignRetention(
     IGrainFactory grains,
@@ -68,6 +68,16 @@ internal sealed class CampaignRetention(
             {
                 var usedUntil = lastUse < now ? lastUse : now;
                 await AnonymiseIfEverRunningAsync(line, rules, usedUntil - period, cancellationToken);
+                if (rules.Event.HasSessions)
+                {
+                    await AnonymiseTicketsAsync(
+                        slug,
+                        rules,
+                        cutoff,
+                        ticket => ticket.SessionId is not null,
+                        cancellationToken
+                    );
+                }
             }
 
             return;

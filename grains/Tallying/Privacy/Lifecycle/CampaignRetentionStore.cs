@@ -42,7 +42,7 @@ internal sealed class CampaignRetentionStore(Tables tables)
         {
             var page = await tables.ListAsync<RetainedTicket>(
                 $"""
-                SELECT certificate, change, revision, revoked, validity_start, validity_end, ticket_type
+                SELECT certificate, change, revision, revoked, validity_start, validity_end, ticket_type, session_id
                 FROM tally_certificate
                 WHERE campaign = @campaign AND change > @after AND change < @before AND NOT erased
                 ORDER BY change LIMIT {PageSize}

@@ -9,7 +9,8 @@ internal sealed record RetainedTicket(
     bool Revoked,
     DateTimeOffset? ValidityStart,
     DateTimeOffset? ValidityEnd,
-    string? TicketType
+    string? TicketType,
+    Guid? SessionId
 )
 {
     /// <summary>Returns whether the ticket is revoked, or has a last day of its own or through its type.</summary>

@@ -48,13 +48,14 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
         ) > 0;
 
     /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>
-    /// <param name="waitingCutoff">Entries that have been on a waiting list since before this time are deleted.</param>
+    /// <param name="waitingCutoff">Applies to the end of a waiting entry's session, or else to its creation.</param>
     public Task<int> DeleteObsoleteAsync(DateTimeOffset waitingCutoff, CancellationToken cancellationToken)
     {
         var unconfirmedCutoff = time.GetUtcNow() - SignUpLimits.UnconfirmedLifetime;
         var isObsolete = $"""
             ((s.state <= {(int)SignUpState.Held} AND s.created_at < @unconfirmedCutoff)
-              OR (s.state = {(int)SignUpState.Waiting} AND s.created_at < @waitingCutoff)
+              OR (s.state = {(int)SignUpState.Waiting} AND @waitingCutoff > coalesce(
+                (SELECT ends_at FROM tally_session WHERE id = s.session_id), s.created_at))
               OR (s.state = {(int)SignUpState.Booked} AND NOT EXISTS (
                 SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking)))
             """;

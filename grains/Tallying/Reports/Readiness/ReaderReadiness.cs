@@ -132,7 +132,10 @@ internal sealed class ReaderReadiness(
 
         // The seats of a single session are not given away again.
         var isOneSession = zone.Policy == EntryPolicy.Once && _calendar.GetDays(_openingTimes).Length == 1;
-        return zone.RefuseWhenFull && !isOneSession && admitted.Sum(tickets => tickets.Count) > zone.Capacity
+
+        // A ticket for a session is checked out when that ends.
+        var staying = admitted.Where(tickets => !tickets.IsForSession).Sum(tickets => tickets.Count);
+        return zone.RefuseWhenFull && !isOneSession && staying > zone.Capacity
             ? new(
                 "capacity_needs_check_out",
                 message,

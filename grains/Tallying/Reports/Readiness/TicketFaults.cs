@@ -25,7 +25,10 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
         var validity = forecast.GetValidity(tickets);
         if (!validity.Any(_calendar.Overlaps))
         {
-            return TicketFault.ValidityOutsideEvent;
+            // A session is always part of the event, so only the type can be at fault.
+            return tickets.IsForSession && type is not null
+                ? TicketFault.TypeOutsideEvent
+                : TicketFault.ValidityOutsideEvent;
         }
 
         var entrances = forecast.GetEntrances(tickets).ToList();
@@ -40,7 +43,10 @@ internal sealed class TicketFaults(AdmissionForecast forecast)
             return TicketFault.TypeNamedLikeDay;
         }
 
-        var fault = _calendar.IsOngoing ? TicketFault.None : FindInDays(tickets, type, validity, admissions);
+        var fault =
+            _calendar.IsOngoing || tickets.IsForSession
+                ? TicketFault.None
+                : FindInDays(tickets, type, validity, admissions);
         return fault == TicketFault.None && type is null ? FindInUndeclared(tickets) : fault;
     }
 

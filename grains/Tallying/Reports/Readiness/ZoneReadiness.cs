@@ -107,7 +107,9 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
 
         var returning = TicketSelection.Of(
             forecast.Tickets.Where(tickets =>
-                forecast.GetTerms(tickets.Type, zone).Policy == EntryPolicy.AfterExit && LastsSeveralDays(tickets)
+                forecast.GetTerms(tickets.Type, zone).Policy == EntryPolicy.AfterExit
+                && !tickets.IsForSession
+                && LastsSeveralDays(tickets)
             )
         );
         if (returning.Count == 0)
@@ -138,11 +140,12 @@ internal sealed class ZoneReadiness(AdmissionForecast forecast, Zone zone, Langu
             : _calendar.GetDays(admissions).Length > 1;
     }
 
-    /// <summary>Rooms and long events normally have more tickets than places, so they are not checked.</summary>
+    /// <summary>Rooms, series and long events normally have more tickets than places, so they are not checked.</summary>
     private ReadinessFinding? CheckCapacity()
     {
         if (
             zone is not { RefuseWhenFull: true, Capacity: { } capacity }
+            || forecast.Rules.Event.HasSessions
             || _calendar.Days.Length is 0 or > TicketFaults.MaxFestivalDays
         )
         {

@@ -12,4 +12,5 @@ public enum BulkActionKind
     Revoke = 6,
     Delete = 7,
     UndoImport = 8,
+    ChangeSession = 9,
 }

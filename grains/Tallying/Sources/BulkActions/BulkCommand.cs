@@ -8,7 +8,8 @@ public sealed record BulkCommand(
     string Zone = Tallying.Zone.MainId,
     string? Type = null,
     OwnValidity? Validity = null,
-    ImportToUndo? Import = null
+    ImportToUndo? Import = null,
+    Guid? SessionId = null
 );
 
 /// <summary>An import, and the settings that it had changed when its undo was requested.</summary>

@@ -3,8 +3,14 @@ namespace Actors.Tallying.Sources;
 /// <summary>A selected ticket and its result. It has no name, because erasing an attendee does not reach it.</summary>
 public sealed record BulkItem(Guid Certificate, BulkOutcome Outcome = BulkOutcome.Pending)
 {
-    /// <summary>Why the ticket was refused, unless <see cref="Undo"/> or <see cref="WasEdited"/> says so.</summary>
+    /// <summary>Why the ticket was refused, unless another property says so.</summary>
     public ScanAnswer? Refusal { get; init; }
+
+    /// <summary>Why the ticket could not join a session.</summary>
+    public SaveCertificateStatus? Rejection { get; init; }
+
+    /// <summary>Whether a new validity was refused because the ticket's session sets it.</summary>
+    public bool? IsInSession { get; init; }
 
     /// <summary>For a pending edit, the ticket's revision when it was selected.</summary>
     public long? Revision { get; init; }

@@ -14,6 +14,11 @@ public static class BulkRules
         }
 
         var ticket = attendee.Certificate;
+        if (command.Kind is BulkActionKind.ChangeValidity && ticket.SessionId is not null)
+        {
+            return new(id, BulkOutcome.Refused) { IsInSession = true };
+        }
+
         var isUnchanged = command.Kind switch
         {
             BulkActionKind.CheckIn => attendee.State.GetVisit(command.Zone).IsInsideAt(now),
@@ -21,6 +26,7 @@ public static class BulkRules
             BulkActionKind.ChangeType => (ticket.Type ?? "") == command.Type,
             BulkActionKind.ChangeValidity => new OwnValidity(ticket.ValidityStart, ticket.ValidityEnd)
                 == command.Validity,
+            BulkActionKind.ChangeSession => ticket.SessionId == command.SessionId,
             BulkActionKind.Block => ticket.Blocked,
             BulkActionKind.Unblock => !ticket.Blocked,
             _ => throw new ArgumentOutOfRangeException(nameof(command)),

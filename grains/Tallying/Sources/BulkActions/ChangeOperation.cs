@@ -65,7 +65,10 @@ internal sealed class ChangeOperation(
             BulkActionKind.CheckOut => ScanAsync(action, attendee, TallyEventType.Exit),
             BulkActionKind.Block => EditAsync(attendee.Certificate, new(Blocked: true)),
             BulkActionKind.Unblock => EditAsync(attendee.Certificate, new(Blocked: false)),
-            _ => EditAsync(attendee.Certificate, new(Type: command.Type, Validity: command.Validity)),
+            _ => EditAsync(
+                attendee.Certificate,
+                new(Type: command.Type, Validity: command.Validity, SessionId: command.SessionId)
+            ),
         };
         return await change;
     }
@@ -80,6 +83,13 @@ internal sealed class ChangeOperation(
                 saved.Revision == ticket.Revision ? BulkOutcome.Unchanged : BulkOutcome.Done
             ),
             { Status: SaveCertificateStatus.Revoked } => BulkItem.Refuse(ticket.Id, ScanAnswer.Revoked),
+            { Status: SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff } => new(
+                ticket.Id,
+                BulkOutcome.Refused
+            )
+            {
+                Rejection = outcome.Status,
+            },
             _ => throw new InvalidOperationException($"The edit was rejected: {outcome.Status}."),
         };
     }

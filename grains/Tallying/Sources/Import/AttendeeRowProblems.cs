@@ -46,6 +46,11 @@ public static class AttendeeRowProblems
         )
     );
 
+    public static readonly ImportProblem SessionCalledOff = new(
+        "session_called_off",
+        Translatable("This session has been called off.")
+    );
+
     public static readonly ImportProblem EditedDuringImport = new(
         "certificate_changed",
         Translatable("This attendee was edited during the import. Import the file again.")

@@ -10,8 +10,14 @@ public sealed record EventTickets(
     IReadOnlyDictionary<Guid, string> Baselines
 )
 {
-    /// <summary>The certificates with passages. They matter only if a lower quantity cancels tickets.</summary>
+    /// <summary>The certificates with passages. They matter only if tickets are spare or change sessions.</summary>
     public IReadOnlySet<Guid> Used { get; init; } = ImmutableHashSet<Guid>.Empty;
+
+    public IReadOnlyDictionary<Guid, EventSession> Sessions { get; init; } =
+        ImmutableDictionary<Guid, EventSession>.Empty;
+
+    /// <summary>The time that tells which sessions are over.</summary>
+    public DateTimeOffset Now { get; init; }
 
     /// <summary>Whether the plan may show the tickets' current values.</summary>
     public bool MayBeShown { get; init; } = true;

@@ -45,7 +45,7 @@ public sealed class ImportBaselines
 
     /// <summary>Returns the hash that a row would have had in a file without ticket numbers and barcodes.</summary>
     internal string HashNameAndEmail(PlannedRow row) =>
-        Hash(IdentityKey, (row.Key with { TicketNumber = "" }).Identity);
+        Hash(IdentityKey, row.Incoming.AddSession((row.Key with { TicketNumber = "" }).Identity));
 
     /// <summary>Returns the hashed identity of a ticket's row in the last import, or null.</summary>
     internal string? FindIdentity(Guid certificate)
@@ -89,12 +89,15 @@ public sealed class ImportBaselines
     }
 
     /// <summary>Returns the values that a row and its ticket disagree about, by where they have changed.</summary>
-    /// <remarks>A transfer takes all personal values from the file, so they are left out.</remarks>
+    /// <remarks>
+    /// A transfer takes all personal values from the file, so they are left out. So is a move that the user chose.
+    /// </remarks>
     internal ILookup<ChangeOrigin, ImportedValue> Compare(PlannedRow row)
     {
         var baseline = new TicketBaseline(this, row.CertificateId);
         return row.ListValues()
             .Where(value => value.InFile != value.Current && !(row.IsTransfer && value.DescribesPerson))
+            .Where(value => !(value.Key == ImportedValue.SessionKey && row.Evidence is MatchEvidence.Answer))
             .ToLookup(value => ThreeWayComparison.FindOrigin(baseline, value.Key, value.Current, value.InFile));
     }
 

@@ -9,7 +9,9 @@ public sealed class ImportPlanLoader(
     HolderStore holders,
     ImportBaselineStore baselines,
     TicketUsageStore usages,
-    CertificateSecrets secrets
+    EventSessionStore sessions,
+    CertificateSecrets secrets,
+    TimeProvider time
 )
 {
     private const int MaxConcurrentTransfers = 16;
@@ -44,18 +46,29 @@ public sealed class ImportPlanLoader(
         {
             var known = await holders.ListAsync(slug, since: null, cancellationToken);
             var stored = await baselines.ListAsync(slug, cancellationToken);
-            return new(secret, await GetRulesAsync(slug, table), known, stored) { MayBeShown = mayShowTickets };
+            var all = await sessions.ListAsync(
+                slug,
+                Entitlements.Always,
+                EventSession.MaxPerCampaign,
+                cancellationToken
+            );
+            return new(secret, await GetRulesAsync(slug, table, hasSessions: !all.IsEmpty), known, stored)
+            {
+                MayBeShown = mayShowTickets,
+                Sessions = all.ToDictionary(session => session.Id),
+                Now = time.GetUtcNow(),
+            };
         }
     }
 
-    /// <summary>A file without dates, types and balances is planned alike under any rules.</summary>
-    private async Task<EntryRulesHistory> GetRulesAsync(string slug, ImportTable table)
+    /// <summary>A file without sessions, dates, types and balances is planned alike under any rules.</summary>
+    private async Task<EntryRulesHistory> GetRulesAsync(string slug, ImportTable table, bool hasSessions)
     {
         var needsRules = table.Columns.Any(pair =>
             pair.Value > 0
             && (pair.Key.IsDate || pair.Key == AttendeeFields.Type || pair.Key == AttendeeFields.EntriesLeft)
         );
-        return needsRules
+        return needsRules || hasSessions
             ? await grains.GetEntryRulesGrain(slug).GetAsync()
             : new(Revision: 0, [EntryRules.CreateDefault(TimeZoneInfo.Utc.Id)], HighestLimit: 1);
     }
@@ -72,7 +85,8 @@ public sealed class ImportPlanLoader(
 
         // Passages are costly to read, and only the plan shows for which few tickets they matter.
         var used = new HashSet<Guid>();
-        foreach (var rows in SpareTicketRules.ListInterchangeable(plan.Rows).Chunk(TicketsPerRead))
+        var moved = plan.Rows.Where(row => row is { JoinsSession: true, Ticket: not null });
+        foreach (var rows in SpareTicketRules.ListInterchangeable(plan.Rows).Concat(moved).Chunk(TicketsPerRead))
         {
             var found = await usages.ReadAsync(slug, rows.Select(row => row.CertificateId), cancellationToken);
             used.UnionWith(found.Keys.Where(id => found[id].Passages > 0));

@@ -13,31 +13,36 @@ public static class ImportPlanner
         // Evidence that singles out one ticket.
         IdentifierRules.SameBarcode,
         IdentifierRules.SameExportedUuid,
-        PersonRules.SameNameAndPersonalNumber,
+        SessionImportRules.WithinEachSession(PersonRules.SameNameAndPersonalNumber),
         EarlierImportRules.SameRowAsLastTime,
         EarlierImportRules.SameCancellationAsLastTime,
         EarlierImportRules.SameWithheldBarcodeAsLastTime,
         EarlierImportRules.CreatedByInterruptedImport,
         NumberAndNameRules.SameTicketNumber,
-        // The tickets of one booking.
-        .. WithinBookingRules.ForRowsWithoutKeys,
-        BookingColumnRules.FileGainedBuyers,
-        .. WithinBookingRules.ForRowsThatGainedKeys,
-        BookingColumnRules.FileGainedReferences,
-        BookingColumnRules.FileLostReferences,
-        // Names. The user can take back a doubtful match.
-        NumberAndNameRules.SameNameAndFirstBookingReference,
-        NumberAndNameRules.SameNameWithoutBookingReference,
-        NamesakeRules.AskIfPurchaseSharesOnlyName,
-        EarlierImportRules.SameNameAsLastTime,
-        NamesakeRules.AskIfPersonalNumberDiffers,
-        NamesakeRules.AskIfFromAnotherList,
+        SessionImportRules.WithinEachSession([
+            // The tickets of one booking.
+            .. WithinBookingRules.ForRowsWithoutKeys,
+            BookingColumnRules.FileGainedBuyers,
+            .. WithinBookingRules.ForRowsThatGainedKeys,
+            BookingColumnRules.FileGainedReferences,
+            BookingColumnRules.FileLostReferences,
+            // Names. The user can take back a doubtful match.
+            NumberAndNameRules.SameNameAndFirstBookingReference,
+            NumberAndNameRules.SameNameWithoutBookingReference,
+            NamesakeRules.AskIfPurchaseSharesOnlyName,
+            EarlierImportRules.SameNameAsLastTime,
+            NamesakeRules.AskIfPersonalNumberDiffers,
+            NamesakeRules.AskIfFromAnotherList,
+        ]),
         // A file must not restore an erased attendee.
         ErasedTicketRules.CreatedForSameName,
         ErasedTicketRules.CreatedNamelessInSameBooking,
         ErasedTicketRules.SameRowAsLastTime,
-        // The last check before a row counts as a new attendee.
-        PersonRules.AskIfNameOrAddressChanged,
+        ErasedTicketRules.CreatedWithoutSession,
+        // The last checks before a row counts as a new attendee.
+        SessionImportRules.WithinEachSession(PersonRules.AskIfNameOrAddressChanged),
+        SessionImportRules.AskIfMoved,
+        SessionImportRules.SamePersonWithoutSession,
     ];
 
     /// <summary>What happens to each ticket.</summary>
@@ -55,6 +60,7 @@ public static class ImportPlanner
         TransferRules.WarnAboutTransfers,
         WarningRules.WarnAboutDoubtfulRows,
         WarningRules.WarnIfSkippedRowKeepsTicket,
+        SessionImportRules.WarnAboutSessions,
         OutcomeRules.DescribeChanges,
         BalanceRules.SetOpeningBalances,
         NewTypeRules.WarnIfNoRoom,
@@ -80,7 +86,11 @@ public static class ImportPlanner
             NewTypeRules.ListTypesToAdd(draft),
             [.. file.Questions, .. questions.Questions],
             baselines,
-            draft.Differences.ListMissing(draft.AllRows, draft.Tickets.All, draft.PersonalNumbers)
+            draft.Differences.ListMissing(
+                draft.AllRows,
+                draft.InListedSessions(draft.Tickets.All),
+                draft.PersonalNumbers
+            )
         );
     }
 

@@ -9,7 +9,7 @@ internal sealed class PlanDraft
     private readonly List<PlannedRow> _rows;
 
     /// <summary>The positions of <see cref="Rows"/>.</summary>
-    private readonly List<int> _order;
+    private List<int> _order;
     private readonly Dictionary<Guid, int> _positionsByCertificate = [];
     private List<Holder> _free;
     private int _takenWhenListed;
@@ -33,7 +33,7 @@ internal sealed class PlanDraft
         Ids = new DerivedIds(Tickets, known.Secret);
         BarcodeOwners = new BarcodeOwners(_rows, Tickets, known.Secret);
         PersonalNumbers = PersonalNumbers.Find(Table, [.. Rows], known.Tickets);
-        Differences = new ImportDifferences(context, known.Rules.GetCurrent(), known.MayBeShown);
+        Differences = new ImportDifferences(context, known.Rules.GetCurrent(), known.Sessions, known.MayBeShown);
         _free = [.. Tickets.Current];
     }
 
@@ -45,7 +45,10 @@ internal sealed class PlanDraft
 
     public QuestionList Questions { get; }
 
-    public TicketIndex Tickets { get; }
+    public TicketIndex Tickets { get; private set; }
+
+    /// <summary>The session of a part from <see cref="SplitBySession"/>, or null.</summary>
+    public Guid? SessionId { get; private set; }
 
     public DerivedIds Ids { get; }
 
@@ -91,6 +94,34 @@ internal sealed class PlanDraft
     /// <summary>Returns the row that has taken a certificate, or null.</summary>
     public PlannedRow? FindRow(Guid certificate) =>
         _positionsByCertificate.TryGetValue(certificate, out var position) ? _rows[position] : null;
+
+    /// <summary>Returns a view of each session's rows and tickets. The views see this draft's decisions.</summary>
+    public IEnumerable<PlanDraft> SplitBySession()
+    {
+        if (Known.Sessions.Count == 0)
+        {
+            yield return this;
+            yield break;
+        }
+
+        var tickets = Tickets.All.ToLookup(ticket => Tickets.GetLatest(ticket).SessionId);
+        foreach (var rows in Rows.GroupBy(row => row.SessionId).Where(same => tickets.Contains(same.Key)))
+        {
+            var part = (PlanDraft)MemberwiseClone();
+            part.SessionId = rows.Key;
+            part.Tickets = new TicketIndex(Tickets, tickets[rows.Key]);
+            part._order = [.. rows.Select(row => row.Position)];
+            part._free = [.. part.Tickets.Current.Where(ticket => IsFree(ticket.Id))];
+            yield return part;
+        }
+    }
+
+    /// <summary>Leaves out the tickets of sessions that the file says nothing about.</summary>
+    public IEnumerable<Holder> InListedSessions(IEnumerable<Holder> tickets)
+    {
+        var listed = Rows.Select(row => row.SessionId).ToHashSet();
+        return tickets.Where(ticket => Known.Sessions.Count == 0 || listed.Contains(ticket.SessionId));
+    }
 
     public void Apply(IEnumerable<ImportRule> rules)
     {

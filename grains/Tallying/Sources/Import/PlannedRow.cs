@@ -49,6 +49,12 @@ public sealed record PlannedRow(int Position, IncomingTicket Incoming)
 
     internal TicketType? Type => Incoming.Type;
 
+    internal Guid? SessionId => Incoming.SessionId;
+
+    /// <summary>Whether the import puts the ticket into a session that it is not in yet.</summary>
+    internal bool JoinsSession =>
+        SessionId is not null && SessionId != Ticket?.SessionId && !KeptValues.Contains(ImportedValue.SessionKey);
+
     internal Booking? Booking => Incoming.Booking;
 
     internal bool IsValid => Incoming.IsValid;

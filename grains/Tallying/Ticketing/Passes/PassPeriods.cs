@@ -67,6 +67,7 @@ public static class PassPeriods
     {
         if (
             certificate.ValidityEnd is not { } end
+            || certificate.SessionId is not null
             || EventDays.IsUnlimited(end)
             || rules.FindType(certificate.Type)?.ValidFor is not { } period
         )

@@ -54,6 +54,7 @@ public static class PassRules
         var balance = rules.GetZoneFor(Zone.MainId, certificate.GetCurrentTerms()).Max - entriesUsed;
         return (command.Action, known) switch
         {
+            (_, null) when command.Renews && certificate.SessionId is not null => (PassStatus.InSession, certificate),
             (PassAction.ApplyPeriod, _) => ApplyPeriod(certificate, rules),
             (PassAction.Undo, null) => (PassStatus.UnknownExtension, certificate),
             (PassAction.Undo, { } extension) => Undo(certificate, extension),

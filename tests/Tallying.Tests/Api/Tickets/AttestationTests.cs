@@ -47,6 +47,29 @@ public sealed class AttestationTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Download_InASeriesThatGoesOn_NeedsOnlyTheSessionsEnd()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        await ConfigureAsync(campaign, "2020-03-16", isAllowed: true);
+        var past = new DateTimeOffset(2020, 3, 16, 14, 0, 0, TimeSpan.Zero);
+        var future = past.AddYears(100);
+        var schedule = api.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(campaign.Slug);
+        var added = await schedule.AddAsync([new(past, past.AddHours(1)), new(future, future.AddHours(1))], null);
+        var id = await campaign.NewCertificateAsync();
+        var ticket = await TestTicket.LoadAsync(campaign, id);
+        await CheckInAsync(campaign, id);
+
+        Assert.False(await IsOfferedInAsync(added.Sessions[1]));
+        Assert.True(await IsOfferedInAsync(added.Sessions[0]));
+
+        async Task<bool> IsOfferedInAsync(EventSession session)
+        {
+            await campaign.PutAsync($"/certificates/{id}", new { data = new { name = "Ada" }, sessionId = session.Id });
+            return await IsOfferedAsync(campaign, ticket);
+        }
+    }
+
+    [Fact]
     public async Task Name_OfANamelessTicketThatCame_IsTakenOnce()
     {
         using var campaign = await api.NewCampaignAsync();

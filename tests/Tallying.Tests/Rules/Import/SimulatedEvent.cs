@@ -19,12 +19,21 @@ internal sealed class SimulatedEvent
 
     public EntryRules Rules { get; private set; } = EntryRules.CreateDefault(TimeZoneId);
 
+    public DateTimeOffset Now { get; set; }
+
+    public HashSet<Guid> Used { get; } = [];
+
     public void ChangeRules(EntryRulesChange change) => Rules = EntryRulesEditor.Apply(Rules, change);
 
     public ImportPlan Plan(ImportTable table)
     {
         var rules = new EntryRulesHistory(Revision: 0, [Rules], HighestLimit: 1);
-        var known = new EventTickets(Secret, rules, Tickets.List(), _baselines.ToDictionary());
+        var known = new EventTickets(Secret, rules, Tickets.List(), _baselines.ToDictionary())
+        {
+            Sessions = Tickets.Sessions,
+            Now = Now,
+            Used = Used,
+        };
         return ImportPlanner.Plan(AttendeeFileReader.Read(table, known), known);
     }
 

@@ -13,6 +13,8 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
 
     public CertificateInfo this[Guid id] => _certificates[id];
 
+    public Dictionary<Guid, EventSession> Sessions { get; } = [];
+
     public List<Holder> List() => [.. _certificates.Values.Select(ToHolder)];
 
     public CertificateInfo? FindReplacement(Guid id) => _certificates.GetValueOrDefault(secret.GetReplacementId(id));
@@ -58,7 +60,8 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
             IsWalkIn: false,
             ticket.Blocked,
             ticket.Erased,
-            ticket.Booking
+            ticket.Booking,
+            ticket.SessionId
         )
         {
             Deleted = ticket.Deleted,
@@ -89,6 +92,9 @@ internal sealed class SimulatedTickets(CertificateSecret secret)
         var current = _certificates.GetValueOrDefault(id);
         Assert.Null(CertificateEdits.Validate(current, command));
 
+        var session = Sessions.GetValueOrDefault(SessionTickets.GetSessionId(command, current) ?? Guid.Empty);
+        Assert.Null(SessionTickets.Validate(command, current, session));
+        command = SessionTickets.ApplyTo(command, session);
         var next = CertificateEdits.SetContent(id, current, CertificateEdits.TruncateValidity(command), s_now);
         next = command.Ticket!.ApplyTo(current?.HasContent(next.GetContent()) is true ? current : next);
         var barcodes = command.Ticket.Barcodes ?? next.Barcodes;

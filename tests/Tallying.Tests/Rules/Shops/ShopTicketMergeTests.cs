@@ -35,6 +35,18 @@ public sealed class ShopTicketMergeTests
     }
 
     [Fact]
+    public void Merge_TicketInASession_IgnoresTheShopsValidity()
+    {
+        Apply(s_paid);
+        _ticket = Ticket with { SessionId = Guid.NewGuid(), ValidityEnd = DateTimeOffset.UnixEpoch.AddDays(1) };
+
+        var merge = Plan(s_paid with { Validity = new(Start: null, DateTimeOffset.UnixEpoch.AddDays(9)) });
+
+        Assert.Null(merge.Edit);
+        Assert.Null(merge.Problem);
+    }
+
+    [Fact]
     public void Merge_BlockedByStaff_IsNotUnblockedByAPayment()
     {
         Apply(s_paid);

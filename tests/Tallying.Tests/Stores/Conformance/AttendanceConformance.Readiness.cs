@@ -55,7 +55,7 @@ public abstract partial class AttendanceConformance<THarness>
         await Scans.EnterAsync(await SaveAsync("Arrived", ticket));
         Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
 
-        var classes = await readiness.ListClassesAsync("expo", Cancellation);
+        var classes = await readiness.ListClassesAsync("expo", now, Cancellation);
 
         Assert.Equal(3, classes.Count);
         Assert.Equal(

@@ -4,7 +4,12 @@ namespace Actors.Tallying.Sources;
 
 /// <summary>Describes how a file differs from the attendee list.</summary>
 /// <param name="mayShowTickets">Whether the caller may see the tickets' current values.</param>
-internal sealed class ImportDifferences(ImportContext context, EntryRules rules, bool mayShowTickets)
+internal sealed class ImportDifferences(
+    ImportContext context,
+    EntryRules rules,
+    IReadOnlyDictionary<Guid, EventSession> sessions,
+    bool mayShowTickets
+)
 {
     /// <summary>Returns the old and new values of a row that changes its ticket.</summary>
     public IEnumerable<ImportChange> ListChanges(PlannedRow row)
@@ -124,6 +129,8 @@ internal sealed class ImportDifferences(ImportContext context, EntryRules rules,
         {
             _ when value.Length == 0 => "",
             ImportedValue.TypeKey => (row.Type?.Id == value ? row.Type : rules.FindType(value))?.Name ?? value,
+            ImportedValue.SessionKey when sessions.TryGetValue(Guid.Parse(value), out var session) =>
+                SessionTexts.FormatCell(session, context.Zone),
             _ => ImportedValue.Format(key, value, context.Zone),
         };
 }

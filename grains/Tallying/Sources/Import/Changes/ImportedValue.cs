@@ -7,6 +7,7 @@ public sealed record ImportedValue(string Key, LocalizableText Label, string InF
     public const string NameKey = "name";
     public const string CategoryKey = "category";
     public const string TypeKey = "type";
+    public const string SessionKey = "session";
     public const string StartKey = "start";
     public const string EndKey = "end";
     public const string BlockedKey = ImportBaselineStore.BlockedKey;

@@ -101,5 +101,6 @@ internal static class OutcomeRules
         && known.ValidityEnd == edit.Validity.End
         && (edit.Type is null || edit.Type == known.Type)
         && (edit.Booking is null || edit.Booking == known.Booking)
+        && edit.SessionId is null
         && edit.Barcodes is null;
 }

@@ -16,6 +16,9 @@ internal sealed class RowMerge(PlannedRow row)
     private bool KeepsPeriod =>
         _incoming.ValidityEnd is null && row.Type is { ValidFor: not null } && row.Type.Id == row.Ticket?.Type;
 
+    /// <summary>A session sets the validity, so the file's dates do not apply.</summary>
+    private bool HasSession => (row.SessionId ?? row.Ticket?.SessionId) is not null;
+
     /// <summary>Returns the values that the row would write, each with the ticket's current value.</summary>
     public IEnumerable<ImportedValue> ListValues()
     {
@@ -69,6 +72,16 @@ internal sealed class RowMerge(PlannedRow row)
             yield return new(ImportedValue.TypeKey, AttendeeFields.Type.Label, row.Type.Id, known?.Type ?? "");
         }
 
+        if (row.SessionId is { } id)
+        {
+            yield return new(ImportedValue.SessionKey, AttendeeFields.Session.Label, $"{id}", $"{known?.SessionId}");
+        }
+
+        if (HasSession)
+        {
+            yield break;
+        }
+
         if (_context.Table.Columns[AttendeeFields.ValidityStart] > 0)
         {
             var label = AttendeeFields.ValidityStart.Label;
@@ -105,8 +118,8 @@ internal sealed class RowMerge(PlannedRow row)
             );
         }
 
-        var takesStart = Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey);
-        var takesEnd = Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod;
+        var takesStart = !HasSession && Takes(AttendeeFields.ValidityStart, ImportedValue.StartKey);
+        var takesEnd = !HasSession && Takes(AttendeeFields.ValidityEnd, ImportedValue.EndKey) && !KeepsPeriod;
         return new(
             Type: row.KeptValues.Contains(ImportedValue.TypeKey) ? null : row.Type?.Id,
             Barcodes: row.IsTransfer || row.SetsBarcode ? row.ListedBarcodes : null,
@@ -116,7 +129,8 @@ internal sealed class RowMerge(PlannedRow row)
                 takesStart ? _incoming.ValidityStart : known?.ValidityStart,
                 takesEnd ? _incoming.ValidityEnd : known?.ValidityEnd
             ),
-            Expected: row.Ticket?.Content
+            Expected: row.Ticket?.Content,
+            SessionId: row.JoinsSession ? row.SessionId : null
         );
     }
 

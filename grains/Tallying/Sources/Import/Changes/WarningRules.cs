@@ -8,7 +8,8 @@ internal static class WarningRules
     public static IEnumerable<PlannedRow> WarnAboutDoubtfulRows(PlanDraft draft)
     {
         var notInFile = draft
-            .Known.Tickets.Where(holder => !holder.Revoked)
+            .InListedSessions(draft.Known.Tickets)
+            .Where(holder => !holder.Revoked)
             .ExceptBy(draft.Rows.Select(row => row.CertificateId), holder => holder.Id)
             .ToList();
 

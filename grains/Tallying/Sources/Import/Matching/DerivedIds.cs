@@ -26,7 +26,9 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     public IEnumerable<Guid> List(PlannedRow row) =>
         Enumerable
             .Range(0, row.IsNamedInBooking ? MaxIdsPerName : 0)
-            .Select(occurrence => List(PlannedRow.AddOccurrence(row.Key.Identity, occurrence)).First())
+            .Select(occurrence =>
+                List(PlannedRow.AddOccurrence(row.Incoming.AddSession(row.Key.Identity), occurrence)).First()
+            )
             .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id)
             .Concat(List(row.Identity));
 

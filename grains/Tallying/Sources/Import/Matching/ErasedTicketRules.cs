@@ -10,7 +10,7 @@ internal static class ErasedTicketRules
     {
         var groups = ListRows(draft)
             .Where(row => !row.HasUniqueKey && (row.Key.Name.Length > 0 || row.HasBookingReference))
-            .GroupBy(row => row.Key.Identity, StringComparer.Ordinal);
+            .GroupBy(row => row.Incoming.AddSession(row.Key.Identity), StringComparer.Ordinal);
         foreach (var group in groups)
         {
             var erased = draft
@@ -29,6 +29,17 @@ internal static class ErasedTicketRules
             }
         }
     }
+
+    /// <summary>Refuses all rows of an attendee who was imported and erased before the file named sessions.</summary>
+    public static IEnumerable<PlannedRow> CreatedWithoutSession(PlanDraft draft) =>
+        ListRows(draft)
+            .Where(row => row is { SessionId: not null, HasUniqueKey: false, IsValid: true })
+            .Where(row =>
+                draft
+                    .Ids.ListOccurrences(row.Key.Identity)
+                    .Any(ticket => ticket.Erased && !draft.Tickets.HasLapsed(ticket))
+            )
+            .Select(row => row.Refuse(AttendeeRowProblems.TicketErased));
 
     /// <summary>Finds a ticket that was imported without a name, and named before it was erased.</summary>
     public static IEnumerable<PlannedRow> CreatedNamelessInSameBooking(PlanDraft draft)

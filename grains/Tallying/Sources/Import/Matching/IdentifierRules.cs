@@ -58,7 +58,14 @@ internal static class IdentifierRules
         // Skip a lapsed one too, so that a member who renews gets a new ticket.
         bool MayReuse(PlannedRow row, Guid id) =>
             draft.Tickets.Find(id) is not { } ticket
-            || ((row.Barcode is null || !TicketIndex.HasBarcode(ticket)) && !draft.Tickets.HasLapsed(ticket));
+            || (
+                (row.Barcode is null || !TicketIndex.HasBarcode(ticket))
+                && !draft.Tickets.HasLapsed(ticket)
+                && !WasMovedAway(row, ticket)
+            );
+
+        static bool WasMovedAway(PlannedRow row, Holder ticket) =>
+            row is { HasUniqueKey: false, SessionId: not null } && !ticket.Revoked && ticket.SessionId != row.SessionId;
     }
 
     private static PlannedRow MatchOwner(

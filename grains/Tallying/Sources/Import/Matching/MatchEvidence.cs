@@ -15,7 +15,7 @@ internal enum MatchEvidence
     /// <summary>The ticket has the UUID that is derived from the row.</summary>
     DerivedUuid,
 
-    /// <summary>The user has said that the row is the ticket's holder, despite another name or address.</summary>
+    /// <summary>The user has said that the row means the ticket, despite another name, address or session.</summary>
     Answer,
 
     /// <summary>An earlier import created the ticket for a higher quantity.</summary>

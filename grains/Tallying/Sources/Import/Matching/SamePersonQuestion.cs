@@ -47,6 +47,7 @@ internal static class SamePersonQuestion
             return [];
         }
 
+        id = draft.SessionId is { } session ? QuestionList.CreateId(id, $"{session}") : id;
         var text = getText(describe(ordered[0]));
         var answers = draft.Questions.AskForEach(
             new(id, Translatable("Same person or another?"), text, ordered.Count, s_choices)

@@ -20,9 +20,19 @@ internal sealed class TicketIndex
         _replaced = known
             .Tickets.Where(ticket => ticket.Revoked)
             .ToDictionary(ticket => _secret.GetReplacementId(ticket.Id));
-        Candidates = [.. All.Where(ticket => !ticket.Deleted).OrderBy(ticket => ticket.Revoked)];
-        Current = [.. Candidates.Where(ticket => !ticket.Erased && !IsReplaced(ticket))];
         HasErased = known.Tickets.Any(ticket => ticket is { Erased: true, Deleted: false });
+    }
+
+    /// <summary>Creates an index that lists only some certificates, but still finds all of them by UUID.</summary>
+    public TicketIndex(TicketIndex whole, IEnumerable<Holder> listed)
+    {
+        _secret = whole._secret;
+        _byId = whole._byId;
+        _keys = whole._keys;
+        _replaced = whole._replaced;
+        WalkIns = whole.WalkIns;
+        HasErased = whole.HasErased;
+        All = [.. listed];
     }
 
     /// <summary>
@@ -35,10 +45,12 @@ internal sealed class TicketIndex
     public IReadOnlyList<Holder> All { get; }
 
     /// <summary>Those of <see cref="All"/> that are not deleted, unrevoked ones first.</summary>
-    public IReadOnlyList<Holder> Candidates { get; }
+    public IReadOnlyList<Holder> Candidates =>
+        field ??= [.. All.Where(ticket => !ticket.Deleted).OrderBy(ticket => ticket.Revoked)];
 
     /// <summary>The <see cref="Candidates"/> that are neither erased nor replaced.</summary>
-    public IReadOnlyList<Holder> Current { get; }
+    public IReadOnlyList<Holder> Current =>
+        field ??= [.. Candidates.Where(ticket => !ticket.Erased && !IsReplaced(ticket))];
 
     public bool HasErased { get; }
 

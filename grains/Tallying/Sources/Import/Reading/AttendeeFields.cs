@@ -213,6 +213,20 @@ public static class AttendeeFields
             + "solde d’entrées, verbleibende eintritte, restliche eintritte, resteintritte"
     );
 
+    public static readonly ImportField Session = new(
+        "session",
+        Translatable("Session"),
+        "session id, session, séance, session date, date de la séance, visit date, date de visite, event date, "
+            + "date and time, date et heure, termin, date, datum, day, jour, time slot, slot, créneau",
+        IsDate: true
+    );
+
+    public static readonly ImportField SessionTime = new(
+        "sessionTime",
+        Translatable("Time of the session"),
+        "session time, start time, heure de début, time slot, slot, créneau, time, heure, horaire, uhrzeit"
+    );
+
     /// <summary>All fields, in the order in which they take columns. A row needs a name, barcode or booking.</summary>
     public static IReadOnlyList<ImportField> All { get; } =
     [
@@ -236,6 +250,9 @@ public static class AttendeeFields
         Quantity,
         EntriesLeft,
     ];
+
+    /// <summary>The fields of an event that has sessions. In others, a column "Date" means something else.</summary>
+    public static IReadOnlyList<ImportField> WithSessions { get; } = [.. All, Session, SessionTime];
 
     /// <summary>Returns the key under which a kept column is stored.</summary>
     public static string GetMetadataKey(ImportTable table, int column) =>

@@ -25,6 +25,7 @@ public static class AttendeeFileReader
 
         var reader = new AttendeeRowReader(context, screening, types, names, exported);
         var rows = BookingColumns.ShareBuyers([.. table.Rows.Select(reader.Read)]);
+        rows = new SessionColumns(context, known, questions).Assign(rows);
         var tickets = new QuantityColumn(table, known.Secret).Expand(rows, questions);
         return new(context, names, tickets, questions.Questions);
     }

@@ -34,6 +34,9 @@ public sealed record IncomingTicket
     /// <summary>The row's ticket type, or null to keep the attendee's current type.</summary>
     public TicketType? Type { get; init; }
 
+    /// <summary>The row's session, or null to keep the ticket's current one.</summary>
+    public Guid? SessionId { get; init; }
+
     /// <summary>The ticket from which the row was exported, or null.</summary>
     public Holder? ExportedTicket { get; init; }
 
@@ -69,17 +72,21 @@ public sealed record IncomingTicket
     public bool HasUniqueKey => Barcode is not null || Key.TicketNumber.Length > 0 || ExportedTicket is not null;
 
     /// <summary>
-    /// What tells rows apart if they have no ticket numbers or barcodes. The same person in another order has another
-    /// ticket, and nameless tickets differ only in their type.
+    /// What tells rows apart if they have no ticket numbers or barcodes. The same person in another order or session
+    /// has another ticket, and nameless tickets differ only in their type.
     /// </summary>
     public string IdentityWithoutNumber =>
         Booking switch
         {
             not null when Key.Name.Length == 0 => GetNamelessIdentity(Key.Email),
-            { Reference: not "" } booking => $"{booking.Id}\n{Key.Email}\n{Key.Name}",
-            _ => (Key with { TicketNumber = "" }).Identity,
+            { Reference: not "" } booking => AddSession($"{booking.Id}\n{Key.Email}\n{Key.Name}"),
+            _ => AddSession((Key with { TicketNumber = "" }).Identity),
         };
 
     /// <summary>Returns the identity of a nameless row with this row's booking and type.</summary>
-    public string GetNamelessIdentity(string email) => $"{Booking?.Id}\n{email.ToLowerInvariant()}\n\n{Type?.Id}";
+    public string GetNamelessIdentity(string email) =>
+        AddSession($"{Booking?.Id}\n{email.ToLowerInvariant()}\n\n{Type?.Id}");
+
+    /// <summary>Limits an identity to the row's session, if it has one.</summary>
+    public string AddSession(string identity) => SessionId is { } id ? $"{identity}\nsession {id}" : identity;
 }

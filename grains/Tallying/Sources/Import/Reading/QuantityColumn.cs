@@ -92,7 +92,7 @@ public sealed class QuantityColumn(ImportTable table, CertificateSecret secret)
         List<IncomingTicket> rows,
         Func<IncomingTicket, string?> getPart
     ) =>
-        rows.GroupBy(row => (GetOrder(row), getPart(row)))
+        rows.GroupBy(row => (GetOrder(row), row.SessionId, getPart(row)))
             .Select(part => part.ToArray())
             .Where(part => part.Length > 1 && Array.TrueForAll(part, row => Read(row) == part.Length));
 

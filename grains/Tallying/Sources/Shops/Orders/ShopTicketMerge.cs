@@ -147,10 +147,13 @@ internal sealed class ShopTicketMerge
     private BookedTicketEdit? CreateEdit(ShopTicketValues wanted)
     {
         var holder = _current is null ? null : ToHolder(_current);
+
+        // A session sets the validity, so a difference from the shop is not an edit to report.
+        var stated = _current?.SessionId is null ? wanted.Validity : null;
         var validity = Merge(
             ShopField.Validity,
             Format(_current?.ValidityStart, _current?.ValidityEnd),
-            wanted.Validity is null ? null : Format(wanted.Validity.Start, wanted.Validity.End)
+            stated is null ? null : Format(stated.Start, stated.End)
         );
         var booking = Merge(
             ShopField.Booking,

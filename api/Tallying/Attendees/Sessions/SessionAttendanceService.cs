@@ -1,0 +1,48 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Reports on the attendance of an event's sessions.</summary>
+internal sealed class SessionAttendanceService(
+    SessionAttendanceStore store,
+    AttendeeListReader lists,
+    TimeProvider time
+)
+{
+    /// <inheritdoc cref="SessionAttendanceStore.FindCurrentOrNextAsync"/>
+    public Task<SessionAttendance?> FindCurrentOrNextAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadCachedAsync(
+            caller,
+            slug,
+            nameof(FindCurrentOrNextAsync),
+            getLifetime: null,
+            cancel => store.FindCurrentOrNextAsync(slug, time.GetUtcNow(), cancel),
+            cancellationToken
+        );
+
+    /// <summary>Lists the sessions of a day or, without one, those that have started, latest first.</summary>
+    public async Task<ListPage<SessionAttendance>> ListAsync(
+        Caller caller,
+        string slug,
+        string? day,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var filter = await lists.CreateFilterAsync(caller, slug, new AttendeeQuery(Day: day));
+        var window = filter.Day is { } date
+            ? ZoneDays.GetPeriod(filter.Rules.Event, TimeOnly.MinValue, date)
+            : new TimeWindow(DateTimeOffset.UnixEpoch, filter.Now);
+        query = query with { Sort = "start", Descending = filter.Day is null };
+        return await lists.ReadCachedAsync(
+            caller,
+            slug,
+            (day, query),
+            getLifetime: null,
+            cancel => store.PageAsync(slug, window, query, filter.Now, cancel),
+            cancellationToken
+        );
+    }
+}

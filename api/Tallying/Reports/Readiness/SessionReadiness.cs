@@ -1,0 +1,84 @@
+namespace Actors.Api.Tallying.Reports;
+
+/// <summary>Reports coming sessions that have more tickets than places, and a series that is running out.</summary>
+internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSource
+{
+    private const string SessionsPage = "sessions";
+    private const int MaxChecked = 500;
+
+    private static readonly TimeSpan s_notice = TimeSpan.FromDays(14);
+
+    /// <summary>A shorter series, such as a course of eight weeks, is probably meant to end.</summary>
+    private static readonly TimeSpan s_standingSeries = TimeSpan.FromDays(60);
+
+    public async Task<IReadOnlyList<ReadinessFinding>> CheckAsync(
+        ReadinessContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (context.Forecast.Rules.Event is not { HasSessions: true, IsCalledOff: false })
+        {
+            return [];
+        }
+
+        ReadinessFinding?[] findings =
+        [
+            await CheckPlacesAsync(context, cancellationToken),
+            await CheckEndAsync(context, cancellationToken),
+        ];
+        return [.. findings.OfType<ReadinessFinding>()];
+    }
+
+    private async Task<ReadinessFinding?> CheckPlacesAsync(
+        ReadinessContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var next = await store.ListNextAsync(
+            context.Campaign.Slug,
+            context.Forecast.Now,
+            MaxChecked,
+            cancellationToken
+        );
+        var tickets = await store.CountTicketsAsync(next, cancellationToken);
+        var overbooked = next.Where(session => tickets.GetValueOrDefault(session.Id) > session.Places).ToList();
+        if (overbooked is not [var first, ..])
+        {
+            return null;
+        }
+
+        var language = context.Language;
+        var name = SessionTexts.FormatName(language, first, context.Forecast.Rules.Event);
+        return new(
+            "session_overbooked",
+            language.N(
+                "{count} session has more tickets than places.",
+                "{count} sessions have more tickets than places.",
+                overbooked.Count
+            ),
+            language.L("Overbooked: {name}, {taken} taken out of {limit}.", name, tickets[first.Id], first.Places),
+            new(language.L("Show the sessions"), SessionsPage)
+        );
+    }
+
+    private async Task<ReadinessFinding?> CheckEndAsync(ReadinessContext context, CancellationToken cancellationToken)
+    {
+        if (
+            await store.FindSpanAsync(context.Campaign.Slug, cancellationToken) is not { } span
+            || span.Until - span.From < s_standingSeries
+            || span.Until - context.Forecast.Now > s_notice
+        )
+        {
+            return null;
+        }
+
+        var language = context.Language;
+        var lastDay = EventDays.GetDate(span.Until.AddTicks(-1), context.Forecast.Rules.Event);
+        return new(
+            "sessions_running_out",
+            language.L("There are no sessions after {day}.", language.FormatLongDate(lastDay)),
+            language.L("Extend the series, unless it is meant to end then."),
+            new(language.L("Show the sessions"), SessionsPage)
+        );
+    }
+}

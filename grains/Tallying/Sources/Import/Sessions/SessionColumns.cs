@@ -1,0 +1,154 @@
+using System.Text.RegularExpressions;
+using Actors.Importing;
+
+namespace Actors.Tallying.Sources;
+
+/// <summary>Finds each row's session by its date, time or ID, and asks if the file does not single one out.</summary>
+internal sealed partial class SessionColumns(ImportContext context, EventTickets known, QuestionList questions)
+{
+    private const string NoSession = "none";
+    private const int MaxChoices = 100;
+    private const int MaxQuestions = 30;
+
+    private static readonly ImportProblem s_unknown = new(
+        "event_session_unknown",
+        Translatable("No session has this date and time. Check them, and the order of day and month.")
+    );
+
+    private static readonly ImportProblem s_ambiguous = new(
+        "session_ambiguous",
+        Translatable("Several sessions match this row. Add a time, such as 14:30–15:00.")
+    );
+
+    private readonly int _dateColumn = context.Table.Columns.GetValueOrDefault(AttendeeFields.Session);
+    private readonly int _timeColumn = context.Table.Columns.GetValueOrDefault(AttendeeFields.SessionTime);
+
+    private readonly ILookup<DateTime, EventSession> _byDay = known.Sessions.Values.ToLookup(session =>
+        context.Zone.ToLocalTime(session.Start).Date
+    );
+
+    private int _questionCount;
+
+    /// <summary>Matches the end of a range such as "14:30–15:00" or "14h - 16h".</summary>
+    [GeneratedRegex(@" ?[–-] ?(?<end>\d\d?[:h](\d\d)?)$", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex RangeEndPattern { get; }
+
+    /// <summary>A workbook stores a time of day as a moment of its calendar's first day.</summary>
+    [GeneratedRegex("^(1899-12-3[01]|1904-01-01) ", RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex WorkbookEpochPattern { get; }
+
+    public List<IncomingTicket> Assign(List<IncomingTicket> rows)
+    {
+        if (known.Sessions.Count == 0)
+        {
+            return rows;
+        }
+
+        var readings = rows.Where(row => row.TakesPart)
+            .CountBy(ReadCells, StringComparer.Ordinal)
+            .ToDictionary(same => same.Key, same => Resolve(same.Key, same.Value), StringComparer.Ordinal);
+        return rows.ConvertAll(row => row.TakesPart ? Apply(row, readings[ReadCells(row)]) : row);
+    }
+
+    private string ReadCells(IncomingTicket row)
+    {
+        var cells = new RowCells(context, row.Result.Source);
+        var date = cells.Read(_dateColumn);
+        var isComplete = _dateColumn == 0 || Guid.TryParse(date, out _) || date.Contains(':', StringComparison.Ordinal);
+
+        var time = WorkbookEpochPattern.Replace(cells.Read(_timeColumn), "");
+        return isComplete ? date : $"{date} {time}".Trim();
+    }
+
+    private IncomingTicket Apply(IncomingTicket row, Reading reading)
+    {
+        // A withdrawn row without a key needs its session too, or it could block another ticket of the same person.
+        var problem = reading switch
+        {
+            { Session.IsCalledOff: true } when row.IsValid => AttendeeRowProblems.SessionCalledOff,
+            _ when row.IsValid || !row.HasUniqueKey => reading.Problem,
+            _ => null,
+        };
+        var name = reading.Session is { } session ? SessionTexts.FormatCell(session, context.Zone) : null;
+        var result = row.Result with { Details = ImportRow.JoinDetails(name, row.Result.Details) };
+        return row with { SessionId = reading.Session?.Id, Result = result.RejectIfProblem(result.Problem ?? problem) };
+    }
+
+    private Reading Resolve(string text, int rowCount)
+    {
+        if (text.Length == 0)
+        {
+            return new(_dateColumn > 0 || context.Table.IsOwnExport ? null : AskForFile(rowCount));
+        }
+
+        var matches = FindMatches(text).ToList();
+        var live = matches.FindAll(session => !session.IsCalledOff);
+        if (live.Count > 1)
+        {
+            var chosen = _questionCount < MaxQuestions ? AskForValue(text, rowCount, live) : null;
+            return new(chosen, chosen is null ? s_ambiguous : null);
+        }
+
+        return matches.Count == 0 ? new(Session: null, s_unknown) : new(live.FirstOrDefault(matches[0]));
+    }
+
+    private IEnumerable<EventSession> FindMatches(string text)
+    {
+        if (Guid.TryParse(text, out var id))
+        {
+            return known.Sessions.TryGetValue(id, out var identified) ? [identified] : [];
+        }
+
+        // In an ISO 8601 time, what looks like an end is the offset.
+        var range = text.Contains('T', StringComparison.Ordinal) ? Match.Empty : RangeEndPattern.Match(text);
+        var startText = text[..^range.Length];
+        if (!context.Table.TryReadTime(startText, context.Zone, isEnd: false, out var time) || time is null)
+        {
+            return [];
+        }
+
+        var start = context.Zone.ToLocalTime(time.Value);
+        var hasTime = startText.AsSpan().ContainsAny(" T");
+        var hasEnd = Times.TryParseTimeOfDay(range.Groups["end"].Value, out var end);
+        return _byDay[start.Date]
+            .Where(session => !hasTime || context.Zone.ToLocalTime(session.Start) == start)
+            .Where(session => !hasEnd || TimeOnly.FromDateTime(context.Zone.ToLocalTime(session.End)) == end);
+    }
+
+    private EventSession? AskForFile(int rowCount) =>
+        Ask(
+            "session",
+            Translatable("The file names no session. Which one are these tickets for?"),
+            rowCount,
+            [
+                new(NoSession, Translatable("No particular session")),
+                .. ToChoices(known.Sessions.Values.Where(session => !session.IsCalledOff && session.End > known.Now)),
+            ]
+        );
+
+    private EventSession? AskForValue(string text, int rowCount, List<EventSession> matches) =>
+        Ask(
+            QuestionList.CreateId("session", text),
+            Translatable("Which session does “{value}” mean?", text),
+            rowCount,
+            [.. ToChoices(matches), new("skip", Translatable("Leave these rows out"))]
+        );
+
+    private EventSession? Ask(string id, LocalizableText text, int rowCount, ImportChoice[] choices)
+    {
+        _questionCount++;
+        var answer = questions.Ask(new(id, AttendeeFields.Session.Label, text, rowCount, choices));
+        return Guid.TryParse(answer, out var chosen) ? known.Sessions[chosen] : null;
+    }
+
+    private IEnumerable<ImportChoice> ToChoices(IEnumerable<EventSession> sessions) =>
+        sessions
+            .OrderBy(session => (session.Start, session.End))
+            .Take(MaxChoices)
+            .Select(session => new ImportChoice(
+                $"{session.Id}",
+                Verbatim(SessionTexts.FormatCell(session, context.Zone))
+            ));
+
+    private sealed record Reading(EventSession? Session, ImportProblem? Problem = null);
+}

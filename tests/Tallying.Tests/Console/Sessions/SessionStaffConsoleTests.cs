@@ -1,0 +1,99 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class SessionStaffConsoleTests(ConsoleHost host)
+{
+    private const string First = "Wednesday 4 January 2130, 14:00–16:00";
+    private const string Second = "Wednesday 11 January 2130, 14:00–16:00";
+
+    [Fact]
+    public async Task Attendee_AddedAndMoved_IsListedAndCountedInItsSession()
+    {
+        await using var page = await OpenAsync("staff-by-hand", weeks: 2);
+        await page.ClickAsync("Add attendee");
+        await page.FillAsync("Given name", "Bob");
+        await ChooseAsync(page, Second);
+        await page.SubmitAsync();
+        page.ShouldHaveRow("Bob", Second);
+
+        await page.ClickAsync("Change session");
+        await ChooseAsync(page, First);
+        await page.SubmitAsync();
+        Assert.Equal(First, page.GetDefinitionValue("Session"));
+        Assert.False(page.ShowsText("Renew"));
+
+        await using var live = await host.OpenPageAsync("/console/campaigns/staff-by-hand");
+        await live.WaitUntilAsync(() => live.ShowsText("of 1 expected"));
+        var (label, href) = Assert.Single(live.GetLinks("#current-session a"));
+        Assert.Equal($"Next session: {First}", label);
+        await using var list = await host.OpenPageAsync(href);
+        list.ShouldHaveRow("Bob");
+        list.ShouldHaveNoRow("Ada Lovelace");
+    }
+
+    [Fact]
+    public async Task Booking_ForASessionOfALongSeries_WarnsOfOverbookingAndIsReported()
+    {
+        const string Late = "Wednesday 2 January 2132, 14:00–16:00";
+        await using var page = await OpenAsync("staff-booking", weeks: 110);
+        await page.ClickAsync("Add booking");
+        await page.FillAsync("Buyer’s name", "Bob");
+        await page.FillAsync("Number of tickets", "3");
+        await page.WaitUntilAsync(() => page.ShowsText(First));
+        Assert.False(page.ShowsText(Late));
+        await page.FillAsync("Day of the session", "2132-01-02");
+        await ChooseAsync(page, Late);
+        await page.WaitUntilAsync(() => page.ShowsText("This session will be overbooked by 2 places."));
+        await page.SubmitAsync();
+
+        await using var live = await host.OpenPageAsync("/console/campaigns/staff-booking");
+        await live.WaitUntilAsync(() => live.ShowsText("1 session has more tickets than places."));
+        await using var reports = await host.OpenPageAsync("/console/campaigns/staff-booking/reports");
+        await reports.FillAsync("Day", "2132-01-02");
+        await reports.WaitUntilAsync(() => reports.ShowsText(Late));
+        Assert.Equal([Late, "1", "3", "0", "–"], reports.GetTexts("#session-report td"));
+    }
+
+    [Fact]
+    public async Task Selection_MovedToASession_RefusesAnotherValidity()
+    {
+        await using var page = await OpenAsync("staff-bulk", weeks: 2);
+        await StartAsync("Change session");
+        await ChooseAsync(page, Second);
+        await page.SubmitAsync();
+        page.ShouldHaveRow("Ada Lovelace", Second);
+
+        await StartAsync("Change validity");
+        await page.SubmitAsync();
+        page.ShouldShow("Change its session instead.");
+
+        async Task StartAsync(string action)
+        {
+            await page.TickRowAsync("Select Ada Lovelace");
+            await page.ClickAsync("More actions");
+            await page.ClickAsync(action);
+        }
+    }
+
+    private static async Task ChooseAsync(ConsolePage page, string session)
+    {
+        await page.WaitUntilAsync(() => page.ShowsText(session));
+        await page.SelectAsync("Session", session);
+    }
+
+    private async Task<ConsolePage> OpenAsync(string slug, int weeks)
+    {
+        await SampleCampaign.CreateAsync(host, slug);
+        await host.PostAsync(
+            $"/api/campaigns/{slug}/sessions",
+            new
+            {
+                start = "2130-01-04T14:00",
+                end = "2130-01-04T16:00",
+                places = 1,
+                repeat = $"FREQ=WEEKLY;COUNT={weeks}",
+            }
+        );
+        return await host.OpenPageAsync($"/console/campaigns/{slug}/people");
+    }
+}

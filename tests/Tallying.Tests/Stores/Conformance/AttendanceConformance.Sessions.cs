@@ -1,0 +1,63 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public abstract partial class AttendanceConformance<THarness>
+{
+    [Theory]
+    [InlineData(-1, null)]
+    [InlineData(0, 1L)]
+    public async Task SessionFigures_AroundItsEnd_CoverOnlyItsTickets(int minutesAfterEnd, long? noShows)
+    {
+        Scans.Rules = Scans.Rules with { Event = Scans.Rules.Event with { HasSessions = true } };
+        var session = await AddSessionAsync(Scans.Time);
+        var next = await AddSessionAsync(Scans.Time.AddDays(7));
+        await Scans.EnterAsync(await AddTicketAsync(session));
+        await AddTicketAsync(session);
+        await AddTicketAsync(next);
+        await Scans.EnterAsync(await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Pass")));
+        Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
+        var now = session.End.AddMinutes(minutesAfterEnd);
+        var filter = Everybody with { Now = now, SessionId = session.Id, ZoneId = Zone.MainId };
+        var figures = Storage.GetService<SessionAttendanceStore>();
+
+        var list = await Store.ListAsync("expo", new(), filter, certificate: null, Cancellation);
+        var totals = await Store.GetAttendanceAsync("expo", filter, Cancellation);
+        var day = Assert.Single(await Store.GetBreakdownAsync("expo", filter, Cancellation));
+        var page = await figures.PageAsync("expo", new(session.Start, next.End), new(), now, Cancellation);
+        var shown = await figures.FindCurrentOrNextAsync("expo", now, Cancellation);
+        using var export = await Store.TakeSnapshotAsync("expo", filter, Cancellation);
+
+        Assert.Equal([session.Id, session.Id], list.Items.Select(line => line.SessionId));
+        Assert.Equal((2, 1, noShows ?? 0), (totals.People, totals.Came, totals.NoShows));
+        Assert.Equal(1, Assert.Single(totals.FirstEntries).Count);
+        Assert.Equal((2, 1, noShows ?? 0), (day.Expected, day.Came, day.NoShows));
+        Assert.Equal([new(session, 2, 1, noShows), new(next, 1, 0, NoShows: null)], page.Items);
+        Assert.Equal(noShows is null ? session : next, shown!.Session);
+        Assert.Equal([session, session], export.Read(Cancellation).Select(line => line.Session));
+    }
+
+    [Fact]
+    public async Task ReadinessClasses_OfASeries_LeaveOutPastSessions()
+    {
+        await AddTicketAsync(await AddSessionAsync(Scans.Time.AddDays(-7)));
+        await AddTicketAsync(await AddSessionAsync(Scans.Time));
+
+        var classes = await Storage.GetService<ReadinessStore>().ListClassesAsync("expo", Scans.Time, Cancellation);
+
+        Assert.True(Assert.Single(classes).IsForSession);
+    }
+
+    private async Task<EventSession> AddSessionAsync(DateTimeOffset start)
+    {
+        var session = new EventSession(Guid.NewGuid(), start, start.AddHours(1));
+        await Storage.GetService<EventSessionStore>().AddAsync("expo", [session], Cancellation);
+        return session;
+    }
+
+    private async Task<Guid> AddTicketAsync(EventSession session)
+    {
+        var (from, until) = session.GetValidity();
+        var ticket = new CertificateInfo(Guid.NewGuid(), "expo", [], [], from, until, 1, Revoked: false, "AC1:");
+        await Storage.GetService<CertificateStore>().SaveAsync(ticket with { SessionId = session.Id }, "ABCD1234");
+        return ticket.Id;
+    }
+}
