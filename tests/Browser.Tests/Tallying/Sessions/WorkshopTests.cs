@@ -34,7 +34,7 @@ public sealed class WorkshopTests : IAsyncLifetime
             "--Mail:Security=none",
             "--Mail:From=library@example.org"
         );
-        _desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, "/console/campaigns");
+        _desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress);
         var phone = await SharedBrowser.NewContextAsync(
             new()
             {
