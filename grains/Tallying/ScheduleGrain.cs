@@ -225,7 +225,7 @@ internal sealed class ScheduleGrain(
             return next is null ? NextStep.None : NextStep.Later;
         }
 
-        var outdated = await store.ListOutdatedTicketsAsync(Slug, next.Session, cancellationToken);
+        var outdated = await store.ListOutdatedTicketsAsync(Slug, next.Session, time.GetUtcNow(), cancellationToken);
         if (next.IsCallOff)
         {
             // The audience must be fixed while the tickets are unrevoked and the waiting list exists.

@@ -130,17 +130,18 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
     }
 
     /// <summary>Returns the tickets that have not yet followed a move or a call-off.</summary>
-    /// <param name="session">The session, or null for the call-off of the whole event.</param>
+    /// <param name="session">The session, or null for the call-off of the event, which spares expired tickets.</param>
     internal ValueTask<ImmutableArray<Guid>> ListOutdatedTicketsAsync(
         string campaign,
         EventSession? session,
+        DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
         var condition = session switch
         {
             null => """
-                campaign = @campaign AND (session_id IS NULL
+                campaign = @campaign AND ((session_id IS NULL AND (validity_end IS NULL OR validity_end > @now))
                   OR session_id IN (SELECT s.id FROM tally_session s WHERE s.campaign = @campaign AND s.is_called_off))
                 """,
             { IsCalledOff: true } => "session_id = @Id",
@@ -152,6 +153,7 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
             new
             {
                 campaign,
+                now,
                 session?.Id,
                 validity?.From,
                 validity?.Until,
