@@ -24,14 +24,7 @@ public sealed class RestoreLossTests
         var stolen = await SendAsync(client, "/qrcode/fair/save-reader/", new { name = "X", enable_tallying = true });
         var stolenId = (string)stolen["data"]!["uuid"]!;
         await SendAsync(client, $"{Campaign}/sign-up", new { isPublished = true }, HttpMethod.Put);
-        var backups = new BackupService(
-            [.. api.Services.GetServices<ModuleSchema>()],
-            api.DataPath,
-            connectionString: null,
-            uploadFolder: null,
-            passphrase: null,
-            TimeProvider.System
-        );
+        var backups = CreateBackupService(api);
         using var backup = new MemoryStream();
         await backups.WriteAsync(backup, Cancellation);
         await SendAsync(client, $"{Campaign}/readers/{stolenId}/end", body: null);
@@ -70,6 +63,41 @@ public sealed class RestoreLossTests
         Assert.Equal(SubmitSignUpStatus.Accepted, await signUp.SubmitAsync(SignUpForms.Create()));
         Assert.DoesNotContain((await GetAsync(client, "/api/status"))["findings"]!.AsArray(), IsPause);
     }
+
+    [Fact]
+    public async Task Restore_AfterACallOff_KeepsItAndCountsTheLostSessions()
+    {
+        await using var api = await ApiServer.StartAsync(s_mailSettings);
+        using var client = api.CreateClient();
+        await RecoveringReader.CreateCampaignWithTicketAsync(client);
+        await SendAsync(client, $"{Campaign}/sessions", new { start = "2090-01-04T14:00", end = "2090-01-04T16:00" });
+        var backups = CreateBackupService(api);
+        using var backup = new MemoryStream();
+        await backups.WriteAsync(backup, Cancellation);
+        await SendAsync(client, $"{Campaign}/sessions", new { start = "2090-01-11T14:00", end = "2090-01-11T16:00" });
+        await SendAsync(client, $"{Campaign}/call-off", new { });
+
+        await api.StopAsync();
+        backup.Position = 0;
+        await backups.RestoreAsync(backup, replace: true, Cancellation);
+        await api.RestartAsync(s_mailSettings);
+
+        var session = Assert.Single((await GetAsync(client, $"{Campaign}/sessions"))["items"]!.AsArray())!;
+        Assert.True((bool)session["calledOff"]!);
+        Assert.True((bool)(await GetAsync(client, Campaign))["calledOff"]!);
+        var loss = (await GetAsync(client, "/api/status"))["stored"]!["epoch"]!["loss"]!;
+        Assert.Equal(1, (int)loss["report"]!["lost"]!["event-sessions"]!);
+    }
+
+    private static BackupService CreateBackupService(ApiServer api) =>
+        new(
+            [.. api.Services.GetServices<ModuleSchema>()],
+            api.DataPath,
+            connectionString: null,
+            uploadFolder: null,
+            passphrase: null,
+            TimeProvider.System
+        );
 
     private static bool IsPause(JsonNode? finding) =>
         (string?)finding!["level"] == "error"

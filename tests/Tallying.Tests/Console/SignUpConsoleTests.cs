@@ -179,7 +179,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
-    public async Task MovePage_WithAWaitingList_SaysThatItGetsNoEmail()
+    public async Task MovePage_WithAWaitingList_TellsItOnce()
     {
         await CreateAsync(
             new
@@ -191,9 +191,17 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
         );
         await SignUpAsync("Ada");
 
+        await host.PostAsync($"{Route}/move", new { startDate = "2037-01-12" });
         await using var page = await OpenAsync("move");
+        await page.WaitUntilAsync(() => page.ShowsText("Tell the waiting list"));
 
-        await page.WaitUntilAsync(() => page.ShowsText("get no email about a change"));
+        await page.SubmitAsync("Tell the waiting list");
+        Assert.Single(await host.ListItemsAsync($"{Route}/messages"));
+        await host.PutAsync($"{Route}/ticket-types/staff", new { name = "Staff" });
+        using var repeated = await host.AdminClient.PostAsJsonAsync($"{Route}/move/notice", new { }, Cancellation);
+
+        Assert.Equal(HttpStatusCode.NoContent, repeated.StatusCode);
+        Assert.Single(await host.ListItemsAsync($"{Route}/messages"));
     }
 
     [Fact]

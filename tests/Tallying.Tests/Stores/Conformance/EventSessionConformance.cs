@@ -1,12 +1,14 @@
 namespace Actors.Tallying.Tests.Stores;
 
-/// <summary>Tests <see cref="EventSessionStore"/>.</summary>
+/// <summary>Tests <see cref="EventSessionStore"/> and <see cref="ScheduleStore"/>.</summary>
 public abstract class EventSessionConformance<THarness> : StorageConformance<THarness>
     where THarness : IStorageHarness, new()
 {
     private const string Campaign = "museum";
 
     private EventSessionStore Store => Storage.GetService<EventSessionStore>();
+
+    private ScheduleStore Schedule => Storage.GetService<ScheduleStore>();
 
     [Fact]
     public async Task Add_TimesInUse_ReplacesOnlyACalledOffSession()
@@ -49,6 +51,47 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         Assert.Empty(await Store.CountTicketsAsync(all, Cancellation));
         Assert.Null(await Store.FindAsync("other", all[2].Id, Cancellation));
         Assert.Null(await Store.FindSpanAsync("other", Cancellation));
+    }
+
+    [Fact]
+    public async Task FollowUp_OvertakenByACallOff_IsNotEndedByTheEarlierPass()
+    {
+        var session = CreateSlot(0);
+        await Store.AddAsync(Campaign, [session], Cancellation);
+        await Schedule.ChangeAsync(session with { Places = null }, Cancellation);
+        Assert.Null(await Schedule.FindFollowUpAsync(Campaign, Cancellation));
+        var moved = session with { End = At(45), Revision = 1 };
+        await Schedule.ChangeAsync(moved, Cancellation);
+        await Schedule.EndPassAsync(moved, At(1), Cancellation);
+        Assert.Equal(new(moved, Text: null, At(1)), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
+
+        await Schedule.CallOffAsync(session.Id, "Snow", Cancellation);
+        await Schedule.EndPassAsync(moved, repeatAt: null, Cancellation);
+
+        var calledOff = moved with { IsCalledOff = true, Revision = 2 };
+        Assert.Equal(new(calledOff, "Snow", RepeatAt: null), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
+        await Schedule.EndPassAsync(calledOff, repeatAt: null, Cancellation);
+        Assert.Null(await Schedule.FindFollowUpAsync(Campaign, Cancellation));
+        foreach (var changed in new[] { moved, calledOff, null })
+        {
+            Assert.Empty(await Schedule.ListOutdatedTicketsAsync(Campaign, changed, At(0), Cancellation));
+        }
+    }
+
+    [Fact]
+    public async Task CallOffAndDelete_ForAPeriod_LeaveEarlierSessions()
+    {
+        EventSession[] all = [CreateSlot(0), CreateSlot(30), CreateSlot(60)];
+        await Store.AddAsync(Campaign, all, Cancellation);
+        var later = new TimeWindow(At(30), At(90));
+
+        await Schedule.CallOffRemainingAsync(Campaign, At(30), Cancellation);
+
+        Assert.Equal(all[0], Assert.Single(await Store.ListNextAsync(Campaign, At(0), 9, Cancellation)));
+        Assert.Equal(2, await Schedule.CountUnusedAsync(Campaign, later, Cancellation));
+        Assert.Equal(0, await Schedule.DeleteUnusedAsync("other", later, all[1].Id, Cancellation));
+        Assert.Equal(1, await Schedule.DeleteUnusedAsync(Campaign, later, all[1].Id, Cancellation));
+        Assert.Equal(1, await Schedule.DeleteUnusedAsync(Campaign, later, id: null, Cancellation));
     }
 
     private static DateTimeOffset At(int minutes) => DateTimeOffset.UnixEpoch.AddYears(60).AddMinutes(minutes);
