@@ -10,6 +10,8 @@
       href: how-to/attendees.md
     - name: Sign-up
       href: how-to/sign-up.md
+    - name: Sessions
+      href: how-to/sessions.md
     - name: Door guide
       href: how-to/door-guide.md
     - name: Door guide in French
