@@ -13,7 +13,7 @@ namespace Actors.Tallying;
 internal sealed partial class SignUpGrain(
     PlaceStore store,
     SignUpStore signUps,
-    EventSessionStore sessionStore,
+    HolderStore holders,
     SignUpFollowUps followUps,
     SignUpTickets tickets,
     CertificateSecrets secrets,
@@ -28,7 +28,6 @@ internal sealed partial class SignUpGrain(
     private static readonly TimeSpan s_interval = TimeSpan.FromMinutes(1);
 
     private PlaceTransactions _places = null!;
-    private TicketAddressFilter _addresses = null!;
     private bool _hasReminder;
 
     private string Slug => this.GetId();
@@ -36,7 +35,6 @@ internal sealed partial class SignUpGrain(
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _places = new(Slug, store, rules, time, UpdateReminderAsync);
-        _addresses = new(Slug, store);
         return Task.CompletedTask;
     }
 
@@ -52,44 +50,30 @@ internal sealed partial class SignUpGrain(
             return SaveSignUpStatus.CampaignClosed;
         }
 
-        await _places.ApplyAsync(ledger => ledger.Configure(settings, site));
-        await CatchUpAsync(FollowUpsPerCall);
+        await _places.ApplyAsync(PlaceScope.None, ledger => ledger.Configure(settings, site));
+        await CatchUpAsync(PlaceScope.Everything, FollowUpsPerCall);
         return SaveSignUpStatus.Saved;
     }
 
-    public Task FollowMoveAsync(SignUpTimes times) => _places.ApplyAsync(ledger => ledger.FollowMove(times));
+    public Task FollowMoveAsync(SignUpTimes times) =>
+        _places.ApplyAsync(PlaceScope.None, ledger => ledger.FollowMove(times));
 
     public Task<SignUpPlaces> PreviewAsync(SignUpSettings settings) => _places.PreviewAsync(settings);
 
     public async Task<SignUpPlaces> GetPlacesAsync() =>
-        _places.RecentPlaces ?? await _places.DecideAsync(ledger => ledger.GetPlaces());
+        _places.RecentPlaces ?? await _places.DecideAsync(PlaceScope.None, ledger => ledger.GetPlaces());
 
-    public async Task<ImmutableDictionary<Guid, SignUpPlaces>> GetSessionPlacesAsync(ImmutableArray<Guid> sessions)
-    {
-        var found = await sessionStore.FindManyAsync(Slug, sessions.Cast<Guid?>(), CancellationToken.None);
-        var counts = await sessionStore.CountTicketsAsync(found.Values, CancellationToken.None);
-        var phase = (await GetPlacesAsync()).Phase;
-        return found.Values.ToImmutableDictionary(session => session.Id, Count);
+    public Task<ImmutableDictionary<Guid, SignUpPlaces>> GetSessionPlacesAsync(ImmutableArray<Guid> sessions) =>
+        _places.DecideAsync(new() { Sessions = sessions }, ledger => ledger.GetPlaces(sessions));
 
-        SignUpPlaces Count(EventSession session)
-        {
-            var taken = counts.GetValueOrDefault(session.Id);
-            var free = taken > session.Places ? 0 : session.Places - taken;
-            return new(phase, new(Type: null, session.Places, taken, Held: 0, Offered: 0, Waiting: 0, free), []);
-        }
-    }
+    public Task CloseAsync(Guid? session) => _places.ApplyAsync(PlaceScope.None, ledger => ledger.Close(session));
 
-    public Task CloseAsync(Guid? session) => _places.ApplyAsync(ledger => ledger.Close(session));
-
-    public async Task<ConfirmSignUpStatus> GivePlaceAsync(Guid signUp)
-    {
-        var status = await _places.DecideAsync(ledger => ledger.GivePlace(signUp));
-        return await FollowUpAsync(signUp) >= SignUpState.Issuing ? ConfirmSignUpStatus.Booked : status;
-    }
+    public Task<ConfirmSignUpStatus> GivePlaceAsync(Guid signUp) =>
+        BookAsync(signUp, ledger => ledger.GivePlace(signUp));
 
     public async Task<SignUpPlaces> RefreshAsync()
     {
-        await CatchUpAsync(FollowUpsPerCall);
+        await CatchUpAsync(PlaceScope.Everything, FollowUpsPerCall);
         return await GetPlacesAsync();
     }
 
@@ -100,42 +84,64 @@ internal sealed partial class SignUpGrain(
             return SubmitSignUpStatus.Closed;
         }
 
-        var status = await _places.DecideAsync(ledger => ledger.Submit(command, secret));
-        if (status == SubmitSignUpStatus.Accepted)
+        var scope = new PlaceScope { Sessions = command.Sessions };
+        var status = await _places.DecideAsync(scope, ledger => ledger.Submit(command, secret));
+        if (status != SubmitSignUpStatus.Accepted)
         {
-            await followUps.AnswerFormAsync(Slug, command.Id, secret, CancellationToken.None);
+            return status;
+        }
+
+        var form = await signUps.ListFormAsync(Slug, command.Id, CancellationToken.None);
+        if (form.Any(signUp => signUp.State == SignUpState.Booked))
+        {
+            // The ledger does not load old bookings, so it may have made a hold that the store has ignored.
+            await CatchUpAsync(PlaceScope.Everything, FollowUpsPerCall);
+        }
+
+        if (!command.IsFromOwner)
+        {
+            await followUps.AskToConfirmAsync(form, CancellationToken.None);
         }
 
         return status;
     }
 
-    public async Task<ConfirmSignUpStatus> ConfirmAsync(Guid id)
-    {
-        var hasTicket = await tickets.HasOtherTicketAsync(Slug, id, _addresses, CancellationToken.None);
-        var status = await _places.DecideAsync(ledger => ledger.Confirm(id, hasTicket));
+    public Task<ImmutableArray<SignUpOutlook>> ReviewAsync(Guid id) =>
+        _places.DecideAsync(PlaceScope.ForSignUp(id), ledger => ledger.Review(id));
 
-        // The row has the last word, because the ledger does not load old bookings.
-        return await FollowUpAsync(id) switch
+    public async Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers)
+    {
+        var settings = await _places.DecideAsync(PlaceScope.None, ledger => ledger.Setup.Settings);
+        var signUp = await signUps.FindAsync(Slug, id, CancellationToken.None);
+        if (signUp is null || !SignUpAnswers.AreValid(settings, answers))
         {
-            null => ConfirmSignUpStatus.Expired,
-            >= SignUpState.Issuing => ConfirmSignUpStatus.Booked,
-            _ => status,
-        };
+            return false;
+        }
+
+        await signUps.SaveAnswersAsync(signUp, SignUpAnswers.ToPairs(settings, answers), CancellationToken.None);
+        return true;
     }
+
+    public Task<ConfirmSignUpStatus> ConfirmAsync(Guid id) => BookAsync(id, ledger => ledger.Confirm(id));
 
     public async Task<bool> WithdrawAsync(Guid id)
     {
-        await _places.ApplyAsync(ledger => ledger.Withdraw(id));
-        await CatchUpAsync(FollowUpsPerCall);
+        await _places.ApplyAsync(PlaceScope.ForSignUp(id), ledger => ledger.Withdraw(id));
+        await CatchUpAsync(PlaceScope.None, FollowUpsPerCall);
         return await signUps.FindAsync(Slug, id, CancellationToken.None) is null;
     }
 
     public async Task<CancelTicketStatus> CancelTicketAsync(Guid certificate)
     {
-        var status = await tickets.CancelAsync(Slug, certificate, CancellationToken.None);
+        if (await holders.FindAsync(Slug, certificate, CancellationToken.None) is not { } ticket)
+        {
+            return CancelTicketStatus.NotCancellable;
+        }
+
+        var status = await tickets.CancelAsync(Slug, ticket, CancellationToken.None);
         if (status == CancelTicketStatus.Cancelled)
         {
-            await CatchUpAsync(FollowUpsPerCall);
+            await CatchUpAsync(PlaceScope.ForSession(ticket.SessionId), FollowUpsPerCall);
         }
 
         return status;
@@ -147,25 +153,41 @@ internal sealed partial class SignUpGrain(
     public Task ReceiveReminder(string reminderName, TickStatus status)
     {
         _hasReminder = true;
-        return CatchUpAsync(FollowUpsPerTick);
+        return CatchUpAsync(PlaceScope.Everything, FollowUpsPerTick);
+    }
+
+    /// <summary>Runs a command that can book a sign-up, and creates the tickets and emails of its form.</summary>
+    private async Task<ConfirmSignUpStatus> BookAsync(Guid id, Func<PlaceLedger, ConfirmSignUpStatus> command)
+    {
+        var (status, claims) = await _places.DecideAsync(PlaceScope.ForSignUp(id), ledger =>
+            (command(ledger), ledger.Book.ListForm(id))
+        );
+        var due = claims.FindAll(claim => claim.NeedsFollowUp());
+        if (due.Count > 0 && !await FollowUpAsync(due))
+        {
+            return ConfirmSignUpStatus.Closed;
+        }
+
+        // The row has the last word, because the ledger does not load old bookings.
+        var wasBooked =
+            status == ConfirmSignUpStatus.Expired
+            && await signUps.FindAsync(Slug, id, CancellationToken.None) is { State: >= SignUpState.Issuing };
+        return wasBooked ? ConfirmSignUpStatus.Booked : status;
     }
 
     /// <summary>Applies what is due, and creates missing tickets and emails. The reminder retries failures.</summary>
-    private async Task CatchUpAsync(int limit)
+    private async Task CatchUpAsync(PlaceScope scope, int limit)
     {
-        var due = await _places.DecideAsync(ledger =>
-            ledger
-                .Claims.Where(claim => claim.IsMailDue || claim.State == SignUpState.Issuing)
-                .Shuffle()
-                .Take(limit)
-                .ToList()
+        var due = await _places.DecideAsync(scope, ledger =>
+            ledger.Claims.Where(claim => claim.NeedsFollowUp()).ToList()
         );
+        var forms = due.GroupBy(claim => claim.GetForm()).Shuffle().Take(limit).ToList();
         try
         {
             await FanOut.RunAndCountAsync(
-                due,
+                forms,
                 FanOut.DefaultLimit,
-                async claim => await FollowUpAsync(claim.Id) is not null,
+                form => FollowUpAsync([.. form]),
                 CancellationToken.None
             );
         }
@@ -175,15 +197,29 @@ internal sealed partial class SignUpGrain(
         }
     }
 
-    private async Task<SignUpState?> FollowUpAsync(Guid id)
+    /// <summary>Follows up claims of one form. Returns false if all were deleted or called off meanwhile.</summary>
+    private async Task<bool> FollowUpAsync(List<PlaceClaim> due)
     {
-        var state = await followUps.RunAsync(Slug, id, CancellationToken.None);
-        if (state is SignUpState.Waiting or SignUpState.Offered or SignUpState.Issuing)
+        var form = await signUps.ListFormAsync(Slug, due[0].GetForm(), CancellationToken.None);
+        var stored = form.IntersectBy(due.Select(claim => claim.Id), signUp => signUp.Id).ToList();
+        var calledOff = await followUps.RunAsync(stored, CancellationToken.None);
+        if (stored.TrueForAll(signUp => signUp.State == SignUpState.Waiting))
         {
-            await _places.ApplyAsync(ledger => ledger.Complete(id, state.Value));
+            // This saves a write for most people in a rush. If it is lost, the mail queue ignores the repeat.
+            _places.Defer(Complete);
+        }
+        else
+        {
+            await _places.ApplyAsync(PlaceScope.None, Complete);
         }
 
-        return state;
+        return calledOff.Count < stored.Count;
+
+        void Complete(PlaceLedger ledger)
+        {
+            calledOff.ForEach(signUp => ledger.Abandon(signUp.Id));
+            stored.ForEach(signUp => ledger.Complete(signUp.Id, signUp.State));
+        }
     }
 
     /// <summary>The reminder is registered before work is stored, and removed only after its end is stored.</summary>

@@ -150,6 +150,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<AttendeeErasures>()
             .AddSingleton<IPersonalDataHandler, AttendeeDataHandler>()
             .AddSingleton<PlaceStore>()
+            .AddSingleton<PlaceTicketStore>()
             .AddSingleton<SignUpStore>()
             .AddSingleton<TicketOriginStore>()
             .AddSingleton<SignUpPageStore>()

@@ -8,7 +8,7 @@ public enum ConfirmSignUpStatus
     Booked,
     Waiting,
 
-    /// <summary>The mailbox has another sign-up, which stays as it is.</summary>
+    /// <summary>Another sign-up of the mailbox has these names in this session, and stays as it is.</summary>
     AlreadySignedUp,
 
     /// <summary>There are not enough places, and the waiting list is off or full.</summary>
@@ -18,9 +18,15 @@ public enum ConfirmSignUpStatus
     /// <summary>The sign-up or its offer has expired, or it was withdrawn.</summary>
     Expired,
 
-    /// <summary>The address has a ticket from another source, such as an import.</summary>
+    /// <summary>The person has a ticket for the session from another source, such as an import.</summary>
     HasTicket,
 
     /// <summary>Tickets may have been lost in a restore or a failover, and that is not confirmed yet.</summary>
     Paused,
+
+    /// <summary>The mailbox would have more upcoming places than the organiser allows.</summary>
+    LimitReached,
+
+    /// <summary>Staff have blocked a ticket of the mailbox.</summary>
+    Blocked,
 }

@@ -21,6 +21,7 @@ public interface ISignUpGrain : IGrainWithStringKey
     Task<SignUpPlaces> PreviewAsync(SignUpSettings settings);
 
     /// <summary>Returns the places from memory. Changes by staff can take five seconds to show.</summary>
+    /// <remarks>With sessions, it adds up their holds, offers and waiting lists, and counts no tickets.</remarks>
     [Alias("get-places"), Idempotent]
     Task<SignUpPlaces> GetPlacesAsync();
 
@@ -45,7 +46,16 @@ public interface ISignUpGrain : IGrainWithStringKey
     [Alias("submit"), Idempotent]
     Task<SubmitSignUpStatus> SubmitAsync(SubmitSignUp command);
 
-    /// <summary>Confirms a sign-up's address, or accepts its offer.</summary>
+    /// <summary>Tells the address's owner what confirming would do, and ends the holds that cannot succeed.</summary>
+    [Alias("review"), Idempotent]
+    Task<ImmutableArray<SignUpOutlook>> ReviewAsync(Guid id);
+
+    /// <summary>Replaces a form's answers to the current questions. Returns false if they are not valid.</summary>
+    [Alias("change-answers"), Idempotent]
+    Task<bool> ChangeAnswersAsync(Guid id, ImmutableArray<string> answers);
+
+    /// <summary>Accepts a sign-up's offer, or else confirms all sessions of its form.</summary>
+    /// <returns>Booked if any session is booked, or else Waiting if any waits, or else a refusal.</returns>
     [Alias("confirm"), Idempotent]
     Task<ConfirmSignUpStatus> ConfirmAsync(Guid id);
 

@@ -15,4 +15,5 @@ public enum SignUpPhase
 
     /// <summary>Tickets may have been lost in a restore or a failover, and that is not confirmed yet.</summary>
     Paused,
+    CalledOff,
 }

@@ -1,9 +1,14 @@
 namespace Actors.Tallying;
 
-/// <summary>How an event's places are used.</summary>
+/// <summary>How an event's or a session's places are used.</summary>
 /// <param name="Types">The offered ticket types that still exist, in the order of the settings.</param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.sign-up-places")]
-public sealed record SignUpPlaces(SignUpPhase Phase, PlaceCount Total, ImmutableArray<PlaceCount> Types);
+public sealed record SignUpPlaces(SignUpPhase Phase, PlaceCount Total, ImmutableArray<PlaceCount> Types)
+{
+    /// <summary>Whether a newcomer can join the waiting list.</summary>
+    [Id(0)]
+    public bool CanWait { get; init; }
+}
 
 /// <summary>The places of an event or of a ticket type. All numbers count places, not sign-ups.</summary>
 /// <param name="Type">The ID of the ticket type, or null for the whole event.</param>

@@ -22,7 +22,11 @@ public sealed record SubmitSignUp(
     [Id(0)]
     public ImmutableArray<Guid> Sessions { get; init; } = [];
 
-    /// <summary>The names for the second and later places. An empty or missing one leaves a ticket nameless.</summary>
+    /// <summary>The names for the second and later places. Further places are nameless.</summary>
     [Id(1)]
     public ImmutableArray<string> OtherNames { get; init; } = [];
+
+    /// <summary>Whether the form was sent from behind an emailed link, so that it needs no email.</summary>
+    [Id(2)]
+    public bool IsFromOwner { get; init; }
 }

@@ -41,7 +41,7 @@ public sealed class EventPageLookTests
         await page.GotoAsync(await GetLinkAsync(api));
         await CheckAsync(page, "Confirm your sign-up", "confirm");
         await page.GetByRole(AriaRole.Button, new() { Name = "Confirm" }).ClickAsync();
-        await CheckAsync(page, "You are signed up", "booking");
+        await CheckAsync(page, "Your places", "booking");
         await page.GetByText("Open ticket").First.ClickAsync();
         await Expect(page.Locator("#saved")).ToBeVisibleAsync();
         await page.GetByText("Cancel this ticket").ClickAsync();

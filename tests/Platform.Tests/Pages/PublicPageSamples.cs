@@ -64,7 +64,22 @@ internal sealed class PublicPageSamples(string text, Language language)
             Guid.Empty,
             Now,
             Now.AddHours(1)
-        );
+        )
+        {
+            Names = [text, text],
+        };
+
+    private static EventSession Session => new(Guid.Empty, Now.AddHours(2), Now.AddHours(3));
+
+    private List<OwnSignUp> OwnPlaces =>
+        [
+            new(SignUp, Session) { Outlook = new(Guid.Empty, ConfirmSignUpStatus.Booked, RepeatedPlaces: 1) },
+            new(SignUp, Session) { Outlook = new(Guid.Empty, ConfirmSignUpStatus.LimitReached, RepeatedPlaces: 0) },
+            new(SignUp with { State = SignUpState.Waiting }, Session) { Position = 3 },
+            new(SignUp with { State = SignUpState.Offered }, Session),
+            new(SignUp with { State = SignUpState.Issuing }, Session),
+            new(SignUp with { State = SignUpState.Booked }, Session) { Tickets = [Ticket, Ticket] },
+        ];
 
     public static SignUpPlaces Places =>
         new(SignUpPhase.Open, Count(type: null, free: 5), [Count("adult", free: 0), Count("child", free: 5)]);
@@ -77,6 +92,14 @@ internal sealed class PublicPageSamples(string text, Language language)
         var meeting = new MeetingDefinition("town", "id", text, [], [], [], null, null, "{}", Now, NotAfter: null);
         var news = new NotificationContent(text, text, text, null, null, null, null, [], 0, default, null, null, null);
         var revoked = Ticket with { Status = TicketStatus.Revoked, CanBeCancelled = false, CanSignUpAgain = true };
+        var menu = new SessionMenu(
+            [new(Session, Places)],
+            new(2037, 3, 1),
+            HasSlots: true,
+            new(2037, 3, 2),
+            IsFirst: false
+        );
+        var slots = new SignUpFormView(Places, CanSendMail: true, menu);
         PublicFormError[] errors = [new("name", text), new("email", text), new("type", text), new(Field: null, text)];
         return new()
         {
@@ -92,15 +115,13 @@ internal sealed class PublicPageSamples(string text, Language language)
             [nameof(TicketPage) + "Revoked"] = TicketPage.Create(language, revoked, offersWallet: true, Now),
             [nameof(MailboxQuotaPage)] = MailboxQuotaPage.Create(language),
             [nameof(EventAdvicePage)] = EventAdvicePage.Create(Visit, text, text),
-            [nameof(EventFrontPage)] = EventFrontPage.Create(Visit, Places, canSendMail: true, Input, 400, errors),
+            [nameof(EventFrontPage)] = EventFrontPage.Create(Visit, new(Places, CanSendMail: true), Input, 400, errors),
+            [nameof(EventFrontPage) + "Slots"] = EventFrontPage.Create(Visit, slots, Input, 400, errors),
             [nameof(LostTicketPage)] = LostTicketPage.Create(Visit, text, 400, errors),
             [nameof(TicketNamePage)] = TicketNamePage.Create(Visit, text, 400, errors),
             [nameof(SignUpSentPage)] = SignUpSentPage.Create(Visit, text),
-            [nameof(SignUpUnconfirmedPage)] = SignUpUnconfirmedPage.Create(Visit, SignUp, Places),
-            [nameof(SignUpWaitingPage)] = SignUpWaitingPage.Create(Visit, SignUp, position: 3),
-            [nameof(SignUpOfferPage)] = SignUpOfferPage.Create(Visit, SignUp, Now),
-            [nameof(SignUpIssuingPage)] = SignUpIssuingPage.Create(Visit),
-            [nameof(SignUpBookedPage)] = SignUpBookedPage.Create(Visit, [Ticket, Ticket]),
+            [nameof(OwnPlacesPage)] = OwnPlacesPage.Create(Visit, Guid.Empty, OwnPlaces),
+            [nameof(SignUpAnswersPage)] = SignUpAnswersPage.Create(Visit, SignUp, [text, text], 400, errors),
             [nameof(CancellationPage)] = CancellationPage.CreateForTicket(Visit, Ticket),
             [nameof(CancellationPage) + "Booking"] = CancellationPage.CreateForBooking(Visit, [Ticket], 400, errors),
             [nameof(CancellationResultPage)] = CancellationResultPage.Create(

@@ -26,13 +26,13 @@ public sealed class SignUpGrainTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
-    public async Task Confirm_AddressWithATicketFromStaff_GetsNoSecondOneUntilThatIsRevoked()
+    public async Task Confirm_PersonWithATicketFromStaff_GetsNoSecondOneUntilThatIsRevoked()
     {
         var id = Guid.NewGuid();
         var added = _world.GetCertificateGrain(id);
         await added.SaveAsync(new(Slug, [new("name", "Luc")], [new(HolderKeys.Email, "luc@example.org")], null, null));
         await _world.ScanAsync(await _world.CreateReaderAsync(), _world.CreateScan(id));
-        var form = SignUpForms.Create(email: "Luc@example.org");
+        var form = SignUpForms.Create(email: "Luc@example.org") with { Name = "luc" };
         await Grain.SubmitAsync(form);
 
         Assert.Equal(ConfirmSignUpStatus.HasTicket, await Grain.ConfirmAsync(form.Id));

@@ -24,13 +24,13 @@ public sealed class PlaceLedgerTests
     public void Submit_KnownMailbox_LooksLikeAnyOtherButCannotBeConfirmed(string email)
     {
         Publish(limit: 10);
-        var victim = Find(Join(SignUpForms.Create(email: "ada@gmail.com")));
+        var victim = Find(Join(SignUpForms.Create(places: 2, "ada@gmail.com")));
         var form = SignUpForms.Create(places: 2, email);
 
         Assert.Equal(SubmitSignUpStatus.Accepted, _ledger.Submit(form, s_secret));
-        Assert.Equal(7, Total.Free);
+        Assert.Equal(6, Total.Free);
         Assert.Equal(ConfirmSignUpStatus.AlreadySignedUp, _ledger.Confirm(form.Id));
-        Assert.Equal(9, Total.Free);
+        Assert.Equal(8, Total.Free);
         Assert.Equal(victim, Find(victim.Id));
     }
 
@@ -121,7 +121,7 @@ public sealed class PlaceLedgerTests
     public void Confirm_HeldTypeThatHasLeftTheForm_IsHonouredIfItExists(string type, ConfirmSignUpStatus expected)
     {
         var hold = new PlaceClaim(Guid.NewGuid(), SignUpState.Held, type, 1, "ada", "home", _now, _now.AddMinutes(1));
-        var stored = new PlaceSnapshot(Guid.Empty, new(new SignUpSettings(IsPublished: true))) { Claims = [hold] };
+        var stored = new PlaceSnapshot(Guid.Empty, new(new SignUpSettings(IsPublished: true))) { Claims = new([hold]) };
 
         Assert.Equal(expected, new PlaceLedger(stored, s_rules, _now).Confirm(hold.Id));
     }
@@ -218,8 +218,7 @@ public sealed class PlaceLedgerTests
 
     [Theory]
     [InlineData(600, 600, true)]
-    [InlineData(10, 30, true)]
-    [InlineData(-20, 40, true)]
+    [InlineData(10, 10, true)]
     [InlineData(-120, 1_440, false)]
     [InlineData(2_880, 1_440, false)]
     public void Offer_EventIsMoved_IsSentOnceMoreIfItMustEndSooner(int startsIn, int minutesLeft, bool isSent)
@@ -238,6 +237,21 @@ public sealed class PlaceLedgerTests
         _ledger.Complete(id, SignUpState.Offered);
         Reload(TimeSpan.FromMinutes(1), moved);
         Assert.False(Find(id).IsMailDue);
+    }
+
+    [Theory]
+    [InlineData(1, SignUpState.Waiting)]
+    [InlineData(3, SignUpState.Offered)]
+    public void Offer_EventHasStarted_EndsUnlessTheEventLastsSeveralDays(int lastDay, SignUpState expected)
+    {
+        Publish(limit: 0);
+        var id = Join(SignUpForms.Create());
+        Publish(limit: 1);
+        var running = s_rules.Event with { StartDate = new(2037, 3, 1), EndDate = new(2037, 3, lastDay) };
+
+        Reload(TimeSpan.FromMinutes(20), s_rules with { Event = running });
+
+        Assert.Equal(expected, Find(id).State);
     }
 
     [Fact]
@@ -286,8 +300,8 @@ public sealed class PlaceLedgerTests
         var stored = new PlaceSnapshot(Guid.Empty, _ledger.Setup)
         {
             IsPaused = isPaused,
-            Claims = [.. _ledger.Claims],
-            Tickets = new(_tickets, Change: null),
+            Claims = new(_ledger.Claims),
+            Tickets = new(_tickets),
         };
         _ledger = new(stored, rules ?? s_rules, _now);
     }

@@ -16,7 +16,8 @@ internal sealed class TicketCancellations(TicketOriginStore origins, SignUpPageS
 
         var isOpen =
             await signUpPages.FindEventAsync(ticket.Links.Campaign, cancellationToken) is { IsPublic: true } page
-            && SignUpPageRules.GetPhase(page.Settings, ticket.Validity.Rules, time.GetUtcNow()) == SignUpPhase.Open;
+            && SignUpPageRules.GetPhase(page.Settings, ticket.Validity.Rules, time.GetUtcNow()) == SignUpPhase.Open
+            && !await origins.IsRecipientBlockedAsync(ticket.Links.Certificate, time.GetUtcNow(), cancellationToken);
         return ticket with { IsSelfCancelled = true, CanSignUpAgain = isOpen };
     }
 

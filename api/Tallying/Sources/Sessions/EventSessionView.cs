@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>One date or time slot of a campaign.</summary>
 /// <param name="End">The exclusive end.</param>
 /// <param name="Places">The number of places, or null for no limit.</param>
-/// <param name="Free">The places that are left, or null for no limit.</param>
+/// <param name="Free">The places that are neither taken, held nor offered, or null for no limit.</param>
 /// <param name="Tickets">The tickets that are not revoked. Staff can issue more than there are places.</param>
 public sealed record EventSessionView(
     Guid Id,
@@ -15,10 +15,10 @@ public sealed record EventSessionView(
     bool CalledOff
 )
 {
-    internal static EventSessionView From(EventSession session, int tickets)
+    /// <param name="places">Null if the campaign has been anonymised.</param>
+    internal static EventSessionView From(EventSession session, int tickets, SignUpPlaces? places)
     {
-        var limit = session.IsCalledOff ? 0 : session.Places;
-        int? free = limit is null ? null : Math.Max(0, limit.Value - tickets);
+        var free = places is null ? 0 : places.Total.Free;
         return new(session.Id, session.Start, session.End, session.Places, free, tickets, session.IsCalledOff);
     }
 }

@@ -22,7 +22,7 @@ internal sealed class ScheduleService(
             var times = request.ToTimes(await rules.GetTimeZoneAsync(slug));
             var outcome = await grains.GetEventScheduleGrain(slug).AddAsync(times, request.Places);
             ScheduleProblems.ThrowIfRejected(outcome.Status);
-            return await ToViewsAsync(new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
+            return await ToViewsAsync(slug, new(outcome.Sessions, outcome.Sessions.Length), CancellationToken.None);
         });
 
     /// <summary>Moves or resizes a session, and waits a few seconds for its tickets to follow.</summary>
@@ -39,7 +39,7 @@ internal sealed class ScheduleService(
             var outcome = await grain.ChangeAsync(id, change with { Site = site });
             ScheduleProblems.ThrowIfRejected(outcome.Status);
             await WorkPolling.WaitAsync(grain.GetProgressAsync, s_maxWait);
-            return (await ToViewsAsync(new(outcome.Sessions, Total: 1), CancellationToken.None)).Items[0];
+            return (await ToViewsAsync(slug, new(outcome.Sessions, Total: 1), CancellationToken.None)).Items[0];
         });
 
     public Task<WorkProgress> CallOffSessionAsync(Caller caller, string slug, Guid id, CallOffRequest request) =>
@@ -135,7 +135,7 @@ internal sealed class ScheduleService(
     {
         await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var page = await store.PageAsync(slug, await ParsePeriodAsync(slug, from, to), query, cancellationToken);
-        return await ToViewsAsync(page, cancellationToken);
+        return await ToViewsAsync(slug, page, cancellationToken);
     }
 
     private async Task<WorkProgress> CallOffAsync(Caller caller, string slug, Guid? id, CallOffRequest request)
@@ -163,11 +163,15 @@ internal sealed class ScheduleService(
     }
 
     private async Task<ListPage<EventSessionView>> ToViewsAsync(
+        string slug,
         ListPage<EventSession> page,
         CancellationToken cancellationToken
     )
     {
         var tickets = await store.CountTicketsAsync(page.Items, cancellationToken);
-        return page.Select(session => EventSessionView.From(session, tickets.GetValueOrDefault(session.Id)));
+        var places = await grains.GetSignUpGrain(slug).GetSessionPlacesAsync([.. page.Items.Select(item => item.Id)]);
+        return page.Select(session =>
+            EventSessionView.From(session, tickets.GetValueOrDefault(session.Id), places.GetValueOrDefault(session.Id))
+        );
     }
 }

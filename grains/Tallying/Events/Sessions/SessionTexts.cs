@@ -24,6 +24,6 @@ public static class SessionTexts
     public static string FormatCell(EventSession session, TimeZoneInfo timeZone) =>
         $"{timeZone.ToLocalTime(session.Start):yyyy-MM-dd HH:mm}–{timeZone.ToLocalTime(session.End):HH:mm}";
 
-    private static string FormatDay(Language language, DateOnly day) =>
+    public static string FormatDay(Language language, DateOnly day) =>
         $"{day.ToString("dddd", language.Culture)} {EventDateTexts.FormatDays(language, day, day)}";
 }

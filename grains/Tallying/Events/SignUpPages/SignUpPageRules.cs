@@ -13,12 +13,18 @@ public static class SignUpPageRules
             return SignUpPhase.Unpublished;
         }
 
+        if (rules.Event.IsCalledOff)
+        {
+            return SignUpPhase.CalledOff;
+        }
+
         if (EventHours.IsOver(rules, now))
         {
             return SignUpPhase.EventOver;
         }
 
-        if (now >= settings.ClosesAt || (!settings.Types.IsEmpty && !GetOfferedTypes(settings, rules).Any()))
+        var hasUsableType = settings.Types.IsEmpty || settings.Types.Any(type => IsUsable(type.Id, rules, now));
+        if (now >= settings.ClosesAt || !hasUsableType)
         {
             return SignUpPhase.Closed;
         }
@@ -31,4 +37,13 @@ public static class SignUpPageRules
 
     public static bool IsOffered(string? type, SignUpSettings settings, EntryRules rules) =>
         type is null ? settings.Types.IsEmpty : GetOfferedTypes(settings, rules).Any(offered => offered.Id == type);
+
+    /// <summary>Returns whether a type exists and its times are not over. They must also include the session.</summary>
+    public static bool IsUsable(string? type, EntryRules rules, DateTimeOffset now, EventSession? session = null)
+    {
+        return type is null || (rules.FindType(type) is { } found && (found.Windows?.Any(IsAhead) ?? true));
+
+        bool IsAhead(TimeWindow window) =>
+            now < window.Until && (session is null || (window.From < session.End && session.Start < window.Until));
+    }
 }

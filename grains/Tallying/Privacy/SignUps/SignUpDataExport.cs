@@ -15,6 +15,7 @@ internal static class SignUpDataExport
             new("campaign", Translatable("Event"), eventName),
             new("time", Translatable("When"), signUp.CreatedAt),
             new("name", Translatable("Name"), signUp.Name),
+            new("otherNames", Translatable("Names of the other people"), string.Join(", ", signUp.Names.Skip(1))),
             new("email", Translatable("Email"), signUp.Email),
             new("language", Translatable("Language"), signUp.Language),
             new("type", Translatable("Ticket type"), signUp.Type),

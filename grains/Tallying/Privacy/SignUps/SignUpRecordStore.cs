@@ -22,7 +22,9 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
             );
 
             // Answers are not searched, because a person whom they mention must not get another person's record.
-            found.AddRange(page.Where(signUp => match.IsMatch([signUp.Name, signUp.Email])));
+            found.AddRange(
+                page.Where(signUp => signUp.Names.Prepend(signUp.Name).Any(name => match.IsMatch([name, signUp.Email])))
+            );
 
             // SQLite's driver completes synchronously. Let waiting scans use this thread.
             await Task.Yield();
@@ -40,12 +42,20 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
         );
 
     /// <summary>Deletes a sign-up, unless its tickets are being created. Until then, it stands for its places.</summary>
-    public async Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken) =>
-        await tables.WriteAsync(
-            $"DELETE FROM tally_sign_up WHERE id = @id AND state <> {(int)SignUpState.Issuing}",
-            new { id },
+    /// <remarks>The page's new version makes the grain read its sign-ups again.</remarks>
+    public async Task<bool> TryDeleteAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var deleted = await tables.WriteAsync<Guid>(
+            $"""
+            UPDATE tally_sign_up_page SET version = @version WHERE campaign = (
+              SELECT campaign FROM tally_sign_up WHERE id = @id AND state < {(int)SignUpState.Issuing});
+            DELETE FROM tally_sign_up WHERE id = @id AND state <> {(int)SignUpState.Issuing} RETURNING id
+            """,
+            new { id, version = Guid.NewGuid() },
             cancellationToken
-        ) > 0;
+        );
+        return !deleted.IsEmpty;
+    }
 
     /// <summary>Deletes sign-ups whose tickets are all erased, and old ones that never got any.</summary>
     /// <param name="waitingCutoff">Applies to the end of a waiting entry's session, or else to its creation.</param>

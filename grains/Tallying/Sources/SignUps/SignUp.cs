@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>A stored sign-up.</summary>
+/// <summary>What one form asked for in one session.</summary>
 /// <param name="Places">The number of places asked for. Some tickets may have been cancelled since.</param>
 /// <param name="Answers">The questions as they were asked, with their answers.</param>
 /// <param name="Booking">The ID for <see cref="BookingStore.ListTicketsAsync"/>.</param>
@@ -20,4 +20,11 @@ public sealed record SignUp(
     DateTimeOffset CreatedAt,
     DateTimeOffset? ExpiresAt,
     Guid? SessionId = null
-);
+)
+{
+    /// <summary>The ID that the sign-ups of one form share. It is that of the first.</summary>
+    public Guid FormId { get; init; } = Id;
+
+    /// <summary>The names for its first places, until its tickets have them.</summary>
+    public ImmutableArray<string> Names { get; init; } = [];
+}

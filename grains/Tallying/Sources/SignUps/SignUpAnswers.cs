@@ -28,4 +28,11 @@ public static class SignUpAnswers
 
     private static bool IsValidChoice(string choice) =>
         SignUpRules.IsLine(choice, SignUpLimits.MaxChoiceLength, isRequired: true);
+
+    /// <summary>Returns answers as they are stored: with the wording of their questions.</summary>
+    internal static ImmutableArray<TextPair> ToPairs(SignUpSettings settings, ImmutableArray<string> answers) =>
+        [.. settings.Questions.Zip(answers, (question, text) => new TextPair(question.Text, text.Trim()))];
+
+    internal static bool AreValid(SignUpSettings settings, ImmutableArray<string> answers) =>
+        answers.Length == settings.Questions.Length && settings.Questions.Zip(answers, IsValid).All(isValid => isValid);
 }

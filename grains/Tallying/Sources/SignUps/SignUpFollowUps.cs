@@ -1,64 +1,51 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>Creates the tickets and emails that follow from a sign-up's stored state. It is idempotent.</summary>
-internal sealed class SignUpFollowUps(
-    SignUpStore signUps,
-    PlaceStore places,
-    SignUpTickets tickets,
-    SignUpMailer mailer,
-    CertificateSecrets secrets
-)
+/// <summary>Creates the tickets and emails that follow from a form's stored state. It is idempotent.</summary>
+internal sealed class SignUpFollowUps(SignUpTickets tickets, SignUpMailer mailer)
 {
-    /// <summary>Answers a form by email. Only that email says whether the address has signed up before.</summary>
-    public async Task AnswerFormAsync(
-        string campaign,
-        Guid id,
-        CertificateSecret secret,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Answers a form by email, in the same way whether or not its address has signed up before.</summary>
+    public async Task AskToConfirmAsync(IEnumerable<SignUp> form, CancellationToken cancellationToken)
     {
-        if (await places.FindForAddressAsync(campaign, id, cancellationToken) is not { } signUp)
+        if (form.Where(signUp => signUp.State < SignUpState.Waiting).ToList() is { Count: > 0 } unconfirmed)
         {
-            return;
-        }
-
-        var path = SignUpLinks.GetPath(campaign, secret, signUp.Id);
-        if (signUp.Id != id)
-        {
-            await mailer.SendAlreadySignedUpAsync(ToRecipient(signUp), path, cancellationToken);
-        }
-        else if (signUp.State < SignUpState.Waiting)
-        {
-            var until = signUp.CreatedAt + SignUpLimits.UnconfirmedLifetime;
-            await mailer.SendConfirmationAsync(ToRecipient(signUp), path, until, signUp.ExpiresAt, cancellationToken);
+            await mailer.SendConfirmationAsync(unconfirmed, cancellationToken);
         }
     }
 
-    /// <summary>Returns the state that was followed up, or null if the sign-up no longer exists.</summary>
-    public async Task<SignUpState?> RunAsync(string campaign, Guid id, CancellationToken cancellationToken)
+    /// <summary>Follows up sign-ups of one form. Returns those that a call-off has left without tickets.</summary>
+    public async Task<List<SignUp>> RunAsync(List<SignUp> form, CancellationToken cancellationToken)
     {
-        var signUp = await signUps.FindAsync(campaign, id, cancellationToken);
-        if (signUp is null || await secrets.FindAsync(campaign) is not { } secret)
+        List<Guid> certificates = [];
+        List<SignUp> calledOff = [];
+        foreach (var signUp in form.Where(signUp => signUp.State == SignUpState.Issuing))
         {
-            return null;
+            if (await tickets.IssueAsync(signUp, cancellationToken) is { } issued)
+            {
+                certificates.AddRange(issued);
+            }
+            else
+            {
+                await mailer.SendCalledOffAsync(signUp, cancellationToken);
+                calledOff.Add(signUp);
+            }
         }
 
-        var path = SignUpLinks.GetPath(campaign, secret, id);
-        switch (signUp)
+        if (certificates.Count > 0)
         {
-            case { State: SignUpState.Waiting }:
-                await mailer.SendWaitingAsync(ToRecipient(signUp), path, cancellationToken);
-                break;
-            case { State: SignUpState.Offered, ExpiresAt: { } until }:
-                await mailer.SendOfferAsync(ToRecipient(signUp), path, until, cancellationToken);
-                break;
-            case { State: SignUpState.Issuing }:
-                var certificates = await tickets.IssueAsync(signUp, secret, cancellationToken);
-                await mailer.SendTicketsAsync(ToRecipient(signUp), certificates, cancellationToken);
-                break;
+            await mailer.SendTicketsAsync(form[0], certificates, cancellationToken);
         }
 
-        return signUp.State;
+        if (form.FindAll(signUp => signUp.State == SignUpState.Waiting) is { Count: > 0 } waiting)
+        {
+            await mailer.SendWaitingAsync(waiting, cancellationToken);
+        }
+
+        foreach (var offer in form.Where(signUp => signUp.State == SignUpState.Offered))
+        {
+            await mailer.SendOfferAsync(offer, cancellationToken);
+        }
+
+        return calledOff;
     }
 
     public Task ResendTicketsAsync(
@@ -67,7 +54,4 @@ internal sealed class SignUpFollowUps(
         string? language,
         CancellationToken cancellationToken
     ) => mailer.SendLostTicketsAsync(campaign, email, language ?? "", cancellationToken);
-
-    private static SignUpRecipient ToRecipient(SignUp signUp) =>
-        new(signUp.Campaign, signUp.Id, signUp.Email, signUp.Language ?? "");
 }

@@ -13,6 +13,7 @@ public static class SignUpLimits
     public const int MaxEmailLength = 254;
     public const int MaxEmailUserLength = 64;
     public const int MaxPlacesPerSignUp = 20;
+    public const int MaxSessionsPerForm = 16;
     public const int MaxOfferHours = 168;
 
     /// <summary>The highest limit. It also applies to an event without one.</summary>

@@ -14,12 +14,14 @@ internal sealed record SignUpRow(
     Guid Booking,
     DateTimeOffset CreatedAt,
     DateTimeOffset? DueAt,
-    Guid? SessionId
+    Guid? SessionId,
+    Guid? FormId,
+    string Names
 )
 {
     public const string Columns =
         "s.id, s.campaign, s.state, s.name, s.email, s.ticket_type, s.places, s.answers, s.language, s.booking, "
-        + "s.created_at, s.due_at, s.session_id";
+        + "s.created_at, s.due_at, s.session_id, s.form_id, s.names";
 
     public SignUp ToSignUp() =>
         new(
@@ -36,5 +38,9 @@ internal sealed record SignUpRow(
             CreatedAt,
             State is SignUpState.Held or SignUpState.Offered ? DueAt : null,
             SessionId
-        );
+        )
+        {
+            FormId = FormId ?? Id,
+            Names = [.. PlaceClaim.SplitNames(Names)],
+        };
 }

@@ -7,6 +7,13 @@ public static class SignUpRules
     public static DateTimeOffset LimitToEvent(DateTimeOffset deadline, EntryRules rules) =>
         EventHours.GetEventWindow(rules) is { } window && window.Until < deadline ? window.Until : deadline;
 
+    /// <summary>Returns whether a waiting party can still get an offer.</summary>
+    public static bool HasOffers(string? type, EventSession? session, EntryRules rules, DateTimeOffset now) =>
+        !rules.Event.IsCalledOff
+        && (session is null ? !rules.Event.HasSessions : !session.IsCalledOff)
+        && now < OfferTimes.For(session, rules).End
+        && SignUpPageRules.IsUsable(type, rules, now, session);
+
     public static bool IsValid(SignUpSettings settings) =>
         IsValidLimit(settings.Limit)
         && settings.MaxPlaces is >= 1 and <= SignUpLimits.MaxPlacesPerSignUp
@@ -26,9 +33,12 @@ public static class SignUpRules
         && IsValidEmail(form.Email)
         && form.Places >= 1
         && form.Places <= settings.MaxPlaces
+        && form.OtherNames.Length < form.Places
+        && form.OtherNames.All(IsValidName)
+        && form.Sessions.Length <= SignUpLimits.MaxSessionsPerForm
+        && form.Places * Math.Max(1, form.Sessions.Length) <= settings.GetUpcomingLimit(!form.Sessions.IsEmpty)
         && SignUpPageRules.IsOffered(form.Type, settings, rules)
-        && form.Answers.Length == settings.Questions.Length
-        && settings.Questions.Zip(form.Answers).All(pair => SignUpAnswers.IsValid(pair.First, pair.Second));
+        && SignUpAnswers.AreValid(settings, form.Answers);
 
     public static bool IsValidName(string name) => IsLine(name, SignUpLimits.MaxNameLength, isRequired: true);
 
@@ -49,32 +59,6 @@ public static class SignUpRules
         return address[at..] is "@gmail.com" or "@googlemail.com"
             ? $"{user.Replace(".", "", StringComparison.Ordinal)}@gmail.com"
             : user + address[at..];
-    }
-
-    /// <summary>An offer takes at most half of the remaining time, so that the next party has a chance too.</summary>
-    internal static DateTimeOffset GetOfferDeadline(SignUpSettings settings, EntryRules rules, DateTimeOffset now)
-    {
-        var longest = TimeSpan.FromHours(settings.OfferHours);
-        if (EventHours.GetEventWindow(rules) is not { } window)
-        {
-            return now + longest;
-        }
-
-        var left = (now < window.From ? window.From : window.Until) - now;
-        var deadline = now.AddTicks(Math.Clamp(left.Ticks / 2, SignUpLimits.HoldTime.Ticks, longest.Ticks));
-        return deadline < window.Until ? deadline : window.Until;
-    }
-
-    /// <summary>Returns the time that an open offer exceeds only if the event has been brought forward.</summary>
-    internal static DateTimeOffset? GetLatestOfferDeadline(EntryRules rules, DateTimeOffset now)
-    {
-        if (EventHours.GetEventWindow(rules) is not { } window)
-        {
-            return null;
-        }
-
-        var soonest = now + SignUpLimits.HoldTime;
-        return now < window.From ? LimitToEvent(soonest > window.From ? soonest : window.From, rules) : window.Until;
     }
 
     /// <summary>Mail servers resolve routes and encoded words, which would give a mailbox endless aliases.</summary>

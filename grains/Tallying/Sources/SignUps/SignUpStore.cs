@@ -9,6 +9,10 @@ public sealed class SignUpStore(Tables tables)
           WHERE c.campaign = s.campaign AND c.booking = s.booking AND NOT c.revoked)
         """;
 
+    /// <summary>The concatenation makes a query find its rows by ID, not by an index on the campaign.</summary>
+    private const string IsOfFormSql = "(s.id = @id OR s.form_id = @id) AND s.campaign || '' = @campaign";
+    private const int MaxPerOwner = 200;
+
     public ValueTask<SignUp?> FindAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
         tables.FindAsync(
             $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE s.campaign = @campaign AND s.id = @id",
@@ -26,16 +30,84 @@ public sealed class SignUpStore(Tables tables)
             cancellationToken
         );
 
-    /// <summary>Returns a waiting sign-up's position in the waiting list, from 1.</summary>
-    public ValueTask<int> GetPositionAsync(string campaign, Guid id, CancellationToken cancellationToken) =>
-        tables.FindAsync<int>(
-            $"""
-            SELECT count(*) FROM tally_sign_up WHERE campaign = @campaign AND state = {(int)SignUpState.Waiting}
-              AND queue_number <= (SELECT queue_number FROM tally_sign_up WHERE id = @id)
-            """,
+    /// <summary>Returns the sign-up with an ID and, if that is a form's ID, the form's other sign-ups.</summary>
+    public ValueTask<ImmutableArray<SignUp>> ListFormAsync(
+        string campaign,
+        Guid id,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"SELECT {SignUpRow.Columns} FROM tally_sign_up s WHERE {IsOfFormSql} ORDER BY s.id <> @id, s.id",
             new { campaign, id },
+            (SignUpRow row) => row.ToSignUp(),
             cancellationToken
         );
+
+    /// <summary>Returns a sign-up's form, and the other confirmed and upcoming sign-ups of its address.</summary>
+    /// <remarks>An alias of the address is left out, because some mail servers give it to another person.</remarks>
+    public ValueTask<ImmutableArray<SignUp>> ListForOwnerAsync(
+        SignUp signUp,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        tables.ListAsync(
+            $"""
+            SELECT {SignUpRow.Columns} FROM tally_sign_up own CROSS JOIN tally_sign_up s
+            WHERE own.id = @Id AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient
+              AND (coalesce(s.form_id, s.id) = @FormId
+                OR s.state BETWEEN {(int)SignUpState.Waiting} AND {(int)SignUpState.Issuing}
+                OR EXISTS (SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking
+                  AND NOT c.revoked AND (c.session_id IS NULL OR c.validity_end > @now)))
+            ORDER BY coalesce(s.form_id, s.id) <> @FormId, s.created_at, s.id LIMIT {MaxPerOwner}
+            """,
+            new
+            {
+                signUp.Id,
+                signUp.FormId,
+                now,
+            },
+            (SignUpRow row) => row.ToSignUp(),
+            cancellationToken
+        );
+
+    /// <summary>Returns a waiting sign-up's position in its session's waiting list, from 1.</summary>
+    public ValueTask<int> GetPositionAsync(SignUp signUp, CancellationToken cancellationToken)
+    {
+        var isInList = signUp.SessionId is null ? "campaign = @Campaign" : "session_id = @session";
+        return tables.FindAsync<int>(
+            $"""
+            SELECT count(*) FROM tally_sign_up WHERE {isInList} AND state = {(int)SignUpState.Waiting}
+              AND queue_number <= (SELECT queue_number FROM tally_sign_up WHERE id = @Id)
+            """,
+            new
+            {
+                signUp.Campaign,
+                signUp.Id,
+                session = signUp.SessionId ?? Guid.Empty,
+            },
+            cancellationToken
+        );
+    }
+
+    /// <summary>Saves answers for all sessions of a form. Those to questions that are no longer asked stay.</summary>
+    internal async Task SaveAnswersAsync(
+        SignUp signUp,
+        ImmutableArray<TextPair> answers,
+        CancellationToken cancellationToken
+    )
+    {
+        var former = signUp.Answers.Where(old => answers.All(answer => answer.Key != old.Key));
+        await tables.WriteAsync(
+            $"UPDATE tally_sign_up AS s SET answers = @answers WHERE {IsOfFormSql}",
+            new
+            {
+                campaign = signUp.Campaign,
+                id = signUp.FormId,
+                answers = ColumnTypes.ToJson(answers.AddRange(former)),
+            },
+            cancellationToken
+        );
+    }
 
     /// <summary>Returns sign-ups in waiting list order, except those whose tickets are all revoked.</summary>
     /// <param name="states">The states to return, or none for all.</param>

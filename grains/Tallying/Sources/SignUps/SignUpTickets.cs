@@ -3,10 +3,10 @@ namespace Actors.Tallying.Sources;
 /// <summary>Creates and cancels the tickets of sign-ups.</summary>
 internal sealed class SignUpTickets(
     Tickets tickets,
-    BookingWriter bookings,
+    CertificateSecrets secrets,
     HolderStore holders,
     AttendanceStore attendance,
-    SignUpStore signUps,
+    EventSessionStore sessions,
     TicketOriginStore origins,
     EntryRulesCache rules,
     TimeProvider time
@@ -19,80 +19,60 @@ internal sealed class SignUpTickets(
         return BookingRules.Create(secret, $"S-{Convert.ToHexString(hash, 0, 8)}", buyerName: "", buyerEmail: "")!;
     }
 
-    /// <summary>Creates the missing tickets, and returns all UUIDs. Only the first has an attendee name.</summary>
-    public async Task<Guid[]> IssueAsync(SignUp signUp, CertificateSecret secret, CancellationToken cancellationToken)
+    /// <summary>Creates the missing tickets. Returns all UUIDs, or null if the session is called off or gone.</summary>
+    public async Task<List<Guid>?> IssueAsync(SignUp signUp, CancellationToken cancellationToken)
     {
-        Guid[] ids =
-        [
-            .. Enumerable
-                .Range(0, signUp.Places)
-                .Select(index =>
-                    secret.GetAttendeeId(string.Create(CultureInfo.InvariantCulture, $"sign-up:{signUp.Id:N}:{index}"))
-                ),
-        ];
-        List<BookedTicket> missing = [];
-        foreach (var id in ids)
+        if (await secrets.FindAsync(signUp.Campaign) is not { } secret)
         {
+            return null;
+        }
+
+        var booking = GetBooking(secret, signUp.Id) with { BuyerName = signUp.Name, BuyerEmail = signUp.Email };
+        List<Guid> ids = [];
+        for (var index = 0; index < signUp.Places; index++)
+        {
+            var id = secret.GetAttendeeId(
+                string.Create(CultureInfo.InvariantCulture, $"sign-up:{signUp.Id:N}:{index}")
+            );
+            ids.Add(id);
+
             // Staff may have changed or revoked a ticket of an interrupted attempt.
-            if (await holders.FindAsync(signUp.Campaign, id, cancellationToken) is null)
+            if (await holders.FindAsync(signUp.Campaign, id, cancellationToken) is not null)
             {
-                var details =
-                    id == ids[0]
-                        ? new TicketEdit(signUp.Type, Name: signUp.Name, Email: signUp.Email)
-                        : new(signUp.Type);
-                missing.Add(new(id, details));
+                continue;
+            }
+
+            var name = signUp.Names.ElementAtOrDefault(index);
+            var email = index == 0 && name is not null ? signUp.Email : null;
+            var edit = new TicketEdit(
+                signUp.Type,
+                Booking: booking,
+                Name: name,
+                Email: email,
+                SessionId: signUp.SessionId
+            );
+            var status = (await tickets.IssueAsync(signUp.Campaign, new NewTicket(id, edit))).Status;
+            if (status is SaveCertificateStatus.SessionCalledOff or SaveCertificateStatus.UnknownSession)
+            {
+                return null;
+            }
+
+            if (status != SaveCertificateStatus.Saved)
+            {
+                throw new InvalidOperationException($"A ticket of a sign-up was rejected: {status}.");
             }
         }
 
-        if (missing.Count == 0)
-        {
-            return ids;
-        }
-
-        var reference = GetBooking(secret, signUp.Id).Reference;
-        var command = new SaveBooking(signUp.Campaign, reference, signUp.Name, signUp.Email, missing);
-        var outcome = await bookings.SaveAsync(command, cancellationToken);
-        return outcome is SaveBookingOutcome.Saved
-            ? ids
-            : throw new InvalidOperationException($"The tickets of a sign-up were rejected: {outcome}.");
-    }
-
-    /// <summary>Returns whether an unbooked sign-up's address has a valid ticket that no sign-up created.</summary>
-    public async Task<bool> HasOtherTicketAsync(
-        string campaign,
-        Guid id,
-        TicketAddressFilter addresses,
-        CancellationToken cancellationToken
-    )
-    {
-        if (
-            await signUps.FindAsync(campaign, id, cancellationToken) is not { State: < SignUpState.Issuing } signUp
-            || !await addresses.MayHaveTicketAsync(signUp.Email)
-        )
-        {
-            return false;
-        }
-
-        var found = await holders.ListByRecipientAsync(campaign, signUp.Email, cancellationToken);
-        var valid = found.Where(ticket => ticket.ValidityEnd is null || ticket.ValidityEnd > time.GetUtcNow());
-        foreach (var booking in valid.Select(ticket => ticket.Booking?.Id).Distinct())
-        {
-            if (booking is null || await signUps.FindByBookingAsync(campaign, booking.Value, cancellationToken) is null)
-            {
-                return true;
-            }
-        }
-
-        return false;
+        return ids;
     }
 
     public async Task<CancelTicketStatus> CancelAsync(
         string campaign,
-        Guid certificate,
+        Holder ticket,
         CancellationToken cancellationToken
     )
     {
-        var ticket = await holders.FindAsync(campaign, certificate, cancellationToken);
+        var certificate = ticket.Id;
         if (
             ticket is not { Blocked: false, Erased: false }
             || await attendance.IsReplacedAsync(certificate, cancellationToken)
@@ -106,7 +86,7 @@ internal sealed class SignUpTickets(
             return CancelTicketStatus.NotCancellable;
         }
 
-        if (!ticket.Revoked && EventHours.IsOver((await rules.GetAsync(campaign)).GetCurrent(), time.GetUtcNow()))
+        if (!ticket.Revoked && await IsOverAsync(campaign, ticket, cancellationToken))
         {
             return CancelTicketStatus.EventOver;
         }
@@ -125,4 +105,9 @@ internal sealed class SignUpTickets(
 
         return CancelTicketStatus.Cancelled;
     }
+
+    private async Task<bool> IsOverAsync(string campaign, Holder ticket, CancellationToken cancellationToken) =>
+        await sessions.FindAsync(campaign, ticket.SessionId, cancellationToken) is { } session
+            ? time.GetUtcNow() >= session.End
+            : EventHours.IsOver((await rules.GetAsync(campaign)).GetCurrent(), time.GetUtcNow());
 }

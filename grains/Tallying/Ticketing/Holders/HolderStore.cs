@@ -18,6 +18,9 @@ public sealed class HolderStore(Tables tables)
     /// <summary>The SQL form of <see cref="Holder.CanBeIssued"/>, for the same alias.</summary>
     public const string CanBeIssuedSql = "(NOT c.revoked AND NOT c.blocked AND NOT c.erased)";
 
+    /// <summary>The indexed form of a ticket's address. PostgreSQL limits the size of an index entry.</summary>
+    internal const string RecipientKeySql = $"lower(substr({CertificateRow.RecipientSql}, 1, 254))";
+
     private const int RowsPerRead = 2_000;
 
     public ValueTask<Holder?> FindAsync(string campaign, Guid certificate, CancellationToken cancellationToken) =>
@@ -66,34 +69,21 @@ public sealed class HolderStore(Tables tables)
     }
 
     /// <summary>Returns the tickets that may be sent to an address, as many as fit in one email.</summary>
-    /// <remarks>It reads only the certificates that the attendee list's index suggests or does not have yet.</remarks>
-    internal async Task<ImmutableArray<Holder>> ListByRecipientAsync(
+    internal ValueTask<ImmutableArray<Holder>> ListByRecipientAsync(
         string campaign,
         string address,
         CancellationToken cancellationToken
-    )
-    {
-        var typed = address.Trim().ToLowerInvariant();
-        return await tables.ListAsync(
+    ) =>
+        tables.ListAsync(
             $"""
-            SELECT {Columns} FROM tally_certificate c WHERE c.certificate IN (
-              SELECT a.certificate FROM tally_attendee a
-              WHERE a.campaign = @campaign AND replace(a.search_key, @searchKey, '') <> a.search_key
-              UNION ALL SELECT n.certificate FROM tally_certificate n WHERE n.campaign = @campaign
-                AND n.change > coalesce((SELECT k.change FROM tally_attendee_cursor k WHERE k.campaign = @campaign), 0))
-            AND {CanBeIssuedSql} AND lower({CertificateRow.RecipientSql}) = @typed
+            SELECT {Columns} FROM tally_certificate c
+            WHERE c.campaign = @campaign AND {RecipientKeySql} = @typed AND {CanBeIssuedSql}
             LIMIT {Recipients.MaxTicketsPerEmail}
             """,
-            new
-            {
-                campaign,
-                typed,
-                searchKey = NameKey.From(typed),
-            },
+            new { campaign, typed = address.Trim().ToLowerInvariant() },
             (HolderRow row) => row.ToHolder(),
             cancellationToken
         );
-    }
 
     /// <summary>Returns the earlier certificates of a ticket, given its current one, in order of change.</summary>
     internal ValueTask<ImmutableArray<Holder>> ListReplacedAsync(Guid current, CancellationToken cancellationToken) =>

@@ -43,6 +43,23 @@ public sealed class TicketOriginStore(Tables tables)
             cancellationToken
         ) > 0;
 
+    /// <summary>Returns whether a blocked ticket that has not expired goes to the same address as this one.</summary>
+    public ValueTask<bool> IsRecipientBlockedAsync(
+        Guid certificate,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync<bool>(
+            $"""
+            SELECT 1 FROM tally_certificate c WHERE (c.campaign, {HolderStore.RecipientKeySql}) = (
+                SELECT c.campaign, {HolderStore.RecipientKeySql}
+                FROM tally_certificate c WHERE c.certificate = @certificate)
+              AND c.blocked AND NOT c.revoked AND (c.validity_end IS NULL OR c.validity_end > @now) LIMIT 1
+            """,
+            new { certificate, now },
+            cancellationToken
+        );
+
     /// <summary>Records that it was the attendee, and not staff, who had a ticket revoked.</summary>
     internal async Task MarkSelfCancelledAsync(Guid certificate, CancellationToken cancellationToken) =>
         await tables.WriteAsync(

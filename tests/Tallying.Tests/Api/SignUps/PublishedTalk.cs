@@ -51,7 +51,11 @@ internal sealed class PublishedTalk(ApiFactory api) : IDisposable
         );
         Assert.Equal("Check your email", sent.Heading);
         var secret = await api.Services.GetRequiredService<CertificateSecrets>().FindAsync(Slug);
-        return SignUpLinks.GetPath(Slug, secret!, (await ListAsync()).Single(signUp => signUp.Name == name).Id);
+        return SignUpLinks.GetPath(
+            Slug,
+            secret!,
+            (await ListAsync()).Single(signUp => signUp.Name == name && signUp.Id == signUp.FormId).Id
+        );
     }
 
     public async Task<VisitedPage> ConfirmAsync(string link) => await (await OpenAsync(link)).PressAsync("Confirm");

@@ -8,6 +8,8 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
 
     private readonly CertificateSecret _secret = new([.. new byte[32]]);
 
+    private static DateTimeOffset Now => DateTimeOffset.UnixEpoch.AddYears(60);
+
     private PlaceStore Store => Storage.GetService<PlaceStore>();
 
     private TicketOriginStore Origins => Storage.GetService<TicketOriginStore>();
@@ -22,7 +24,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var before = await ReadAsync();
 
         await new SampleScans(Storage) { Campaign = Campaign }.EnterAsync(ticket);
-        var after = await Store.ReadAsync(Campaign, before.Tickets, Cancellation);
+        var after = await ReadAsync(before);
 
         Assert.Same(before.Tickets.Places, after.Tickets.Places);
         Assert.True(after.Tickets.LastEvent > before.Tickets.LastEvent);
@@ -60,16 +62,56 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     }
 
     [Fact]
-    public async Task AddressFilter_BookingAddedAfterItsFirstUse_KnowsOnlyTheBuyer()
+    public async Task Read_ForASignUp_FindsOnlyTheTicketsOfItsAddress()
     {
-        var filter = new TicketAddressFilter(Campaign, Store);
+        await PublishAsync();
+        await SaveTicketAsync(BookingRules.Create(_secret, "B-1", "Ada", "Ada@example.org"), name: "Tom");
+        var bob = await SaveTicketAsync(BookingRules.Create(_secret, "B-2", "Bob", "bob@example.org"), name: "Bob");
+        var id = await JoinAsync(SignUpForms.Create(email: "ada@EXAMPLE.org"));
+
+        var owned = Assert.Single((await ReadAsync(scope: PlaceScope.ForSignUp(id))).OwnedTickets);
+
+        Assert.Equal(("Tom", false), (owned.Name, owned.IsFromSignUp));
+        Assert.False(await Origins.IsRecipientBlockedAsync(bob, Now, Cancellation));
+    }
+
+    [Fact]
+    public async Task Read_AfterANewTicket_AddsItToWhatItKnowsUntilASignUpIsErased()
+    {
+        await PublishAsync();
         await SaveTicketAsync();
-        Assert.False(await filter.MayHaveTicketAsync("ada@example.org"));
+        var waiting = await JoinAsync(SignUpForms.Create());
+        var before = await ReadAsync();
 
-        await SaveTicketAsync(BookingRules.Create(_secret, "B-1", "Ada", "Ada@example.org"));
+        await SaveTicketAsync();
+        var after = await ReadAsync(await ReadAsync(before));
 
-        Assert.True(await filter.MayHaveTicketAsync("ada@EXAMPLE.org"));
-        Assert.False(await filter.MayHaveTicketAsync("bob@example.org"));
+        Assert.Same(before.Claims, after.Claims);
+        Assert.Same(before.Tickets.Places, after.Tickets.Places);
+        Assert.Equal(2, after.Tickets.Places.Get(type: null));
+        Assert.True(await Storage.GetService<SignUpRecordStore>().TryDeleteAsync(waiting, Cancellation));
+        Assert.Empty((await ReadAsync(after)).Claims.All);
+    }
+
+    [Fact]
+    public async Task Queries_FormForTwoSessions_KeepThemApartAndShareTheAnswers()
+    {
+        var full = new EventSession(Guid.NewGuid(), Now.AddDays(1), Now.AddDays(2), Places: 1);
+        var free = new EventSession(Guid.NewGuid(), Now.AddDays(3), Now.AddDays(4), Places: 1);
+        await Storage.GetService<EventSessionStore>().AddAsync(Campaign, [full, free], Cancellation);
+        await PublishAsync();
+        await SaveTicketAsync();
+        await SaveTicketAsync(session: full.Id);
+
+        var id = await JoinAsync(SignUpForms.Create() with { Sessions = [full.Id, free.Id] });
+        var later = await JoinAsync(SignUpForms.Create() with { Sessions = [free.Id] });
+        await SignUps.SaveAnswersAsync(await FindAsync(id), [new("Diet", "Vegan")], Cancellation);
+
+        var form = await SignUps.ListFormAsync(Campaign, id, Cancellation);
+        Assert.Equal([SignUpState.Waiting, SignUpState.Issuing], form.Select(signUp => signUp.State));
+        Assert.All(form, signUp => Assert.Equal("Vegan", Assert.Single(signUp.Answers).Value));
+        Assert.Equal(1, await SignUps.GetPositionAsync(await FindAsync(later), Cancellation));
+        Assert.Equal(free.Id, Assert.Single((await ReadAsync(scope: PlaceScope.ForSignUp(later))).Tickets.Sessions));
     }
 
     [Fact]
@@ -81,9 +123,9 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var cancelled = await ReadAsync();
 
         var entry = await scans.EnterAsync(ticket);
-        var used = await Store.ReadAsync(Campaign, cancelled.Tickets, Cancellation);
+        var used = await ReadAsync(cancelled);
         await scans.UndoAsync(entry);
-        var undone = await Store.ReadAsync(Campaign, used.Tickets, Cancellation);
+        var undone = await ReadAsync(used);
 
         Assert.Equal(1, used.Tickets.Places.Get(type: null));
         Assert.Equal(0, undone.Tickets.Places.Get(type: null));
@@ -93,16 +135,14 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
     public async Task Write_ByDuplicateActivations_GivesTheLastPlaceOnce()
     {
         await PublishAsync();
-        var stored = await ReadAsync();
+        var snapshots = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => ReadAsync()));
 
         var written = await Task.WhenAll(
-            Enumerable
-                .Range(0, 8)
-                .Select(_ => TryWriteAsync(stored, ledger => ledger.Submit(SignUpForms.Create(), _secret)))
+            snapshots.Select(stored => TryWriteAsync(stored, ledger => ledger.Submit(SignUpForms.Create(), _secret)))
         );
 
         Assert.Single(written, isWritten => isWritten);
-        Assert.Equal(SignUpState.Held, Assert.Single((await ReadAsync()).Claims).State);
+        Assert.Equal(SignUpState.Held, Assert.Single((await ReadAsync()).Claims.All).State);
     }
 
     [Fact]
@@ -115,9 +155,9 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         var lost = await SaveTicketAsync(isRevoked: true);
         await Storage.GetService<AttendanceStore>().SaveReplacementAsync(lost, Guid.NewGuid(), Cancellation);
 
-        Assert.Equal(1, (await ReadAsync()).Tickets.Places.Get(type: null));
+        Assert.Equal(2, CreateLedger(await ReadAsync()).GetPlaces().Total.Tickets);
         await ApplyAsync(ledger => ledger.Complete(id, SignUpState.Issuing));
-        Assert.Equal(2, (await ReadAsync()).Tickets.Places.Get(type: null));
+        Assert.Equal(2, CreateLedger(await ReadAsync()).GetPlaces().Total.Tickets);
     }
 
     [Fact]
@@ -126,17 +166,18 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         await PublishAsync();
         var booked = await JoinAsync(SignUpForms.Create(email: "ada@example.org"));
         var booking = SignUpTickets.GetBooking(_secret, booked);
-        await SaveTicketAsync(booking);
+        await SaveTicketAsync(booking, name: "Ada Lovelace");
         await ApplyAsync(ledger => ledger.Complete(booked, SignUpState.Issuing));
         var repeated = await JoinAsync(SignUpForms.Create(email: "Ada@example.org"));
         var first = await JoinAsync(SignUpForms.Create());
         var second = await JoinAsync(SignUpForms.Create());
 
-        Assert.Equal(booked, (await Store.FindForAddressAsync(Campaign, repeated, Cancellation))!.Id);
+        var own = await SignUps.ListForOwnerAsync(await FindAsync(repeated), Now, Cancellation);
+        Assert.Equal([SignUpState.Unconfirmed, SignUpState.Booked], own.Select(signUp => signUp.State));
         Assert.Equal(booked, (await SignUps.FindByBookingAsync(Campaign, booking.Id, Cancellation))!.Id);
         Assert.True(await Origins.IsSignUpBookingAsync(Campaign, booking.Id, Cancellation));
         Assert.False(await Origins.IsSignUpBookingAsync(Campaign, Guid.NewGuid(), Cancellation));
-        Assert.Equal(2, await SignUps.GetPositionAsync(Campaign, second, Cancellation));
+        Assert.Equal(2, await SignUps.GetPositionAsync(await FindAsync(second), Cancellation));
         var waiting = await SignUps.ListAsync(Campaign, [SignUpState.Waiting], new ListQuery(), Cancellation);
         Assert.Equal([first, second], waiting.Items.Select(signUp => signUp.Id));
         await ApplyAsync(ledger => ledger.Withdraw(first));
@@ -163,32 +204,44 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(1, await records.DeleteObsoleteAsync(left.CreatedAt.AddDays(1), Cancellation));
     }
 
+    private static PlaceLedger CreateLedger(PlaceSnapshot stored) => new(stored, EntryRules.CreateDefault("UTC"), Now);
+
+    private async Task<SignUp> FindAsync(Guid id) => (await SignUps.FindAsync(Campaign, id, Cancellation))!;
+
     private Task PublishAsync() => ApplyAsync(ledger => ledger.Configure(new(IsPublished: true, Limit: 1), site: ""));
 
     private async Task<Guid> JoinAsync(SubmitSignUp form)
     {
-        await ApplyAsync(ledger => ledger.Submit(form, _secret));
-        await ApplyAsync(ledger => ledger.Confirm(form.Id));
+        await ApplyAsync(ledger => ledger.Submit(form, _secret), new() { Sessions = form.Sessions });
+        await ApplyAsync(ledger => ledger.Confirm(form.Id), PlaceScope.ForSignUp(form.Id));
         return form.Id;
     }
 
-    private Task<PlaceSnapshot> ReadAsync() => Store.ReadAsync(Campaign, known: null, Cancellation);
+    private Task<PlaceSnapshot> ReadAsync(PlaceSnapshot? known = null, PlaceScope? scope = null) =>
+        Store.ReadAsync(Campaign, scope ?? PlaceScope.None, known, Cancellation);
 
-    private async Task ApplyAsync(Action<PlaceLedger> command) =>
-        Assert.True(await TryWriteAsync(await ReadAsync(), command));
+    private async Task ApplyAsync(Action<PlaceLedger> command, PlaceScope? scope = null) =>
+        Assert.True(await TryWriteAsync(await ReadAsync(scope: scope), command));
 
     private Task<bool> TryWriteAsync(PlaceSnapshot stored, Action<PlaceLedger> command)
     {
-        var ledger = new PlaceLedger(stored, EntryRules.CreateDefault("UTC"), DateTimeOffset.UnixEpoch.AddYears(60));
+        var ledger = CreateLedger(stored);
         command(ledger);
         return Store.TryWriteAsync(Campaign, stored.Version, ledger, Cancellation);
     }
 
-    private async Task<Guid> SaveTicketAsync(Booking? booking = null, bool isRevoked = false, string name = "")
+    private async Task<Guid> SaveTicketAsync(
+        Booking? booking = null,
+        bool isRevoked = false,
+        string name = "",
+        Guid? session = null
+    )
     {
         var data = Holder.SetField([], HolderKeys.Name, name);
         var ticket = new CertificateInfo(Guid.NewGuid(), Campaign, data, [], null, null, 1, isRevoked, "AC1:");
-        await Storage.GetService<CertificateStore>().SaveAsync(ticket with { Booking = booking }, "ABCD1234");
+        await Storage
+            .GetService<CertificateStore>()
+            .SaveAsync(ticket with { Booking = booking, SessionId = session, Revision = 1 }, "ABCD1234");
         return ticket.Id;
     }
 }

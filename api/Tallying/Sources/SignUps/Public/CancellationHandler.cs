@@ -1,11 +1,11 @@
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>Lets attendees cancel. A ticket's link reaches that ticket, and a sign-up's link its booking.</summary>
+/// <summary>Lets attendees cancel. A ticket's link reaches one ticket, a sign-up's those of its address.</summary>
 internal sealed class CancellationHandler(
     EventVisitLoader visits,
     IGrainFactory grains,
     TicketLookup lookup,
-    OwnTicketReader tickets,
+    OwnSignUpReader ownSignUps,
     TicketCancellations cancellations
 )
 {
@@ -27,7 +27,7 @@ internal sealed class CancellationHandler(
         visit = visit with { Path = ticket.Links.Page };
         if (!await cancellations.CanCancelAsync(ticket, http.RequestAborted))
         {
-            var obstacle = visit.IsOver ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable;
+            var obstacle = ticket.IsOver(visit.Now) ? CancelTicketStatus.EventOver : CancelTicketStatus.NotCancellable;
             return CancellationResultPage.Create(visit, [(ticket, obstacle)]);
         }
 
@@ -47,7 +47,9 @@ internal sealed class CancellationHandler(
     {
         var (visit, signUp) = await visits.LoadSignUpAsync(http, slug, token);
         var bookingPage = Results.LocalRedirect(visit.GetUrl(visit.Path));
-        if (signUp is null || await tickets.ListAsync(visit, signUp, http.RequestAborted) is not { Count: > 0 } own)
+        var places = signUp is null ? [] : await ownSignUps.ListAsync(visit, signUp, http.RequestAborted);
+        var own = places.SelectMany(place => place.Tickets).Where(ticket => !ticket.IsOver(visit.Now)).ToList();
+        if (own.Count == 0)
         {
             return bookingPage;
         }

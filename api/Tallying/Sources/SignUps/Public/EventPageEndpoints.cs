@@ -6,7 +6,7 @@ internal static class EventPageEndpoints
     public static void AddEventPages(this IServiceCollection services)
     {
         services.AddSingleton<EventVisitLoader>();
-        services.AddSingleton<OwnTicketReader>().AddSingleton<TicketCancellations>();
+        services.AddSingleton<OwnSignUpReader>().AddSingleton<SessionMenuReader>().AddSingleton<TicketCancellations>();
         services.AddSingleton<SignUpFormHandler>();
         services.AddSingleton<SignUpLinkHandler>();
         services.AddSingleton<LostTicketHandler>();
@@ -42,6 +42,10 @@ internal static class EventPageEndpoints
         links.MapPost("{token}/withdraw", (HttpContext http, SignUpLinkHandler link, string slug, string token) =>
             link.WithdrawAsync(http, slug, token)
         );
+        links.MapGet("{token}/add", HandleAdditionAsync);
+        links.MapPost("{token}/add", HandleAdditionAsync);
+        links.MapGet("{token}/answers", HandleAnswersAsync);
+        links.MapPost("{token}/answers", HandleAnswersAsync);
         links.MapGet("{token}/cancel", HandleBookingAsync);
         links.MapPost("{token}/cancel", HandleBookingAsync);
 
@@ -53,6 +57,20 @@ internal static class EventPageEndpoints
         ticket.MapGet("name", HandleNameAsync);
         ticket.MapPost("name", HandleNameAsync);
     }
+
+    private static Task<IResult> HandleAdditionAsync(
+        HttpContext http,
+        SignUpFormHandler form,
+        string slug,
+        string token
+    ) => form.HandleAdditionAsync(http, slug, token);
+
+    private static Task<IResult> HandleAnswersAsync(
+        HttpContext http,
+        SignUpLinkHandler link,
+        string slug,
+        string token
+    ) => link.HandleAnswersAsync(http, slug, token);
 
     private static Task<IResult> HandleNameAsync(
         HttpContext http,

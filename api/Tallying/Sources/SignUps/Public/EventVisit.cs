@@ -18,10 +18,16 @@ public sealed record EventVisit(
 
     public string LostTicketPath => $"{EventPath}/lost-ticket";
 
+    public EventDetails Details => Context.Rules.Event;
+
     public bool IsOver => EventHours.IsOver(Context.Rules, Now);
+
+    public bool AcceptsAnswers => Event.IsActive && !Event.Settings.Questions.IsEmpty && !IsOver;
 
     /// <summary>Returns a relative URL that keeps the language. No URL on these pages uses the Host header.</summary>
     public string GetUrl(string path) => QueryHelpers.AddQueryString(path, "language", Language.Code);
+
+    public string GetSignUpPath(Guid id) => SignUpLinks.GetPath(Event.Slug, Context.Secret, id);
 
     public string GetTypeName(string? id) => Context.Rules.FindType(id)?.Name ?? id ?? "";
 

@@ -20,8 +20,8 @@ internal sealed class EventVisitLoader(
     {
         var visit = await LoadForLinkAsync(http, slug);
         var id = SignUpLinks.Resolve(visit.Context.Secret, token) ?? throw new ProblemException(Problem.NotFound);
-        var path = SignUpLinks.GetPath(slug, visit.Context.Secret, id);
-        return (visit with { Path = path }, await signUps.FindAsync(slug, id, http.RequestAborted));
+        var form = await signUps.ListFormAsync(slug, id, http.RequestAborted);
+        return (visit with { Path = visit.GetSignUpPath(id) }, form.FirstOrDefault());
     }
 
     private async Task<EventVisit> LoadAsync(HttpContext http, string slug, bool mustBePublic)

@@ -1,44 +1,101 @@
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Shows an event's page and takes its form. No answer depends on who has signed up.</summary>
-internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory grains, MailServerProvider mailServer)
+internal sealed class SignUpFormHandler(
+    EventVisitLoader visits,
+    IGrainFactory grains,
+    EventSessionStore sessions,
+    SessionMenuReader menus,
+    MailServerProvider mailServer
+)
 {
     private bool CanSendMail => mailServer.Current.Host is not null;
 
     public async Task<IResult> ShowAsync(HttpContext http, string slug)
     {
         var visit = await visits.LoadPublishedAsync(http, slug);
-        var places = await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync();
         var input = SignUpInput.Read(FormCollection.Empty, visit.Event.Settings);
-        return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status200OK);
+        return await ShowFormAsync(http, visit, owner: null, input, StatusCodes.Status200OK);
     }
 
-    public async Task<IResult> SubmitAsync(HttpContext http, string slug)
+    public async Task<IResult> SubmitAsync(HttpContext http, string slug) =>
+        await SubmitAsync(http, await visits.LoadPublishedAsync(http, slug), owner: null);
+
+    /// <summary>The same form behind an emailed link, which has already proved the address.</summary>
+    public async Task<IResult> HandleAdditionAsync(HttpContext http, string slug, string token)
     {
-        var visit = await visits.LoadPublishedAsync(http, slug);
-        var language = visit.Language;
-        var input = SignUpInput.Read(await PublicForms.ReadAsync(http), visit.Event.Settings);
-        var places = await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync();
-        if (!CanSendMail)
+        var (visit, owner) = await visits.LoadSignUpAsync(http, slug, token);
+        if (owner is null || !visit.Event.IsPublic)
         {
-            return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status409Conflict);
+            return Results.LocalRedirect(visit.GetUrl(visit.Path));
         }
 
-        if (input.Validate(visit.Event.Settings, visit.Context.Rules, language) is { Count: > 0 } errors)
+        visit = visit with { Path = $"{visit.Path}/add" };
+        if (HttpMethods.IsPost(http.Request.Method))
         {
-            return EventFrontPage.Create(visit, places, CanSendMail, input, StatusCodes.Status400BadRequest, errors);
+            return await SubmitAsync(http, visit, owner);
+        }
+
+        var input = SignUpInput.Read(FormCollection.Empty, visit.Event.Settings);
+        return await ShowFormAsync(http, visit, owner, input, StatusCodes.Status200OK);
+    }
+
+    private async Task<IResult> SubmitAsync(HttpContext http, EventVisit visit, SignUp? owner)
+    {
+        var slug = visit.Event.Slug;
+        var input = SignUpInput.Read(await PublicForms.ReadAsync(http), visit.Event.Settings);
+        input = input with { Email = owner?.Email ?? input.Email };
+        if (!CanSendMail)
+        {
+            return await ShowFormAsync(http, visit, owner, input, StatusCodes.Status409Conflict);
+        }
+
+        var chosen = input.Sessions.Take(SignUpLimits.MaxSessionsPerForm).Cast<Guid?>();
+        var found = await sessions.FindManyAsync(slug, chosen, http.RequestAborted);
+        if (input.Validate(visit, [.. found.Values]) is { Count: > 0 } errors)
+        {
+            return await ShowFormAsync(http, visit, owner, input, StatusCodes.Status400BadRequest, errors);
         }
 
         var caller = ClientNetworks.GetSiteKey(http.Connection.RemoteIpAddress);
-        var outcome = await TrySubmitAsync(visit, input, caller);
-        if (outcome is SubmitSignUpStatus.Accepted)
+        var command = input.ToCommand(visit.Context.Secret, caller, visit.Language);
+
+        // Read before the command, so that the form can still be shown if the grain stops answering.
+        var places = await grains.GetSignUpGrain(slug).GetPlacesAsync();
+        var outcome = await TrySubmitAsync(visit, input, command with { IsFromOwner = owner is not null });
+        if (outcome is not SubmitSignUpStatus.Accepted)
+        {
+            var (status, text) = Explain(outcome, visit.Language);
+            var refusal = new PublicFormError(outcome is SubmitSignUpStatus.Full ? "places" : null, text);
+            return await ShowFormAsync(http, visit, owner, input, status, [refusal], outcome is null ? places : null);
+        }
+
+        if (owner is null)
         {
             return SignUpSentPage.Create(visit, input.Email);
         }
 
-        var (status, text) = Explain(outcome, language);
-        var refusal = new PublicFormError(outcome is SubmitSignUpStatus.Full ? "places" : null, text);
-        return EventFrontPage.Create(visit, places, CanSendMail, input, status, refusal);
+        // The new form's page shows the result for each session, including refusals.
+        await grains.GetSignUpGrain(slug).ConfirmAsync(command.Id);
+        return Results.LocalRedirect(visit.GetUrl(visit.GetSignUpPath(command.Id)));
+    }
+
+    private async Task<IResult> ShowFormAsync(
+        HttpContext http,
+        EventVisit visit,
+        SignUp? owner,
+        SignUpInput input,
+        int status,
+        List<PublicFormError>? errors = null,
+        SignUpPlaces? places = null
+    )
+    {
+        var day = SessionMenuReader.FindDay(http, visit);
+        var menu = await menus.ReadAsync(visit, day, http.RequestAborted);
+        places ??= await grains.GetSignUpGrain(visit.Event.Slug).GetPlacesAsync();
+        var view = new SignUpFormView(places, CanSendMail, menu, owner is null ? null : visit.GetSignUpPath(owner.Id));
+        var path = day is null ? visit.Path : $"{visit.Path}?day={SessionMenu.Format(day.Value)}";
+        return EventFrontPage.Create(visit with { Path = path }, view, input, status, errors ?? []);
     }
 
     private static (int Status, string Text) Explain(SubmitSignUpStatus? outcome, Language language) =>
@@ -65,7 +122,7 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
         };
 
     /// <summary>Returns null in an outage, so that the visitor keeps the input.</summary>
-    private async Task<SubmitSignUpStatus?> TrySubmitAsync(EventVisit visit, SignUpInput input, string caller)
+    private async Task<SubmitSignUpStatus?> TrySubmitAsync(EventVisit visit, SignUpInput input, SubmitSignUp command)
     {
         if (input.Questions != SignUpInput.HashQuestions(visit.Event.Settings))
         {
@@ -74,7 +131,6 @@ internal sealed class SignUpFormHandler(EventVisitLoader visits, IGrainFactory g
 
         try
         {
-            var command = input.ToCommand(visit.Context.Secret, caller, visit.Language);
             return await grains.GetSignUpGrain(visit.Event.Slug).SubmitAsync(command);
         }
         catch (Exception exception) when (Outages.IsOutage(exception))

@@ -13,30 +13,60 @@ public sealed record SignUpInput(
     string Questions
 )
 {
+    public ImmutableArray<Guid> Sessions { get; init; } = [];
+
+    /// <inheritdoc cref="SubmitSignUp.OtherNames"/>
+    public ImmutableArray<string> OtherNames { get; init; } = [];
+
     /// <summary>Reads the fields. Those that are missing get the values of a new form.</summary>
     public static SignUpInput Read(IFormCollection form, SignUpSettings settings)
     {
+        var places = int.TryParse(Find("places") ?? "1", CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var otherNames = Enumerable
+            .Range(0, SignUpLimits.MaxPlacesPerSignUp - 1)
+            .Select(index => Find(GetOtherNameField(index)) ?? "")
+            .Where(name => name.Length > 0)
+            .ToImmutableArray();
+
+        // Every named person needs a place, even if the visitor has overlooked their number.
         return new(
             Find("name") ?? "",
             Find("email") ?? "",
             settings.Types.IsEmpty ? null : Find("type"),
-            int.TryParse(Find("places") ?? "1", CultureInfo.InvariantCulture, out var places) ? places : 0,
+            otherNames.IsEmpty ? places : Math.Max(places, otherNames.Length + 1),
             [.. settings.Questions.Select((_, index) => Find(GetAnswerField(index)) ?? "")],
             Guid.TryParse(Find("nonce"), out var nonce) ? nonce : Guid.NewGuid(),
             Find("questions") ?? HashQuestions(settings)
-        );
+        )
+        {
+            Sessions =
+            [
+                .. form["session"].Select(text => Guid.TryParse(text, out var id) ? id : Guid.Empty).Distinct(),
+            ],
+            OtherNames = otherNames,
+        };
 
         // A pasted text can contain tabs, which the visitor cannot see.
         string? Find(string field) => form[field].FirstOrDefault()?.Replace('\t', ' ').Trim();
     }
 
+    public static string GetOtherNameField(int index) =>
+        string.Create(CultureInfo.InvariantCulture, $"name{index + 2}");
+
     public static string GetAnswerField(int index) => string.Create(CultureInfo.InvariantCulture, $"answer{index + 1}");
 
     /// <summary>A party above a limit would wait forever. A limit of zero only collects a waiting list.</summary>
-    public static int GetMaxPlaces(SignUpSettings settings, string? type)
+    public static int GetMaxPlaces(SignUpSettings settings, EventDetails details, string? type)
     {
         var typeLimit = settings.Types.FirstOrDefault(offered => offered.Id == type)?.Limit;
-        int[] limits = [settings.MaxPlaces, settings.Limit ?? 0, typeLimit ?? 0];
+        var eventLimit = details.HasSessions ? null : settings.Limit;
+        int[] limits =
+        [
+            settings.MaxPlaces,
+            settings.GetUpcomingLimit(details.HasSessions),
+            eventLimit ?? 0,
+            typeLimit ?? 0,
+        ];
         return limits.Where(limit => limit > 0).Min();
     }
 
@@ -55,9 +85,18 @@ public sealed record SignUpInput(
     }
 
     /// <summary>Returns the errors in the order of the fields.</summary>
-    public List<PublicFormError> Validate(SignUpSettings settings, EntryRules rules, Language language)
+    /// <param name="found">Those of the chosen sessions that exist.</param>
+    public List<PublicFormError> Validate(EventVisit visit, List<EventSession> found)
     {
+        var settings = visit.Event.Settings;
+        var rules = visit.Context.Rules;
+        var language = visit.Language;
         List<PublicFormError> errors = [];
+        if (rules.Event.HasSessions && FindSessionError(visit, found) is { } sessionError)
+        {
+            errors.Add(new("session", sessionError));
+        }
+
         if (!SignUpRules.IsValidName(Name) || !TextRules.HasVisibleCharacter(Name))
         {
             errors.Add(
@@ -66,15 +105,29 @@ public sealed record SignUpInput(
         }
 
         errors.AddRange(ValidateEmail(Email, language));
-        if (!settings.Types.IsEmpty && !SignUpPageRules.GetOfferedTypes(settings, rules).Any(type => type.Id == Type))
+        if (!SignUpPageRules.IsOffered(Type, settings, rules) || !SignUpPageRules.IsUsable(Type, rules, visit.Now))
         {
             errors.Add(new("type", language.L("Choose one of these ticket types.")));
         }
+        else if (found.Exists(session => !SignUpPageRules.IsUsable(Type, rules, visit.Now, session)))
+        {
+            errors.Add(new("type", language.L("This ticket type is not valid on all the dates that you chose.")));
+        }
 
-        var maxPlaces = GetMaxPlaces(settings, Type);
+        var sessionLimits = found.Select(session => session.Places ?? 0).Where(limit => limit > 0);
+        var maxPlaces = sessionLimits.Append(GetMaxPlaces(settings, rules.Event, Type)).Min();
         if (Places < 1 || Places > maxPlaces)
         {
             errors.Add(new("places", language.L("Choose a number of places from 1 to {max}.", maxPlaces)));
+        }
+
+        foreach (var (index, name) in OtherNames.Index())
+        {
+            if (!SignUpRules.IsValidName(name) || !TextRules.HasVisibleCharacter(name))
+            {
+                var text = language.L("Enter a name of up to {max} characters.", SignUpLimits.MaxNameLength);
+                errors.Add(new(GetOtherNameField(index), text));
+            }
         }
 
         errors.AddRange(SignUpQuestionFields.Validate(settings.Questions, Answers, language));
@@ -85,6 +138,34 @@ public sealed record SignUpInput(
     public SubmitSignUp ToCommand(CertificateSecret secret, string caller, Language language)
     {
         var id = secret.GetAttendeeId($"sign-up-form:{JsonSerializer.Serialize(this)}");
-        return new(id, Name, Email, Type, Places, Answers, caller, language.Code);
+        return new(id, Name, Email, Type, Places, Answers, caller, language.Code)
+        {
+            Sessions = Sessions,
+            OtherNames = OtherNames,
+        };
+    }
+
+    private string? FindSessionError(EventVisit visit, List<EventSession> found)
+    {
+        var language = visit.Language;
+        if (Sessions.IsEmpty)
+        {
+            return language.L("Choose when you want to come.");
+        }
+
+        if (Sessions.Length > SignUpLimits.MaxSessionsPerForm)
+        {
+            return language.L("Choose at most {max} at a time.", SignUpLimits.MaxSessionsPerForm);
+        }
+
+        if (found.Count(session => !session.IsCalledOff && visit.Now < session.End) < Sessions.Length)
+        {
+            return language.L("A date that you chose is no longer available. Check your choice.");
+        }
+
+        var settings = visit.Event.Settings;
+        return Sessions.Length > 1 && (long)Places * Sessions.Length > settings.GetUpcomingLimit(hasSessions: true)
+            ? SignUpRefusals.DescribeLimit(settings, visit.Details, language)
+            : null;
     }
 }

@@ -1,41 +1,29 @@
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>Answers a sign-up's secret link. Mail scanners open it, so only a post changes anything.</summary>
-internal sealed class SignUpLinkHandler(
-    EventVisitLoader visits,
-    IGrainFactory grains,
-    SignUpStore signUps,
-    OwnTicketReader tickets
-)
+/// <summary>Answers a sign-up's secret link.</summary>
+/// <remarks>Mail scanners open it, so opening it changes nothing but a hold that cannot succeed.</remarks>
+internal sealed class SignUpLinkHandler(EventVisitLoader visits, IGrainFactory grains, OwnSignUpReader ownSignUps)
 {
     public async Task<IResult> ShowAsync(HttpContext http, string slug, string token)
     {
         var (visit, signUp) = await visits.LoadSignUpAsync(http, slug, token);
-        return signUp switch
+        if (signUp is null || (visit.IsOver && signUp.State < SignUpState.Issuing))
         {
-            { State: SignUpState.Booked } => SignUpBookedPage.Create(
-                visit,
-                await tickets.ListAsync(visit, signUp, http.RequestAborted)
-            ),
-            { State: SignUpState.Issuing } => SignUpIssuingPage.Create(visit),
-            _ when visit.IsOver => ShowRefusal(visit, ConfirmSignUpStatus.Expired),
-            { State: SignUpState.Offered, ExpiresAt: { } until } when until > visit.Now => SignUpOfferPage.Create(
-                visit,
-                signUp,
-                until
-            ),
-            { State: SignUpState.Waiting } => SignUpWaitingPage.Create(
-                visit,
-                signUp,
-                await signUps.GetPositionAsync(slug, signUp.Id, http.RequestAborted)
-            ),
-            { State: SignUpState.Unconfirmed or SignUpState.Held } => SignUpUnconfirmedPage.Create(
-                visit,
-                signUp,
-                await grains.GetSignUpGrain(slug).GetPlacesAsync()
-            ),
-            _ => ShowRefusal(visit, ConfirmSignUpStatus.Expired),
-        };
+            return ShowRefusal(visit, ConfirmSignUpStatus.Expired);
+        }
+
+        var places = await ownSignUps.ListAsync(visit, signUp, http.RequestAborted);
+        if (places.Exists(place => place.SignUp.State < SignUpState.Waiting))
+        {
+            var outlooks = await grains.GetSignUpGrain(slug).ReviewAsync(signUp.FormId);
+            var bySignUp = outlooks.ToDictionary(outlook => outlook.SignUp);
+            places = places.ConvertAll(place => place with { Outlook = bySignUp.GetValueOrDefault(place.SignUp.Id) });
+            places.RemoveAll(place => place is { SignUp.State: < SignUpState.Waiting, Outlook: null });
+        }
+
+        return places.Exists(place => place.SignUp.FormId == signUp.FormId)
+            ? OwnPlacesPage.Create(visit, signUp.FormId, places)
+            : ShowRefusal(visit, ConfirmSignUpStatus.Expired);
     }
 
     public async Task<IResult> ConfirmAsync(HttpContext http, string slug, string token)
@@ -46,61 +34,89 @@ internal sealed class SignUpLinkHandler(
             return ShowRefusal(visit, ConfirmSignUpStatus.Expired);
         }
 
-        var outcome = await grains.GetSignUpGrain(slug).ConfirmAsync(signUp.Id);
+        // A link whose own sign-up is gone stands for the rest of its form, and must not accept another offer.
+        var outcome = await grains
+            .GetSignUpGrain(slug)
+            .ConfirmAsync(IsLinked(visit, signUp) ? signUp.Id : signUp.FormId);
         if (outcome is not (ConfirmSignUpStatus.Booked or ConfirmSignUpStatus.Waiting))
         {
             return ShowRefusal(visit, outcome);
         }
 
-        var issued = await tickets.ListAsync(visit, signUp, http.RequestAborted);
-        return Results.LocalRedirect(visit.GetUrl(issued is [var only] ? only.Links.Page : visit.Path));
+        var isBooked = outcome == ConfirmSignUpStatus.Booked;
+        var places = isBooked ? await ownSignUps.ListAsync(visit, signUp, http.RequestAborted) : [];
+        return Results.LocalRedirect(visit.GetUrl(places is [{ Tickets: [var only] }] ? only.Links.Page : visit.Path));
     }
 
     public async Task<IResult> WithdrawAsync(HttpContext http, string slug, string token)
     {
         var (visit, signUp) = await visits.LoadSignUpAsync(http, slug, token);
-        var isGone = signUp is null || await grains.GetSignUpGrain(slug).WithdrawAsync(signUp.Id);
-        return isGone ? ShowWithdrawn(visit) : Results.LocalRedirect(visit.GetUrl(visit.Path));
+        if (signUp is null)
+        {
+            return ShowWithdrawn(visit);
+        }
+
+        var places = await ownSignUps.ListAsync(visit, signUp, http.RequestAborted);
+        if (!IsLinked(visit, signUp) || !await grains.GetSignUpGrain(slug).WithdrawAsync(signUp.Id))
+        {
+            return Results.LocalRedirect(visit.GetUrl(visit.Path));
+        }
+
+        var other = places.Find(place => place.SignUp.Id != signUp.Id && place.SignUp.State >= SignUpState.Waiting);
+        return other is null
+            ? ShowWithdrawn(visit)
+            : Results.LocalRedirect(visit.GetUrl(visit.GetSignUpPath(other.SignUp.Id)));
     }
+
+    /// <summary>Asks on GET, and saves on POST.</summary>
+    public async Task<IResult> HandleAnswersAsync(HttpContext http, string slug, string token)
+    {
+        var (visit, signUp) = await visits.LoadSignUpAsync(http, slug, token);
+        var settings = visit.Event.Settings;
+        var placesPage = Results.LocalRedirect(visit.GetUrl(visit.Path));
+        if (signUp is null || !visit.AcceptsAnswers)
+        {
+            return placesPage;
+        }
+
+        if (!HttpMethods.IsPost(http.Request.Method))
+        {
+            var saved = settings.Questions.Select(question =>
+                signUp.Answers.FirstOrDefault(answer => answer.Key == question.Text)?.Value ?? ""
+            );
+            return SignUpAnswersPage.Create(visit, signUp, [.. saved], StatusCodes.Status200OK);
+        }
+
+        var input = SignUpInput.Read(await PublicForms.ReadAsync(http), settings);
+        var errors = SignUpQuestionFields.Validate(settings.Questions, input.Answers, visit.Language).ToList();
+        if (errors.Count > 0)
+        {
+            return SignUpAnswersPage.Create(visit, signUp, input.Answers, StatusCodes.Status400BadRequest, errors);
+        }
+
+        var isCurrent = input.Questions == SignUpInput.HashQuestions(settings);
+        if (isCurrent && await grains.GetSignUpGrain(slug).ChangeAnswersAsync(signUp.Id, input.Answers))
+        {
+            return placesPage;
+        }
+
+        var text = visit.Language.L("The organiser has changed this form. Check your answers, and send it again.");
+        var refusal = new PublicFormError(Field: null, text);
+        return SignUpAnswersPage.Create(visit, signUp, input.Answers, StatusCodes.Status409Conflict, refusal);
+    }
+
+    private static bool IsLinked(EventVisit visit, SignUp signUp) => visit.Path == visit.GetSignUpPath(signUp.Id);
 
     private static PageResult ShowWithdrawn(EventVisit visit) =>
         EventAdvicePage.Create(
             visit,
             visit.Language.L("Your sign-up has been deleted"),
-            visit.Language.L("You can sign up again while sign-up is open.")
+            visit.Language.L("The event’s page shows what is still available.")
         );
 
     private static PageResult ShowRefusal(EventVisit visit, ConfirmSignUpStatus outcome)
     {
-        var language = visit.Language;
-        var (heading, advice) = outcome switch
-        {
-            _ when visit.IsOver => (
-                language.L("This event is over"),
-                language.L("Thank you for your interest. Look out for our next events.")
-            ),
-            ConfirmSignUpStatus.AlreadySignedUp => (
-                language.L("You have already signed up"),
-                language.L("Your earlier sign-up still applies. To replace it, cancel it with the link in its email.")
-            ),
-            ConfirmSignUpStatus.HasTicket => (
-                language.L("This address already has a ticket"),
-                language.L("You can request it on the event’s page. If you need another one, contact the organiser.")
-            ),
-            ConfirmSignUpStatus.Full => (
-                language.L("This event is full"),
-                language.L("Places can become free again, so come back later.")
-            ),
-            ConfirmSignUpStatus.Paused => (
-                language.L("Sign-up is paused"),
-                language.L("After a technical problem, the organiser is checking the places. Please try again later.")
-            ),
-            ConfirmSignUpStatus.Closed => (
-                language.L("Sign-up is closed"),
-                language.L("If you would still like to come, contact the organiser.")
-            ),
-            _ => (language.L("This link has expired"), language.L("You can sign up again while sign-up is open.")),
-        };
+        var (heading, advice) = SignUpRefusals.Explain(visit, outcome);
         var status = outcome is ConfirmSignUpStatus.Expired ? StatusCodes.Status410Gone : StatusCodes.Status409Conflict;
         return EventAdvicePage.Create(visit, heading, advice, status);
     }

@@ -9,7 +9,9 @@ namespace Actors.Tallying.Sources;
 /// that a visitor sent. An email that a stranger can cause is dropped silently if its mailbox has had too many.
 /// </remarks>
 internal sealed class SignUpMailer(
-    IGrainFactory grains,
+    EntryRulesCache rules,
+    CertificateSecrets secrets,
+    EventSessionStore sessions,
     SignUpPageStore signUpPages,
     MailQueue queue,
     OrganisationProvider organisations,
@@ -19,8 +21,6 @@ internal sealed class SignUpMailer(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan s_repeatInterval = TimeSpan.FromMinutes(10);
-
     /// <summary>Normally longer than the writes for a lost ticket, whose duration would reveal who has one.</summary>
     private static readonly TimeSpan s_lostTicketDuration = TimeSpan.FromMilliseconds(250);
 
@@ -30,65 +30,58 @@ internal sealed class SignUpMailer(
     /// <summary>The expiry of an email without a deadline. The mail queue gives up at about the same time.</summary>
     private DateTimeOffset DefaultExpiry => time.GetUtcNow().AddDays(3);
 
-    /// <summary>Asks to confirm the address, once for each sign-up and deadline.</summary>
-    public Task SendConfirmationAsync(
-        SignUpRecipient recipient,
-        string path,
-        DateTimeOffset until,
-        DateTimeOffset? heldUntil,
-        CancellationToken cancellationToken
-    ) =>
-        SendWithinQuotaAsync(
-            new(SignUpNoticeKind.Confirmation, recipient, path, until) { HeldUntil = heldUntil },
-            cancellationToken
-        );
-
-    /// <summary>Says that the address has signed up before, at most once in ten minutes.</summary>
-    /// <param name="path">The page of the existing sign-up.</param>
-    public Task SendAlreadySignedUpAsync(SignUpRecipient recipient, string path, CancellationToken cancellationToken)
+    /// <summary>Asks to confirm the address, once for each form and deadline.</summary>
+    public async Task SendConfirmationAsync(List<SignUp> form, CancellationToken cancellationToken)
     {
-        var notice = new SignUpNotice(SignUpNoticeKind.AlreadySignedUp, recipient, path, DefaultExpiry)
+        var until = form[0].CreatedAt + SignUpLimits.UnconfirmedLifetime;
+        var notice = await CreateAsync(SignUpNoticeKind.Confirmation, form, until, cancellationToken);
+        await SendWithinQuotaAsync(notice with { HeldUntil = form.Min(signUp => signUp.ExpiresAt) }, cancellationToken);
+    }
+
+    /// <summary>Says for which of its sessions a confirmed form is on the waiting list, once.</summary>
+    public async Task SendWaitingAsync(List<SignUp> form, CancellationToken cancellationToken)
+    {
+        var notice = await CreateAsync(SignUpNoticeKind.Waiting, form, DefaultExpiry, cancellationToken);
+        await EnqueueAsync(notice with { Number = 0 }, cancellationToken);
+        await quota.ResetAsync(form[0].Email, cancellationToken);
+    }
+
+    /// <summary>Offers a place, once for each sign-up and deadline, unless it has been called off since.</summary>
+    public async Task SendOfferAsync(SignUp offer, CancellationToken cancellationToken)
+    {
+        var notice = await CreateAsync(SignUpNoticeKind.Offer, [offer], offer.ExpiresAt!.Value, cancellationToken);
+        var details = (await rules.GetAsync(offer.Campaign)).GetCurrent().Event;
+        if (!details.IsCalledOff && !notice.Sessions.Any(session => session.IsCalledOff))
         {
-            Number = time.GetUtcNow().UtcTicks / s_repeatInterval.Ticks,
-        };
-        return SendWithinQuotaAsync(notice, cancellationToken);
+            await EnqueueAsync(notice, cancellationToken);
+        }
     }
 
-    /// <summary>Says that a confirmed sign-up is on the waiting list, once for each sign-up.</summary>
-    /// <param name="path">The page on which the person can leave the list.</param>
-    public async Task SendWaitingAsync(SignUpRecipient recipient, string path, CancellationToken cancellationToken)
+    /// <summary>Says that a confirmed sign-up gets no tickets, once. The call-off's own notice misses it.</summary>
+    public async Task SendCalledOffAsync(SignUp signUp, CancellationToken cancellationToken)
     {
-        var notice = new SignUpNotice(SignUpNoticeKind.Waiting, recipient, path, DefaultExpiry) { Number = 0 };
-        await EnqueueAsync(notice, cancellationToken);
-        await quota.ResetAsync(recipient.Address, cancellationToken);
+        var notice = await CreateAsync(SignUpNoticeKind.CalledOff, [signUp], DefaultExpiry, cancellationToken);
+        var path = SignUpPageRules.GetPagePath(signUp.Campaign);
+        await EnqueueAsync(notice with { Number = 0, Path = path }, cancellationToken);
     }
-
-    /// <summary>Offers a place, once for each sign-up and deadline.</summary>
-    public Task SendOfferAsync(
-        SignUpRecipient recipient,
-        string path,
-        DateTimeOffset until,
-        CancellationToken cancellationToken
-    ) => EnqueueAsync(new(SignUpNoticeKind.Offer, recipient, path, until), cancellationToken);
 
     /// <summary>Sends the tickets of a confirmed sign-up, once for each ticket. They must already exist.</summary>
     public async Task SendTicketsAsync(
-        SignUpRecipient recipient,
+        SignUp signUp,
         IReadOnlyCollection<Guid> certificates,
         CancellationToken cancellationToken
     )
     {
         await ticketMails.RequestForNewTicketsAsync(
-            recipient.Campaign,
+            signUp.Campaign,
             certificates,
-            recipient.Language,
+            signUp.Language ?? "",
             cancellationToken
         );
-        await quota.ResetAsync(recipient.Address, cancellationToken);
+        await quota.ResetAsync(signUp.Email, cancellationToken);
     }
 
     /// <summary>Sends an address its valid tickets again, whatever their origin, or nothing if it has none.</summary>
-    /// <remarks>It searches the attendee list, so call it outside a grain that others wait for.</remarks>
     public async Task SendLostTicketsAsync(
         string campaign,
         string address,
@@ -110,6 +103,27 @@ internal sealed class SignUpMailer(
         }
 
         await padding;
+    }
+
+    private async Task<SignUpNotice> CreateAsync(
+        SignUpNoticeKind kind,
+        List<SignUp> form,
+        DateTimeOffset until,
+        CancellationToken cancellationToken
+    )
+    {
+        var first = form[0];
+        var campaign = first.Campaign;
+        var found = await sessions.FindManyAsync(campaign, form.Select(signUp => signUp.SessionId), cancellationToken);
+
+        // The form's link works for as long as any of its sessions is left.
+        var linked = kind == SignUpNoticeKind.Offer ? first.Id : first.FormId;
+        var path = await secrets.FindAsync(campaign) is { } secret ? SignUpLinks.GetPath(campaign, secret, linked) : "";
+        return new(kind, new(campaign, first.Id, first.Email, first.Language ?? ""), path, until)
+        {
+            Sessions = [.. found.Values.OrderBy(session => session.Start)],
+            Type = first.Type,
+        };
     }
 
     private async Task SendWithinQuotaAsync(SignUpNotice notice, CancellationToken cancellationToken)
@@ -136,8 +150,8 @@ internal sealed class SignUpMailer(
         }
 
         var site = page.GetSite(organisations.Current);
-        var rules = (await grains.GetEntryRulesGrain(page.Slug).GetAsync()).GetCurrent();
-        var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, rules);
+        var current = (await rules.GetAsync(page.Slug)).GetCurrent();
+        var writer = new SignUpNoticeWriter(organisations.Current, site, page.Name, current);
         await queue.EnqueueAsync(writer.Write(notice), cancellationToken);
     }
 }

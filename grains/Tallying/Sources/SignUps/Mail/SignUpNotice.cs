@@ -13,6 +13,12 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>When the hold of an unconfirmed sign-up ends, or null if it has none.</summary>
     public DateTimeOffset? HeldUntil { get; init; }
 
+    /// <summary>The sessions that it is about, in order.</summary>
+    public ImmutableArray<EventSession> Sessions { get; init; } = [];
+
+    /// <summary>The ID of the ticket type, or null.</summary>
+    public string? Type { get; init; }
+
     public string MailId => $"{GetIdPrefix(Recipient.Campaign, Recipient.SignUp)}{Kind}:{Number}";
 
     public static string GetIdPrefix(string campaign) => $"sign-up:{campaign}:";

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 internal enum SignUpNoticeKind
 {
     Confirmation,
-    AlreadySignedUp,
     Waiting,
     Offer,
+    CalledOff,
 }

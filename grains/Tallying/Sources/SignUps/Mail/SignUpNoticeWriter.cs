@@ -14,16 +14,22 @@ internal sealed class SignUpNoticeWriter(
         var recipient = notice.Recipient;
         var language = Languages.Choose([recipient.Language, organisation.DefaultLanguage.Code], "ticket");
         var wording = GetWording(notice, language);
-        var dates = TicketTimes.For(rules, type: null, start: null, end: null).Describe(language);
+        string[] dates = notice.Sessions.IsEmpty
+            ? [TicketTimes.For(rules, notice.Type, start: null, end: null).Describe(language)]
+            : [.. notice.Sessions.Select(session => SessionTexts.FormatName(language, session, rules.Event))];
         var body = new MailBuilder(organisation, language);
-        body.SetBanner(wording.Title, eventName, dates, rules.Event.Place);
-        if (notice.Kind == SignUpNoticeKind.Offer && dates.Length > 0)
+        body.SetBanner(wording.Title, eventName, [.. dates, rules.Event.Place]);
+        if (dates is not [""])
         {
-            // The dates may have changed since the sign-up.
-            body.AddToPlainText(dates);
+            body.AddToPlainText(string.Join('\n', dates));
         }
 
         body.AddText(wording.Text).AddButton(new(wording.Action, site + notice.Path));
+        if (notice.Kind == SignUpNoticeKind.Confirmation)
+        {
+            body.AddRemark(language.L("Keep this email: the same link lets you see, add and cancel places later."));
+        }
+
         if (notice.ResetKey is { } key)
         {
             var note = language.L(
@@ -44,7 +50,7 @@ internal sealed class SignUpNoticeWriter(
 
     private Wording GetWording(SignUpNotice notice, Language language)
     {
-        var deadline = FormatDeadline(notice.Until, language);
+        var deadline = FormatDeadline(notice, notice.Until, language);
         return notice.Kind switch
         {
             SignUpNoticeKind.Confirmation => new(
@@ -54,10 +60,13 @@ internal sealed class SignUpNoticeWriter(
                     + DescribeHold(notice, language),
                 language.L("Review and confirm")
             ),
-            SignUpNoticeKind.AlreadySignedUp => new(
-                language.L("You have already signed up"),
-                language.L("This address was entered again for {event}. Your sign-up has not changed.", eventName),
-                language.L("View my sign-up")
+            SignUpNoticeKind.CalledOff => new(
+                language.L("This session has been called off"),
+                language.L(
+                    "We are sorry: this session of {event} was called off before your tickets were ready.",
+                    eventName
+                ),
+                language.L("Go to the event’s page")
             ),
             SignUpNoticeKind.Waiting => new(
                 language.L("You are on the waiting list"),
@@ -78,12 +87,15 @@ internal sealed class SignUpNoticeWriter(
 
     private string DescribeHold(SignUpNotice notice, Language language) =>
         notice.HeldUntil is { } until
-            ? language.L("Do so now, because your reservation ends on {time}.", FormatDeadline(until, language))
+            ? language.L("Do so now, because your reservation ends on {time}.", FormatDeadline(notice, until, language))
             : language.L("No place is reserved for you yet, so it is best to confirm now.");
 
-    private string FormatDeadline(DateTimeOffset deadline, Language language)
+    private string FormatDeadline(SignUpNotice notice, DateTimeOffset deadline, Language language)
     {
-        var time = SignUpRules.LimitToEvent(deadline, rules);
+        var time = notice
+            .Sessions.Select(session => session.End)
+            .Append(SignUpRules.LimitToEvent(deadline, rules))
+            .Min();
         return $"{new RuleSentences(rules, language).FormatDateTime(time)} ({rules.Event.TimeZone})";
     }
 

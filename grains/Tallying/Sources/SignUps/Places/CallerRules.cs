@@ -12,12 +12,13 @@ internal static class CallerRules
         return used < SignUpLimits.SignUpsPerCaller;
     }
 
-    /// <summary>A caller gets one hold, and more up to a quarter of the places that are left.</summary>
+    /// <summary>A caller gets the holds of one form, and more up to a quarter of the places that are left.</summary>
     /// <remarks>An expired hold still counts as the first, or a caller could renew it forever.</remarks>
-    public static bool MayHold(IReadOnlyCollection<PlaceClaim> recent, int places, int free)
+    public static bool MayHold(IReadOnlyCollection<PlaceClaim> recent, PlaceClaim wanted, int free)
     {
+        var places = wanted.Places;
         var held = recent.Where(claim => claim.State == SignUpState.Held).Sum(claim => claim.Places);
-        var isFirst = recent.All(claim => claim.IsConfirmed());
+        var isFirst = recent.All(claim => claim.IsConfirmed() || claim.GetForm() == wanted.GetForm());
         return places <= free && (isFirst || (held + places) * 4 <= free + held);
     }
 }

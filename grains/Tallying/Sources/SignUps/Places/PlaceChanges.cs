@@ -3,6 +3,9 @@ namespace Actors.Tallying.Sources;
 /// <summary>What a batch of commands has to store.</summary>
 internal sealed class PlaceChanges
 {
+    /// <summary>The version that the page has once these changes are stored.</summary>
+    public Guid Version { get; } = Guid.NewGuid();
+
     public Dictionary<Guid, SignUpDetails> Added { get; } = [];
 
     /// <summary>The latest values of new and changed sign-ups.</summary>

@@ -13,14 +13,36 @@ internal sealed record PlaceClaim(
     DateTimeOffset? DueAt = null,
     long QueueNumber = 0,
     bool IsMailDue = false,
-    Guid? SessionId = null
+    Guid? SessionId = null,
+    Guid? FormId = null,
+    string Names = ""
 )
 {
+    public static string[] SplitNames(string names) => names.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    public Guid GetForm() => FormId ?? Id;
+
+    /// <summary>Returns a name for each place. That of a nameless place is empty.</summary>
+    public List<string> ListNames() => [.. SplitNames(Names).Concat(Enumerable.Repeat("", Places)).Take(Places)];
+
+    public PlaceClaim WithNames(IEnumerable<string> names) =>
+        this with
+        {
+            Names = string.Join('\n', names.Select(name => name.Trim()).Where(name => name.Length > 0)),
+        };
+
     public bool IsConfirmed() => State >= SignUpState.Waiting;
 
-    /// <summary>A booked sign-up takes none, because its tickets are counted instead.</summary>
-    public int CountTakenPlaces() =>
-        State is SignUpState.Held or SignUpState.Offered or SignUpState.Issuing ? Places : 0;
+    public bool NeedsFollowUp() => IsMailDue || State == SignUpState.Issuing;
+
+    /// <summary>Returns when its hold ends, or else its caller is forgotten, or else it is abandoned.</summary>
+    public DateTimeOffset GetNextExpiry() =>
+        this switch
+        {
+            { State: SignUpState.Held, DueAt: { } end } => end,
+            { Caller.Length: > 0 } => CreatedAt + SignUpLimits.CallerWindow,
+            _ => IsConfirmed() ? DateTimeOffset.MaxValue : CreatedAt + SignUpLimits.UnconfirmedLifetime,
+        };
 
     public PlaceClaim MoveTo(SignUpState state, DateTimeOffset? dueAt = null) =>
         this with

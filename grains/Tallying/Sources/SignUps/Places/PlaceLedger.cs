@@ -1,71 +1,84 @@
 namespace Actors.Tallying.Sources;
 
 /// <summary>Decides who gets an event's places at one moment, and collects the changes. It does no I/O.</summary>
-/// <remarks>Whatever frees a place serves the waiting list at once, so a newcomer sees only what that leaves.</remarks>
+/// <remarks>
+/// Whatever frees a place serves the waiting list at once, so a newcomer sees only what that leaves. It gives no place
+/// in a session that the snapshot lacks.
+/// </remarks>
 internal sealed class PlaceLedger
 {
     private readonly PlaceSnapshot _stored;
     private readonly EntryRules _rules;
     private readonly DateTimeOffset _now;
-    private readonly DateTimeOffset? _latestDeadline;
-    private readonly Dictionary<Guid, PlaceClaim> _claims = [];
-    private readonly HashSet<string> _bookedMailboxes;
-    private readonly PlaceTally _claimed = new();
 
-    /// <summary>The free places that are kept for waiting parties that need more.</summary>
-    private PlaceTally _saved = new();
+    /// <summary>The one session of an event without sessions has the empty ID.</summary>
+    private readonly Dictionary<Guid, SessionLedger> _sessions;
+    private readonly List<OwnedPlace> _ownedTickets;
+
+    /// <summary>The places of the sign-ups that this ledger completed, which the snapshot has not counted.</summary>
+    private readonly PlaceTally _completed = new();
+    private SignUpPhase _scheduledPhase;
 
     public PlaceLedger(PlaceSnapshot stored, EntryRules rules, DateTimeOffset now)
     {
         _stored = stored;
         _rules = rules;
         _now = now;
-        _latestDeadline = SignUpRules.GetLatestOfferDeadline(rules, now);
-        _bookedMailboxes = new(stored.BookedMailboxes, StringComparer.Ordinal);
+        _ownedTickets = [.. stored.OwnedTickets.Where(ticket => !AreTimesOver(ticket.TicketType))];
+        _sessions = stored.HasSessions
+            ? stored.Sessions.ToDictionary(
+                session => session.Id,
+                session => new SessionLedger(this, session, rules, now)
+            )
+            : new() { [Guid.Empty] = new(this, session: null, rules, now) };
         Setup = stored.Setup;
-        foreach (var claim in stored.Claims)
+        Book.ResetChanges();
+        Book.ListExpired(now).ForEach(Expire);
+
+        // A session that is called off keeps its waiting list until the notice to it has been requested.
+        var ended = stored.Sessions.Where(session => now >= session.End).Select(session => session.Id);
+        foreach (var session in ended.Concat(stored.MissingSessions))
         {
-            _claims.Add(claim.Id, claim);
-            _claimed.Add(claim.TicketType, claim.CountTakenPlaces());
-            Expire(claim);
+            Close(session);
         }
 
-        ServeWaitingList();
+        ApplySetup();
     }
 
     public SignUpSetup Setup { get; private set; }
 
-    public PlaceChanges Changes { get; } = new();
+    public ClaimBook Book => _stored.Claims;
 
-    public IEnumerable<PlaceClaim> Claims => _claims.Values;
+    public PlaceChanges Changes => Book.Changes;
+
+    public IEnumerable<PlaceClaim> Claims => Book.All;
 
     /// <summary>Whether something can become due without a command.</summary>
     public bool NeedsReminder =>
-        Claims.Any(claim => IsRunning || claim is not { State: SignUpState.Waiting, Caller: "" });
+        Claims.Any(claim => IsRunning || claim is not { State: SignUpState.Waiting, Caller: "", SessionId: null });
+
+    public SignUpPhase Phase =>
+        _stored.IsPaused && _scheduledPhase == SignUpPhase.Open ? SignUpPhase.Paused : _scheduledPhase;
+
+    public bool IsServing => IsRunning && !_stored.IsPaused;
+
+    private bool IsRunning =>
+        _scheduledPhase is not (SignUpPhase.Unpublished or SignUpPhase.EventOver or SignUpPhase.CalledOff);
 
     private SignUpSettings Settings => Setup.Settings;
-
-    private SignUpPhase ScheduledPhase =>
-        _stored.IsActive ? SignUpPageRules.GetPhase(Settings, _rules, _now) : SignUpPhase.Unpublished;
-
-    private SignUpPhase Phase =>
-        _stored.IsPaused && ScheduledPhase == SignUpPhase.Open ? SignUpPhase.Paused : ScheduledPhase;
-
-    private bool IsRunning => ScheduledPhase is not (SignUpPhase.Unpublished or SignUpPhase.EventOver);
-
-    private bool IsServing => IsRunning && !_stored.IsPaused;
 
     public void Configure(SignUpSettings settings, string site)
     {
         Setup = new(settings, site, EventHours.GetEventWindow(_rules)?.From);
-        ServeWaitingList();
+        ApplySetup();
     }
 
     public void FollowMove(SignUpTimes times) => Configure(times.ApplyTo(Settings), Setup.Site);
 
+    /// <remarks>Nothing here may depend on the other sign-ups of the address.</remarks>
     public SubmitSignUpStatus Submit(SubmitSignUp form, CertificateSecret secret)
     {
-        if (_claims.ContainsKey(form.Id))
+        if (Book.ListForm(form.Id).Count > 0)
         {
             return SubmitSignUpStatus.Accepted;
         }
@@ -75,301 +88,339 @@ internal sealed class PlaceLedger
             return Phase == SignUpPhase.Paused ? SubmitSignUpStatus.Paused : SubmitSignUpStatus.Closed;
         }
 
-        if (!SignUpRules.IsValid(form, Settings, _rules))
+        if (!SignUpRules.IsValid(form, Settings, _rules) || FindChosenSessions(form) is not { } sessions)
         {
             return SubmitSignUpStatus.Invalid;
         }
 
-        var mailbox = secret.HashForSignUp($"mailbox:{SignUpRules.GetMailbox(form.Email)}");
-        var caller = secret.HashForSignUp($"caller:{form.Caller}");
-        var claim = new PlaceClaim(form.Id, SignUpState.Unconfirmed, form.Type, form.Places, mailbox, caller, _now);
-        var free = CountFree(form.Type);
-        if (form.Places > free && !CanWait())
+        if (sessions.Exists(session => form.Places > session.CountFree(form.Type) && !CanWait(session)))
         {
             return SubmitSignUpStatus.Full;
         }
 
-        var recent = Claims.Where(other => other.Caller == caller).ToList();
-        if (!CallerRules.MaySubmit(recent, GetLimit(form.Type) ?? Settings.Limit) || !TryMakeRoom())
+        var caller = secret.HashForSignUp($"caller:{form.Caller}");
+        var limit = sessions.Min(session => session.GetNearestLimit(form.Type));
+        if (!CallerRules.MaySubmit(Book.ListByCaller(caller), limit) || !TryMakeRoom(sessions.Count))
         {
             return SubmitSignUpStatus.TooMany;
         }
 
-        var answers = Settings.Questions.Zip(form.Answers, (question, text) =>
-            new TextPair(question.Text, text.Trim())
-        );
-        Changes.Added[form.Id] = new(form, [.. answers], SignUpTickets.GetBooking(secret, form.Id).Id);
-        var isHeld = CallerRules.MayHold(recent, form.Places, free);
-        Save(isHeld ? claim.MoveTo(SignUpState.Held, _now + SignUpLimits.HoldTime) : claim);
+        AddClaims(form, sessions, caller, secret);
         return SubmitSignUpStatus.Accepted;
     }
 
-    /// <param name="hasTicket">Whether the address has a ticket from another source.</param>
-    public ConfirmSignUpStatus Confirm(Guid id, bool hasTicket = false) =>
-        _claims.GetValueOrDefault(id) switch
+    /// <inheritdoc cref="ISignUpGrain.ReviewAsync"/>
+    public ImmutableArray<SignUpOutlook> Review(Guid id)
+    {
+        List<SignUpOutlook> outlooks = [];
+        List<PlaceClaim> accepted = [];
+        foreach (var claim in ListForm(id).Where(claim => !claim.IsConfirmed()))
         {
-            null => ConfirmSignUpStatus.Expired,
-            { State: >= SignUpState.Issuing } => ConfirmSignUpStatus.Booked,
-            _ when !IsRunning => ConfirmSignUpStatus.Closed,
-            _ when _stored.IsPaused => ConfirmSignUpStatus.Paused,
-            var claim when hasTicket => RefuseSecondTicket(claim),
-            { State: SignUpState.Waiting } => ConfirmSignUpStatus.Waiting,
-            { State: SignUpState.Offered } offer => Book(offer),
-            var unconfirmed => ConfirmAddress(unconfirmed),
-        };
+            var (wanted, status) = Decide(claim, accepted);
+            outlooks.Add(new(claim.Id, status, claim.Places - wanted.Places));
+            if (status is ConfirmSignUpStatus.Booked or ConfirmSignUpStatus.Waiting)
+            {
+                accepted.Add(wanted);
+            }
+            else if (IsOwnersRefusal(status))
+            {
+                Release(claim);
+            }
+        }
 
-    public ConfirmSignUpStatus GivePlace(Guid id) =>
-        _claims.GetValueOrDefault(id) is { State: SignUpState.Waiting or SignUpState.Offered } claim
-            ? Book(claim)
-            : ConfirmSignUpStatus.Expired;
+        return [.. outlooks];
+    }
 
-    public void Close(Guid? session) =>
-        Claims
-            .Where(claim => claim.State < SignUpState.Issuing && (session is null || claim.SessionId == session))
-            .ToList()
-            .ForEach(Delete);
+    /// <inheritdoc cref="ISignUpGrain.ConfirmAsync"/>
+    public ConfirmSignUpStatus Confirm(Guid id)
+    {
+        if (Book.Find(id) is { State: SignUpState.Offered } offer)
+        {
+            return Confirm(offer);
+        }
 
+        // An offer for another session of the form is accepted by itself.
+        return ListForm(id)
+            .ConvertAll(claim => claim.State == SignUpState.Offered ? ConfirmSignUpStatus.Waiting : Confirm(claim))
+            .DefaultIfEmpty(ConfirmSignUpStatus.Expired)
+            .Min();
+    }
+
+    /// <inheritdoc cref="ISignUpGrain.GivePlaceAsync"/>
+    public ConfirmSignUpStatus GivePlace(Guid id)
+    {
+        if (Book.Find(id) is not { State: SignUpState.Waiting or SignUpState.Offered } claim)
+        {
+            return ConfirmSignUpStatus.Expired;
+        }
+
+        if (!_stored.IsActive || FindSession(claim.SessionId) is not { } session || !session.Admits(claim.TicketType))
+        {
+            return ConfirmSignUpStatus.Closed;
+        }
+
+        SaveAndServe(claim.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
+        return ConfirmSignUpStatus.Booked;
+    }
+
+    /// <inheritdoc cref="ISignUpGrain.CloseAsync"/>
+    public void Close(Guid? session)
+    {
+        var claims = session is null
+            ? Claims
+            : Enum.GetValues<SignUpState>().SelectMany(state => Book.List(session, state));
+        claims.Where(claim => claim.State < SignUpState.Issuing).ToList().ForEach(Book.Delete);
+    }
+
+    /// <summary>Deletes a waiting sign-up, or all that is unconfirmed of an unconfirmed one's form.</summary>
     public void Withdraw(Guid id)
     {
-        if (_claims.GetValueOrDefault(id) is { State: < SignUpState.Issuing } claim)
+        if (Book.Find(id) is { State: < SignUpState.Issuing } claim)
         {
-            Delete(claim);
-            ServeWaitingList();
+            var withdrawn = claim.IsConfirmed() ? [claim] : Book.ListForm(id).FindAll(other => !other.IsConfirmed());
+            withdrawn.ForEach(DeleteAndServe);
+        }
+    }
+
+    /// <summary>Deletes a sign-up whose session was called off before it got its tickets.</summary>
+    public void Abandon(Guid id)
+    {
+        if (Book.Find(id) is { State: SignUpState.Issuing } claim)
+        {
+            Book.Delete(claim);
         }
     }
 
     /// <summary>Records that the tickets or the email of a state exist, unless the sign-up has moved on.</summary>
     public void Complete(Guid id, SignUpState state)
     {
-        if (!_claims.TryGetValue(id, out var claim) || claim.State != state)
+        if (Book.Find(id) is not { } claim || claim.State != state)
         {
             return;
         }
 
         if (state != SignUpState.Issuing)
         {
-            Save(claim with { IsMailDue = false });
+            Book.Save(claim with { IsMailDue = false });
             return;
         }
 
-        // The snapshot has not counted these tickets, so their places stay claimed in this ledger.
-        Save(claim.MoveTo(SignUpState.Booked));
-        _claimed.Add(claim.TicketType, claim.Places);
-        _bookedMailboxes.Add(claim.Mailbox);
+        Book.Save(claim.MoveTo(SignUpState.Booked).WithNames([]));
+        _completed.Add(claim.TicketType, claim.Places, claim.SessionId);
+        _ownedTickets.AddRange(OwnedPlace.From(claim));
     }
 
-    public SignUpPlaces GetPlaces() =>
-        new(
-            Phase,
-            Count(type: null),
-            [.. SignUpPageRules.GetOfferedTypes(Settings, _rules).Select(type => Count(type.Id))]
-        );
-
-    private ConfirmSignUpStatus ConfirmAddress(PlaceClaim claim)
+    /// <inheritdoc cref="ISignUpGrain.GetPlacesAsync" path="/remarks"/>
+    public SignUpPlaces GetPlaces()
     {
-        if (!IsTypeAvailable(claim))
-        {
-            Withdraw(claim.Id);
-            return ConfirmSignUpStatus.Expired;
-        }
+        var types = SignUpPageRules.GetOfferedTypes(Settings, _rules).Select(type => AddUp(type.Id));
+        return FindSession(id: null)?.GetPlaces() ?? new(Phase, AddUp(type: null), [.. types]);
 
-        var sameMailbox = Claims.Where(other => other.Mailbox == claim.Mailbox && other.Id != claim.Id).ToList();
-        if (
-            _bookedMailboxes.Contains(claim.Mailbox)
-            || sameMailbox.Exists(other => other.IsConfirmed() && other.State != SignUpState.Booked)
-        )
-        {
-            ReleaseHold(claim);
-            return ConfirmSignUpStatus.AlreadySignedUp;
-        }
-
-        // The form was sent twice. Another caller's hold stays, because its end would reveal this confirmation.
-        sameMailbox.FindAll(other => other.Caller == claim.Caller).ForEach(ReleaseHold);
-        if (claim.State == SignUpState.Held || claim.Places <= CountFree(claim.TicketType))
-        {
-            return Book(claim);
-        }
-
-        if (!CanWait())
-        {
-            return ConfirmSignUpStatus.Full;
-        }
-
-        Save(claim.MoveTo(SignUpState.Waiting) with { QueueNumber = Claims.Max(other => other.QueueNumber) + 1 });
-        if (CountFree(claim.TicketType) > 0)
-        {
-            ServeWaitingList();
-        }
-
-        return ConfirmSignUpStatus.Waiting;
+        PlaceCount AddUp(string? type) =>
+            new(
+                type,
+                Limit: null,
+                Tickets: 0,
+                Book.CountPlacesInAllSessions(SignUpState.Held, type),
+                Book.CountPlacesInAllSessions(SignUpState.Offered, type),
+                Book.CountPlacesInAllSessions(SignUpState.Waiting, type),
+                Free: null
+            );
     }
 
-    /// <summary>A hold outlasts its type's removal from the form, but not its deletion.</summary>
-    private bool IsTypeAvailable(PlaceClaim claim) =>
-        claim.State == SignUpState.Held
-            ? claim.TicketType is null || _rules.FindType(claim.TicketType) is not null
-            : SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
+    public ImmutableDictionary<Guid, SignUpPlaces> GetPlaces(IEnumerable<Guid> sessions) =>
+        sessions
+            .Distinct()
+            .Where(id => FindSession(id) is not null)
+            .ToImmutableDictionary(id => id, id => _sessions[id].GetPlaces());
 
-    private ConfirmSignUpStatus RefuseSecondTicket(PlaceClaim claim)
-    {
-        Save(claim.MoveTo(SignUpState.Unconfirmed) with { QueueNumber = 0 });
-        ServeWaitingList();
-        return ConfirmSignUpStatus.HasTicket;
-    }
+    /// <summary>Counts the places that are taken for good, including those whose tickets are being issued.</summary>
+    public int CountTickets(string? type, Guid? session) =>
+        _stored.Tickets.Places.Get(type, session)
+        - _stored.TicketsBeingIssued.Get(type, session)
+        + Book.CountPlaces(SignUpState.Issuing, type, session)
+        + _completed.Get(type, session);
 
-    private ConfirmSignUpStatus Book(PlaceClaim claim)
-    {
-        Save(claim.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
-        return ConfirmSignUpStatus.Booked;
-    }
+    public bool CanWait(SessionLedger session) =>
+        Settings.HasWaitingList && session.HasOffers && Book.Count(SignUpState.Waiting) < SignUpLimits.MaxWaiting;
 
-    private void ReleaseHold(PlaceClaim claim)
+    private static bool IsOwnersRefusal(ConfirmSignUpStatus status) =>
+        status
+            is ConfirmSignUpStatus.AlreadySignedUp
+                or ConfirmSignUpStatus.HasTicket
+                or ConfirmSignUpStatus.LimitReached
+                or ConfirmSignUpStatus.Blocked;
+
+    private bool AreTimesOver(string? type) =>
+        _rules.FindType(type) is not null && !SignUpPageRules.IsUsable(type, _rules, _now);
+
+    private void ApplySetup()
     {
-        if (claim.State == SignUpState.Held)
+        _scheduledPhase = _stored.IsActive ? SignUpPageRules.GetPhase(Settings, _rules, _now) : SignUpPhase.Unpublished;
+        foreach (var session in _sessions.Values)
         {
-            Save(claim.MoveTo(SignUpState.Unconfirmed));
-            ServeWaitingList();
+            session.ExpireOffers();
+            session.ServeWaitingList();
         }
+    }
+
+    private SessionLedger? FindSession(Guid? id) =>
+        id == Guid.Empty ? null : _sessions.GetValueOrDefault(id ?? Guid.Empty);
+
+    /// <summary>Returns a form's sessions, or null unless all of them can be booked.</summary>
+    private List<SessionLedger>? FindChosenSessions(SubmitSignUp form)
+    {
+        var chosen = form.Sessions.Distinct().Cast<Guid?>().DefaultIfEmpty().Select(FindSession).ToList();
+        var open = chosen.OfType<SessionLedger>().Where(session => session.Admits(form.Type)).ToList();
+        return open.Count == chosen.Count ? open : null;
+    }
+
+    private void AddClaims(SubmitSignUp form, List<SessionLedger> sessions, string caller, CertificateSecret secret)
+    {
+        var mailbox = secret.HashForSignUp($"mailbox:{SignUpRules.GetMailbox(form.Email)}");
+        var answers = SignUpAnswers.ToPairs(Settings, form.Answers);
+        foreach (var (index, session) in sessions.Index())
+        {
+            var id = index == 0 ? form.Id : secret.GetAttendeeId($"sign-up-session:{form.Id:N}:{session.Id:N}");
+            var claim = new PlaceClaim(id, SignUpState.Unconfirmed, form.Type, form.Places, mailbox, caller, _now)
+            {
+                SessionId = session.Id,
+                FormId = index == 0 ? null : form.Id,
+            }.WithNames([form.Name, .. form.OtherNames]);
+            var isHeld = CallerRules.MayHold(Book.ListByCaller(caller), claim, session.CountFree(form.Type));
+            Changes.Added[id] = new(form, answers, SignUpTickets.GetBooking(secret, id).Id);
+            Book.Save(isHeld ? claim.MoveTo(SignUpState.Held, _now + SignUpLimits.HoldTime) : claim);
+        }
+    }
+
+    /// <summary>The earliest sessions come first, so that it is the later ones that exceed a mailbox's limit.</summary>
+    private List<PlaceClaim> ListForm(Guid id) =>
+        [.. Book.ListForm(id).OrderBy(claim => FindSession(claim.SessionId)?.Start).ThenBy(claim => claim.Id)];
+
+    private ConfirmSignUpStatus Confirm(PlaceClaim claim)
+    {
+        if (claim.State >= SignUpState.Issuing)
+        {
+            return ConfirmSignUpStatus.Booked;
+        }
+
+        if (IsServing && !claim.IsConfirmed())
+        {
+            Book.ListByMailbox(claim.Mailbox).FindAll(other => IsHoldOfSameRequest(other, claim)).ForEach(Release);
+        }
+
+        var (wanted, status) = Decide(claim, accepted: []);
+        switch (status)
+        {
+            case ConfirmSignUpStatus.Booked:
+                SaveAndServe(wanted.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
+                break;
+            case ConfirmSignUpStatus.Waiting when !claim.IsConfirmed():
+                SaveAndServe(wanted.MoveTo(SignUpState.Waiting) with { QueueNumber = Book.LastQueueNumber + 1 });
+                break;
+            case ConfirmSignUpStatus.Expired:
+                DeleteAndServe(claim);
+                break;
+            case var refusal when IsOwnersRefusal(refusal):
+                Release(claim);
+                break;
+        }
+
+        return status;
+    }
+
+    /// <summary>Another caller's hold stays, because its end would reveal the confirmation.</summary>
+    private static bool IsHoldOfSameRequest(PlaceClaim other, PlaceClaim claim) =>
+        other.State == SignUpState.Held
+        && other.Id != claim.Id
+        && other.Caller == claim.Caller
+        && other.SessionId == claim.SessionId
+        && NameKey.AreSame(other.ListNames()[0], claim.ListNames()[0]);
+
+    /// <summary>Returns what confirming a claim would do, and the claim without its repeated places.</summary>
+    /// <param name="accepted">Unconfirmed claims that would be confirmed before it.</param>
+    private (PlaceClaim Wanted, ConfirmSignUpStatus Status) Decide(PlaceClaim claim, List<PlaceClaim> accepted)
+    {
+        if (!IsRunning || FindSession(claim.SessionId) is not { IsUpcoming: true } session)
+        {
+            return (claim, ConfirmSignUpStatus.Closed);
+        }
+
+        if (_stored.IsPaused)
+        {
+            return (claim, ConfirmSignUpStatus.Paused);
+        }
+
+        // A hold or an offer outlasts its type's removal from the form, but not its deletion or its times.
+        var hasLeftForm = !SignUpPageRules.IsOffered(claim.TicketType, Settings, _rules);
+        if (!session.Admits(claim.TicketType) || (hasLeftForm && claim.State == SignUpState.Unconfirmed))
+        {
+            return (claim, ConfirmSignUpStatus.Expired);
+        }
+
+        var others = Book.ListByMailbox(claim.Mailbox).Where(other => other.Id != claim.Id && MayGetTickets(other));
+        var owned = _ownedTickets.FindAll(ticket => ticket.Mailbox == claim.Mailbox);
+        owned.AddRange(others.Concat(accepted).SelectMany(OwnedPlace.From));
+        var (wanted, refusal) = OwnerRules.Apply(claim, owned, Settings);
+        var status = claim.State switch
+        {
+            SignUpState.Held or SignUpState.Offered => ConfirmSignUpStatus.Booked,
+            SignUpState.Waiting => ConfirmSignUpStatus.Waiting,
+            _ when wanted.Places <= session.CountFree(claim.TicketType) => ConfirmSignUpStatus.Booked,
+            _ => CanWait(session) ? ConfirmSignUpStatus.Waiting : ConfirmSignUpStatus.Full,
+        };
+        return (wanted, refusal ?? status);
+    }
+
+    private bool MayGetTickets(PlaceClaim claim) =>
+        claim.State switch
+        {
+            SignUpState.Waiting or SignUpState.Offered => FindSession(claim.SessionId) is { HasOffers: true } session
+                && session.Admits(claim.TicketType),
+            var state => state == SignUpState.Issuing,
+        };
+
+    private void Release(PlaceClaim claim) =>
+        SaveAndServe(claim.MoveTo(SignUpState.Unconfirmed) with { QueueNumber = 0 });
+
+    private void SaveAndServe(PlaceClaim claim)
+    {
+        Book.Save(claim);
+        FindSession(claim.SessionId)?.ServeWaitingList();
+    }
+
+    private void DeleteAndServe(PlaceClaim claim)
+    {
+        Book.Delete(claim);
+        FindSession(claim.SessionId)?.ServeWaitingList();
     }
 
     private void Expire(PlaceClaim claim)
     {
         var age = _now - claim.CreatedAt;
-        var isDue = _now >= claim.DueAt;
-        var isAbandoned = !claim.IsConfirmed() && age >= SignUpLimits.UnconfirmedLifetime;
-        if (isAbandoned || (isDue && claim.State == SignUpState.Offered && IsServing))
+        if (!claim.IsConfirmed() && age >= SignUpLimits.UnconfirmedLifetime)
         {
-            Delete(claim);
+            Book.Delete(claim);
             return;
         }
 
-        var next = claim.State switch
-        {
-            SignUpState.Held when isDue => claim.MoveTo(SignUpState.Unconfirmed),
-
-            // The offer could not be accepted while the page was off or paused, so the party keeps its position.
-            SignUpState.Offered when isDue => claim.MoveTo(SignUpState.Waiting) with { IsMailDue = false },
-
-            // The event was brought forward. The new deadline is emailed like a new offer.
-            SignUpState.Offered when claim.DueAt > _latestDeadline && IsServing => claim.MoveTo(
-                SignUpState.Offered,
-                _latestDeadline
-            ),
-            _ => claim,
-        };
-        Save(age >= SignUpLimits.CallerWindow ? next with { Caller = "" } : next);
+        var next = claim.State == SignUpState.Held ? claim.MoveTo(SignUpState.Unconfirmed) : claim;
+        Book.Save(age >= SignUpLimits.CallerWindow ? next with { Caller = "" } : next);
     }
 
-    /// <summary>
-    /// Offers free places in order. For a party that needs more, they are saved for as long as an offer lasts. They
-    /// then go to smaller parties, and the large one keeps its position.
-    /// </summary>
-    private void ServeWaitingList()
+    /// <summary>At the limit of unconfirmed sign-ups, drops the oldest, unless they are from the last hour.</summary>
+    private bool TryMakeRoom(int count)
     {
-        _saved = new();
-        if (!IsServing)
-        {
-            return;
-        }
-
-        var nothingSaved = new PlaceTally();
-        var deadline = SignUpRules.GetOfferDeadline(Settings, _rules, _now);
-        var waiting = Claims.Where(claim => claim.State == SignUpState.Waiting && FitsLimits(claim));
-        foreach (var claim in waiting.OrderBy(claim => claim.QueueNumber).ToList())
-        {
-            var free = CountFree(claim.TicketType);
-            if (claim.Places <= free)
-            {
-                Save(claim.MoveTo(SignUpState.Offered, deadline));
-                continue;
-            }
-
-            // The periods of all parties run together, so that several large ones do not add up their delays.
-            var hasIdlePlaces = CountFree(claim.TicketType, nothingSaved) > 0;
-            DateTimeOffset? savedUntil = hasIdlePlaces ? claim.DueAt ?? deadline : null;
-            Save(claim with { DueAt = savedUntil });
-            _saved.Add(claim.TicketType, _now < savedUntil ? free : 0);
-        }
-    }
-
-    /// <summary>At the limit of unconfirmed sign-ups, drops the oldest, unless it is from the last hour.</summary>
-    private bool TryMakeRoom()
-    {
-        if (Claims.Count(claim => !claim.IsConfirmed()) < SignUpLimits.MaxUnconfirmed)
+        var unconfirmed = Book.Count(SignUpState.Unconfirmed) + Book.Count(SignUpState.Held);
+        var excess = unconfirmed + count - SignUpLimits.MaxUnconfirmed;
+        if (excess <= 0)
         {
             return true;
         }
 
-        var oldest = Claims.Where(claim => !claim.IsConfirmed()).MinBy(claim => claim.CreatedAt)!;
-        if (_now - oldest.CreatedAt < SignUpLimits.CallerWindow)
-        {
-            return false;
-        }
-
-        Delete(oldest);
-        return true;
-    }
-
-    private bool CanWait() =>
-        Settings.HasWaitingList && Claims.Count(other => other.State == SignUpState.Waiting) < SignUpLimits.MaxWaiting;
-
-    private bool FitsLimits(PlaceClaim claim) =>
-        !(claim.Places > Settings.Limit || claim.Places > GetLimit(claim.TicketType));
-
-    /// <summary>A type that has left the form has no places, so that its waiting list is not served.</summary>
-    private int? GetLimit(string? type) =>
-        type is null
-            ? Settings.Limit
-            : Settings.Types.FirstOrDefault(offered => offered.Id == type, new(type, Limit: 0)).Limit;
-
-    private int CountFree(string? type) => CountFree(type, _saved);
-
-    private int CountFree(string? type, PlaceTally saved)
-    {
-        return Math.Max(0, Math.Min(CountLeft(scope: null), CountLeft(type)));
-
-        int CountLeft(string? scope) =>
-            (GetLimit(scope) ?? SignUpLimits.MaxLimit) - CountTaken(scope) - saved.Get(scope);
-    }
-
-    private int CountTaken(string? type) => _stored.Tickets.Places.Get(type) + _claimed.Get(type);
-
-    private PlaceCount Count(string? type)
-    {
-        var held = Sum(SignUpState.Held);
-        var offered = Sum(SignUpState.Offered);
-        int? free = (GetLimit(type) ?? Settings.Limit) is null ? null : CountFree(type);
-        return new(
-            type,
-            GetLimit(type),
-            CountTaken(type) - held - offered,
-            held,
-            offered,
-            Sum(SignUpState.Waiting),
-            free
-        );
-
-        int Sum(SignUpState state) =>
-            Claims
-                .Where(claim => claim.State == state && (type is null || claim.TicketType == type))
-                .Sum(claim => claim.Places);
-    }
-
-    private void Save(PlaceClaim claim)
-    {
-        var previous = _claims.GetValueOrDefault(claim.Id);
-        if (claim != previous)
-        {
-            _claimed.Add(claim.TicketType, claim.CountTakenPlaces() - (previous?.CountTakenPlaces() ?? 0));
-            _claims[claim.Id] = claim;
-            Changes.Saved[claim.Id] = claim;
-        }
-    }
-
-    private void Delete(PlaceClaim claim)
-    {
-        _claimed.Add(claim.TicketType, -claim.CountTakenPlaces());
-        _claims.Remove(claim.Id);
-        Changes.Deleted.Add(claim.Id);
+        var old = Claims.Where(claim => !claim.IsConfirmed() && _now - claim.CreatedAt >= SignUpLimits.CallerWindow);
+        var dropped = old.OrderBy(claim => claim.CreatedAt).Take(excess).ToList();
+        dropped.ForEach(Book.Delete);
+        return dropped.Count == excess;
     }
 }

@@ -8,19 +8,33 @@ internal sealed record PlaceSnapshot(Guid? Version, SignUpSetup Setup, bool IsAc
     public bool IsPaused { get; init; }
 
     /// <summary>The unfinished sign-ups, and the booked ones that still count against their caller.</summary>
-    public ImmutableArray<PlaceClaim> Claims { get; init; } = [];
+    public ClaimBook Claims { get; init; } = new([]);
 
-    /// <summary>The mailboxes of unconfirmed sign-ups that already have tickets from another one.</summary>
-    public ImmutableArray<string> BookedMailboxes { get; init; } = [];
+    public bool HasSessions { get; init; }
 
-    /// <summary>The tickets that take a place, except those of sign-ups that are still being issued.</summary>
-    public TicketCensus Tickets { get; init; } = new(new PlaceTally(), Change: null);
+    /// <summary>The sessions of the <see cref="PlaceScope"/>.</summary>
+    public ImmutableArray<EventSession> Sessions { get; init; } = [];
+
+    /// <summary>The IDs in the scope that no session has.</summary>
+    public ImmutableArray<Guid> MissingSessions { get; init; } = [];
+
+    /// <summary>The upcoming tickets of the mailboxes in the scope, except those that are being issued.</summary>
+    public ImmutableArray<OwnedPlace> OwnedTickets { get; init; } = [];
+
+    public TicketCensus Tickets { get; init; } = new(new PlaceTally());
+
+    /// <summary>The counted tickets of sign-ups that are being issued, whose claims still take the places.</summary>
+    public PlaceTally TicketsBeingIssued { get; init; } = new();
 }
 
 /// <summary>The settings, and the start of the event for which their times were chosen.</summary>
 internal sealed record SignUpSetup(SignUpSettings Settings, string Site = "", DateTimeOffset? EventStart = null);
 
-/// <summary>A count of tickets.</summary>
-/// <param name="Change">The latest certificate change that it includes, or null if it cannot be reused.</param>
+/// <summary>A count of the tickets that take a place.</summary>
+/// <param name="Change">The latest certificate change that it includes.</param>
 /// <param name="LastEvent">The log position of the latest scan that it includes.</param>
-internal sealed record TicketCensus(PlaceTally Places, long? Change, long LastEvent = 0);
+internal sealed record TicketCensus(PlaceTally Places, long Change = 0, long LastEvent = 0)
+{
+    /// <summary>The sessions that have been counted.</summary>
+    public HashSet<Guid?> Sessions { get; } = [];
+}

@@ -1,20 +1,19 @@
 namespace Actors.Tallying.Sources;
 
-/// <summary>A number of places, in total and by ticket type.</summary>
+/// <summary>Numbers of places by session, in total and by ticket type.</summary>
 internal sealed class PlaceTally
 {
-    private readonly Dictionary<string, int> _byType = new(StringComparer.Ordinal);
-    private int _total;
+    private readonly Dictionary<(Guid? Session, string? Type), int> _places = [];
 
-    /// <summary>Returns the places of a type, or the total for null.</summary>
-    public int Get(string? type) => type is null ? _total : _byType.GetValueOrDefault(type);
+    /// <summary>Returns the places of a type, or the session's total for null.</summary>
+    public int Get(string? type, Guid? session = null) => _places.GetValueOrDefault((session, type));
 
-    public void Add(string? type, int places)
+    public void Add(string? type, int places, Guid? session = null)
     {
-        _total += places;
+        _places[(session, null)] = Get(type: null, session) + places;
         if (type is not null)
         {
-            _byType[type] = Get(type) + places;
+            _places[(session, type)] = Get(type, session) + places;
         }
     }
 }

@@ -19,8 +19,9 @@ internal sealed class PlaceTransactions(
     private static readonly TimeSpan s_maxAge = TimeSpan.FromSeconds(5);
 
     private List<Action<PlaceLedger>> _pending = [];
+    private List<PlaceScope> _scopes = [];
     private Task _lastBatch = Task.CompletedTask;
-    private TicketCensus? _tickets;
+    private PlaceSnapshot? _known;
     private SignUpPlaces? _places;
     private long _countedAt;
 
@@ -28,17 +29,18 @@ internal sealed class PlaceTransactions(
     public SignUpPlaces? RecentPlaces => time.GetElapsedTime(_countedAt) < s_maxAge ? _places : null;
 
     /// <summary>Returns a command's result once its changes are durable. After a conflict, it runs again.</summary>
-    public async Task<T> DecideAsync<T>(Func<PlaceLedger, T> command)
+    public async Task<T> DecideAsync<T>(PlaceScope scope, Func<PlaceLedger, T> command)
     {
         T result = default!;
-        await ApplyAsync(ledger => result = command(ledger));
+        await ApplyAsync(scope, ledger => result = command(ledger));
         return result;
     }
 
-    public Task ApplyAsync(Action<PlaceLedger> command)
+    public Task ApplyAsync(PlaceScope scope, Action<PlaceLedger> command)
     {
         _pending.Add(command);
-        if (_pending.Count == 1)
+        _scopes.Add(scope);
+        if (_scopes.Count == 1)
         {
             _lastBatch = RunNextBatchAsync();
         }
@@ -46,9 +48,12 @@ internal sealed class PlaceTransactions(
         return _lastBatch.WaitAsync(CancellationToken.None);
     }
 
+    /// <summary>Adds a command to the next batch without starting one. Losing it must do no harm.</summary>
+    public void Defer(Action<PlaceLedger> command) => _pending.Add(command);
+
     public async Task<SignUpPlaces> PreviewAsync(SignUpSettings settings)
     {
-        var stored = await store.ReadAsync(campaign, _tickets, CancellationToken.None);
+        var stored = await store.ReadAsync(campaign, PlaceScope.Everything, known: null, CancellationToken.None);
         var history = await rules.GetAsync(campaign);
         return new PlaceLedger(
             stored with
@@ -71,10 +76,12 @@ internal sealed class PlaceTransactions(
                     | ConfigureAwaitOptions.ForceYielding
             );
         var commands = _pending;
+        var scope = PlaceScope.Combine(_scopes);
         _pending = [];
+        _scopes = [];
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            if (await TryRunAsync(commands))
+            if (await TryRunAsync(scope, commands))
             {
                 return;
             }
@@ -83,12 +90,15 @@ internal sealed class PlaceTransactions(
         throw new InconsistentStateException($"Write conflict after {MaxAttempts} attempts.");
     }
 
-    private async Task<bool> TryRunAsync(List<Action<PlaceLedger>> commands)
+    private async Task<bool> TryRunAsync(PlaceScope scope, List<Action<PlaceLedger>> commands)
     {
+        // The batch changes the snapshot, so it can be used again only after a success.
+        var known = _known;
+        _known = null;
         var history = await rules.GetAsync(campaign);
         var stored = history.IsClosed
             ? new PlaceSnapshot(Version: null, new(new SignUpSettings()), IsActive: false)
-            : await store.ReadAsync(campaign, _tickets, CancellationToken.None);
+            : await store.ReadAsync(campaign, scope, known, CancellationToken.None);
         var ledger = new PlaceLedger(stored, history.GetCurrent(), time.GetUtcNow());
         commands.ForEach(command => command(ledger));
         await beforeWrite(ledger);
@@ -98,7 +108,7 @@ internal sealed class PlaceTransactions(
             return false;
         }
 
-        _tickets = stored.Tickets;
+        _known = hasChanges ? stored with { Version = ledger.Changes.Version, Setup = ledger.Setup } : stored;
         _places = ledger.GetPlaces();
         _countedAt = time.GetTimestamp();
         return true;

@@ -1,0 +1,18 @@
+namespace Actors.Tallying.Sources;
+
+/// <summary>One place that a mailbox has or is waiting for.</summary>
+/// <param name="Name">Empty for a nameless place.</param>
+internal sealed record OwnedPlace(
+    string Mailbox,
+    Guid? SessionId,
+    string? TicketType,
+    string Name,
+    bool IsFromSignUp = true,
+    bool IsBlocked = false
+)
+{
+    public static IEnumerable<OwnedPlace> From(PlaceClaim claim) =>
+        claim.ListNames().Select(name => new OwnedPlace(claim.Mailbox, claim.SessionId, claim.TicketType, name));
+
+    public bool HasName(string name) => NameKey.AreSame(Name, name);
+}

@@ -1,0 +1,141 @@
+namespace Actors.Tallying.Tests.Api;
+
+/// <summary>Signs up for sessions, and comes back with the emailed link, as a parent without scripts does.</summary>
+[Collection(nameof(ConsoleHost))]
+public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
+{
+    private static readonly DateTimeOffset s_start = new(2090, 3, 16, 10, 0, 0, TimeSpan.Zero);
+    private readonly PublishedTalk _talk = new(host.Factory);
+
+    public async ValueTask InitializeAsync() =>
+        await _talk.PublishAsync(PublishedTalk.Defaults with { Questions = [new("Allergies")] });
+
+    public ValueTask DisposeAsync()
+    {
+        _talk.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task Owner_WithOneLink_BooksTwoDatesAddsAChildChangesAnAnswerAndCancelsOnePlace()
+    {
+        var weeks = await AddWeeksAsync(2);
+        var link = await _talk.SubmitAsync("Lea", "1", weeks[0], weeks[1], ("answer1", "Nuts"));
+        var places = await _talk.ConfirmAsync(link);
+        Assert.Equal(["Lea", "Lea"], ListTexts(places, ".place bdi"));
+        Assert.Contains("23 March 2090", ListTexts(places, ".place h3")[1], StringComparison.Ordinal);
+
+        places = await (await places.FollowAsync("Change your answers")).PressAsync("Save", ("answer1", "Eggs"));
+        Assert.Equal(["Eggs", "Eggs"], (await _talk.ListAsync()).Select(row => row.Answers[0].Value));
+
+        var addition = await places.FollowAsync("Add a person or a date");
+        places = await addition.PressAsync(
+            "Sign up",
+            weeks[1],
+            ("name", "Lea"),
+            ("name2", "Tom"),
+            ("email", "x@y.org")
+        );
+        Assert.Equal(["Lea", "Lea", "Tom"], ListTexts(places, ".place bdi").Order(StringComparer.Ordinal));
+        Assert.All(await _talk.ListAsync(), row => Assert.Equal(_talk.GetEmail("Lea"), row.Email));
+        Assert.Equal(["1 place left", "Waiting list only"], await ListFreeAsync());
+
+        var question = await places.FollowAsync("Cancel tickets");
+        await question.PressAsync("Cancel", ("ticket", question.GetValue("ticket")!));
+        Assert.Equal(["2 places left", "Waiting list only"], await ListFreeAsync());
+    }
+
+    [Fact]
+    public async Task Link_AfterLeavingOneWaitingListTwice_KeepsTheOther()
+    {
+        var weeks = await AddWeeksAsync(2, places: 0);
+        var link = await _talk.SubmitAsync("Lea", "1", weeks);
+        var waiting = await _talk.ConfirmAsync(link);
+
+        await waiting.PressAsync("Leave the waiting list");
+        await waiting.PressAsync("Leave the waiting list");
+
+        var left = Assert.Single(ListTexts(await _talk.OpenAsync(link), ".place h3"));
+        Assert.Contains("23 March 2090", left, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Link_OfARepeatedForm_EndsItsHoldAndShowsTheEarlierPlace()
+    {
+        var weeks = await AddWeeksAsync(1);
+        await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "1", weeks));
+        var link = await _talk.SubmitAsync("LEA", "1", weeks);
+        Assert.Equal(["Waiting list only"], await ListFreeAsync());
+
+        var page = await _talk.OpenAsync(link);
+
+        Assert.Equal("You have already asked for this place", page.Heading);
+        Assert.Single(ListTexts(page, "a[href^='/ticket/']"));
+        Assert.Equal(["1 place left"], await ListFreeAsync());
+    }
+
+    [Fact]
+    public async Task BlockedPerson_IsNeitherInvitedNorAbleToSignUpAgain()
+    {
+        var places = await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "1", ("name2", "Tom")));
+        var links = places
+            .Document.QuerySelectorAll("a[href^='/ticket/']")
+            .Select(link => link.GetAttribute("href")!)
+            .ToList();
+        var tickets = host.Factory.Services.GetRequiredService<Tickets>();
+        await tickets.ChangeAsync(_talk.Slug, Guid.Parse(links[0].Split('/', '?')[3]), new(Blocked: true));
+
+        var question = await (await _talk.OpenAsync(links[1])).FollowAsync("Cancel this ticket");
+        var cancelled = await question.PressAsync("Cancel");
+        var refused = await (await places.FollowAsync("Add a person")).PressAsync("Sign up", ("name", "Leah"));
+
+        Assert.DoesNotContain("sign up again", cancelled.Html, StringComparison.OrdinalIgnoreCase);
+        Assert.Equal("A ticket for this address is blocked", refused.Heading);
+        Assert.DoesNotContain("Add a person", refused.Html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Page_WithManyDates_ShowsTheNextOnesAndBooksNoPastOne()
+    {
+        var past = await AddAsync([s_start.AddYears(-70)], places: 2);
+        var weeks = await AddWeeksAsync(20);
+
+        var page = await _talk.OpenAsync($"{_talk.Path}?day=2020-03-16");
+        var later = await page.FollowAsync("Later dates");
+        var refused = await later.PressAsync("Sign up", past[0], ("name", "Lea"), ("email", "lea@example.org"));
+
+        Assert.Equal(weeks[0].Id, page.GetValue("session"));
+        Assert.Equal((HttpStatusCode.BadRequest, weeks[16].Id), (refused.Status, refused.GetValue("session")));
+    }
+
+    [Fact]
+    public async Task Page_WithSlots_ShowsOneDayAndSkipsClosedDays()
+    {
+        var starts = Enumerable.Range(0, 6).Select(slot => s_start.AddMinutes(30 * slot)).ToList();
+        await AddAsync([.. starts, .. starts.Select(start => start.AddDays(3))], places: 2);
+
+        var next = await (await _talk.OpenAsync(_talk.Path)).FollowAsync("Next day");
+
+        Assert.Equal(6, (await ListFreeAsync()).Count);
+        Assert.EndsWith("19 March 2090", ListTexts(next, "legend")[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("Next day", next.Html, StringComparison.Ordinal);
+    }
+
+    private static List<string> ListTexts(VisitedPage page, string selector) =>
+        [.. page.Document.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
+
+    private async Task<List<string>> ListFreeAsync() => ListTexts(await _talk.OpenAsync(_talk.Path), ".check small");
+
+    private Task<(string Field, string Id)[]> AddWeeksAsync(int count, int places = 2) =>
+        AddAsync(Enumerable.Range(0, count).Select(week => s_start.AddDays(7 * week)), places);
+
+    private async Task<(string Field, string Id)[]> AddAsync(IEnumerable<DateTimeOffset> starts, int places)
+    {
+        var schedule = host.Factory.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(_talk.Slug);
+        var added = await schedule.AddAsync(
+            [.. starts.Select(start => new TimeWindow(start, start.AddMinutes(30)))],
+            places
+        );
+        return [.. added.Sessions.Select(session => ("session", $"{session.Id}"))];
+    }
+}
