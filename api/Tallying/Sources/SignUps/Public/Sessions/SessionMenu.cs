@@ -21,10 +21,16 @@ public sealed record SessionMenu(
 public sealed record SessionChoice(EventSession Session, SignUpPlaces Places)
 {
     /// <summary>The places that the form's ticket types can get together, or null if there is no limit.</summary>
-    public int? Free =>
-        Places.Types.IsEmpty || Places.Types.Any(type => type.Free is null)
-            ? Places.Total.Free
-            : Math.Min(Places.Total.Free ?? int.MaxValue, Places.Types.Sum(type => type.Free ?? 0));
+    /// <remarks>
+    /// Held places count as free while any is really free. A stranger could otherwise send another person's name and
+    /// address, and see from the early end of the hold that this person already has a place.
+    /// </remarks>
+    public int? Free => Count(places => places.Free) == 0 ? 0 : Count(places => places.Free + places.Held);
 
     public bool CanBeChosen => Free != 0 || Places.CanWait;
+
+    private int? Count(Func<PlaceCount, int?> getFree) =>
+        Places.Types.IsEmpty || Places.Types.Any(type => type.Free is null)
+            ? getFree(Places.Total)
+            : Math.Min(getFree(Places.Total) ?? int.MaxValue, Places.Types.Sum(type => getFree(type) ?? 0));
 }
