@@ -15,8 +15,10 @@ public sealed class OverbookingTests
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task SignUp_TwoThousandAtOnceWhileSilosAreKilled_IssuesExactlyTheLimit()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    public async Task SignUp_TwoThousandAtOnceWhileSilosAreKilled_IssuesExactlyTheLimit(int sessionCount)
     {
         await using var mail = await MailServer.StartAsync();
         await using var cluster = await ProcessCluster.StartAsync(
@@ -33,13 +35,15 @@ public sealed class OverbookingTests
             isSilo: false
         );
         await host.StartAsync(Cancellation);
-        var secret = await PublishAsync(host.Services.GetRequiredService<IGrainFactory>());
+        var secret = await PublishAsync(host.Services.GetRequiredService<IGrainFactory>(), sessionCount);
         await host.StopAsync(Cancellation);
 
+        var sessions = await QueryAsync<Guid>(cluster, "SELECT id FROM tally_session");
+        Assert.Equal(sessionCount, sessions.Length);
         var forms = Task.WhenAll(
             Enumerable
                 .Range(0, Visitors)
-                .Select(visitor => PostAsync(cluster, visitor, SignUpPageRules.GetPagePath(Slug)))
+                .Select(visitor => PostAsync(cluster, visitor, SignUpPageRules.GetPagePath(Slug), sessions))
         );
         var killed = await KillOwnerAsync(cluster, CountSignUpsSql, forms);
         await killed.StartAsync(Cancellation);
@@ -49,11 +53,16 @@ public sealed class OverbookingTests
         var ids = await QueryAsync<Guid>(cluster, "SELECT id FROM tally_sign_up ORDER BY id");
         Assert.Equal(Visitors, ids.Length);
         var confirmations = Task.WhenAll(
-            ids.Select((id, visitor) => PostAsync(cluster, visitor, SignUpLinks.GetPath(Slug, secret, id)))
+            ids.Select(
+                (id, visitor) => PostAsync(cluster, visitor, SignUpLinks.GetPath(Slug, secret, id), sessions: [])
+            )
         );
         await KillOwnerAsync(cluster, CountTicketsSql, confirmations);
 
         Assert.Equal(Places, await CountAsync(cluster, CountTicketsSql));
+        Assert.All(await QueryAsync<long>(cluster, $"{CountTicketsSql} GROUP BY session_id"), tickets =>
+            Assert.Equal(Places / Math.Max(1, sessionCount), tickets)
+        );
         Assert.Equal(Places, await CountAsync(cluster, "SELECT count(DISTINCT recipient) FROM tally_outbox"));
         Assert.Equal(
             Visitors - Places,
@@ -61,9 +70,16 @@ public sealed class OverbookingTests
         );
     }
 
-    private static async Task<CertificateSecret> PublishAsync(IGrainFactory grains)
+    private static async Task<CertificateSecret> PublishAsync(IGrainFactory grains, int sessionCount)
     {
         await grains.GetCampaignGrain(Slug).ApplyAsync(new CampaignChange("A free talk"));
+        var start = new DateTimeOffset(2090, 1, 4, 14, 0, 0, TimeSpan.Zero);
+        for (var hour = 0; hour < sessionCount; hour++)
+        {
+            var times = new TimeWindow(start.AddHours(hour), start.AddHours(hour + 1));
+            await TallyingGrainKeys.GetEventScheduleGrain(grains, Slug).AddAsync([times], Places / sessionCount);
+        }
+
         await grains
             .GetSignUpGrain(Slug)
             .SaveSettingsAsync(new(IsPublished: true, Limit: Places), "https://example.org");
@@ -98,7 +114,7 @@ public sealed class OverbookingTests
     }
 
     /// <summary>Posts from the visitor's own address, and again while the page reports the outage.</summary>
-    private static async Task PostAsync(ProcessCluster cluster, int visitor, string path)
+    private static async Task PostAsync(ProcessCluster cluster, int visitor, string path, ImmutableArray<Guid> sessions)
     {
         using var deadline = Deadline.Start();
         using var client = cluster.Apis[0].Process.CreateClientFrom($"127.1.{visitor / 250}.{(visitor % 250) + 1}");
@@ -106,6 +122,9 @@ public sealed class OverbookingTests
             new("name", "Ada"),
             new("email", $"visitor{visitor}@example.org"),
             new("nonce", $"{Guid.NewGuid()}"),
+            .. sessions
+                .Where((_, index) => index == visitor % sessions.Length)
+                .Select(id => KeyValuePair.Create("session", $"{id}")),
         ]);
         while (true)
         {

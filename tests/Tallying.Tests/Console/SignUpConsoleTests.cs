@@ -85,6 +85,34 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task Page_ForAChosenSession_ShowsItsFiguresAndWaitingList()
+    {
+        await CreateAsync(new { isPublished = true, questions = s_questions });
+        var series = new
+        {
+            start = "2037-01-07T14:30",
+            end = "2037-01-07T16:00",
+            places = 1,
+            repeat = "FREQ=WEEKLY;COUNT=2",
+        };
+        var added = (await host.PostAsync($"{Route}/sessions", series))["items"]!.AsArray();
+        Guid[] sessions = [.. added.Select(session => (Guid)session!["id"]!)];
+        await SignUpAsync("Ada", type: null, sessions);
+        await SignUpAsync("Bob", type: null, sessions[0]);
+        await SignUpAsync("Cleo", type: null, sessions[1]);
+        await using var page = await OpenAsync("sign-up");
+        page.ShouldHaveRow("Bob", "7 January");
+
+        await page.SelectAsync("Session", "Wednesday 14 January 2037, 14:30–16:00");
+        await page.WaitUntilAsync(() => !page.ShowsText("Bob"));
+        await page.ClickAndConfirmAsync("Give a place", "The limit will be exceeded by 1 place.", within: "Cleo");
+
+        await page.WaitUntilAsync(() => page.ShowsText("2 taken out of 1"));
+        var next = await host.GetAsync($"{Route}/sign-up");
+        Assert.Equal((sessions[0], 1), ((Guid)next["sessionId"]!, (int)next["places"]!["tickets"]!));
+    }
+
+    [Fact]
     public async Task Publish_WithoutAMailServer_IsRefused()
     {
         using var admin = withoutMail.CreateClientWithToken();
@@ -400,7 +428,7 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
 
     private async Task<JsonNode> GetSettingsAsync() => (await host.GetAsync($"{Route}/sign-up"))["settings"]!;
 
-    private async Task<Guid> SignUpAsync(string name, string? type = null)
+    private async Task<Guid> SignUpAsync(string name, string? type = null, params Guid[] sessions)
     {
         var grain = host.Factory.Services.GetRequiredService<IGrainFactory>().GetSignUpGrain(_slug);
         var form = new SubmitSignUp(
@@ -411,7 +439,10 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
             Places: 1,
             ["=Vegan"],
             name
-        );
+        )
+        {
+            Sessions = [.. sessions],
+        };
         Assert.Equal(SubmitSignUpStatus.Accepted, await grain.SubmitAsync(form));
         await grain.ConfirmAsync(form.Id);
         return form.Id;

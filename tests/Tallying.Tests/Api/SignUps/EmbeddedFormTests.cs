@@ -28,7 +28,7 @@ public sealed class EmbeddedFormTests(ConsoleHost host) : IAsyncDisposable
         Assert.Equal(Allowed, await GetAncestorsAsync(HttpMethod.Get, _talk.Path));
         Assert.Equal(Allowed, await GetAncestorsAsync(HttpMethod.Post, _talk.Path));
         Assert.Equal(Allowed, await GetAncestorsAsync(HttpMethod.Get, "/events/unknown"));
-        foreach (var path in (string[])[link, $"{link}/cancel", cancel, "/"])
+        foreach (var path in (string[])[link, $"{link}/add", $"{link}/cancel", cancel, "/"])
         {
             Assert.Equal("'none'", await GetAncestorsAsync(HttpMethod.Get, path));
         }

@@ -178,6 +178,7 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.True(await Origins.IsSignUpBookingAsync(Campaign, booking.Id, Cancellation));
         Assert.False(await Origins.IsSignUpBookingAsync(Campaign, Guid.NewGuid(), Cancellation));
         Assert.Equal(2, await SignUps.GetPositionAsync(await FindAsync(second), Cancellation));
+        Assert.Empty((await SignUps.ListAsync(Campaign, Guid.NewGuid(), [], new ListQuery(), Cancellation)).Items);
         var waiting = await SignUps.ListAsync(Campaign, [SignUpState.Waiting], new ListQuery(), Cancellation);
         Assert.Equal([first, second], waiting.Items.Select(signUp => signUp.Id));
         await ApplyAsync(ledger => ledger.Withdraw(first));
