@@ -482,8 +482,16 @@ const withTimeout = <T>(timeoutMs: number, work: Promise<T> | null): Promise<T |
 
 /** Fetches the reader's configuration and stores it durably before returning. */
 export async function fetchAndStoreReader(uuid: string): Promise<ApiReply<StoredReader>> {
-  const reply = await fetchReaderConfiguration(uuid);
+  let reply = await fetchReaderConfiguration(uuid);
+  if (reply.kind === 'ok') reply = { ...reply, value: await withKnownSessions(reply.value) };
   if (reply.kind === 'ok' || reply.kind === 'refused')
     await runWithDatabase((db) => saveConfigurationReply(db, uuid, reply));
   return reply;
+}
+
+/** The API cannot list the sessions while its database is down, which is when walk-ins depend on them. */
+async function withKnownSessions(reader: StoredReader): Promise<StoredReader> {
+  if (!reader.rules.hasSessions || reader.rules.sessions) return reader;
+  const previous = await runWithDatabase((db) => db.get('readers', reader.uuid));
+  return { ...reader, rules: { ...reader.rules, sessions: previous?.rules.sessions } };
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { fetchAndStoreReader } from '../../src/reader/reader-session';
 import { describeNextVisit, explainRefusal } from '../../src/reader/refusal-texts';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { findCurrentSession } from '../../src/shared/admission/rules';
@@ -130,6 +131,18 @@ describe('a phone', () => {
     const cursor = await loadCursor(scanner.db, later.uuid);
     expect(needsSnapshot(later, cursor)).toBe(true);
     expect(needsSnapshot({ ...later, rules: parseRules({}) }, cursor)).toBe(false);
+  });
+
+  it.each([true, false])('keeps its sessions if the API lists none but has some: %s', async (hasSessions) => {
+    const { reader } = scanner.session;
+    await scanner.db.put('readers', reader);
+    const configuration = { reader: { uuid: reader.uuid }, campaign: {}, rules: { hasSessions } };
+    vi.stubGlobal('fetch', () => Promise.resolve(Response.json(configuration)));
+
+    await fetchAndStoreReader(reader.uuid);
+
+    const stored = await scanner.db.get('readers', reader.uuid);
+    expect(stored?.rules.sessions).toEqual(hasSessions ? reader.rules.sessions : undefined);
   });
 
   it('uploads a walk-in with the session of the visit', async () => {

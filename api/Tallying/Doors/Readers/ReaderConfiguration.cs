@@ -67,6 +67,7 @@ internal sealed class ReaderConfiguration(
             Rules: DescribeRules(currentRules) with
             {
                 Sessions = await nearbySessions,
+                HasSessions = currentRules.Event.HasSessions,
             },
             LookupKey: Base64Url.EncodeToString(secret.GetLookupKey()),
             Barcodes: barcodeKinds.HasAny || barcodeKinds.HasShop ? new ConfiguredBarcodes(hasOnlineOnly) : null,
@@ -101,7 +102,7 @@ internal sealed class ReaderConfiguration(
         }
     }
 
-    /// <summary>Returns null without sessions, and during an outage. A walk-in then gets its session here.</summary>
+    /// <summary>Returns null without sessions, and during an outage. The page then keeps those that it has.</summary>
     private async Task<ConfiguredSession[]?> ListNearbySessionsAsync(string campaign, EntryRules current)
     {
         if (!current.Event.HasSessions)

@@ -57,14 +57,15 @@ internal sealed record ConfiguredBarcodes(bool HasOnlineOnly);
 
 /// <summary>The campaign's zones and ticket types, by ID.</summary>
 /// <param name="Sessions">
-/// The sessions from yesterday to eight days ahead, in order. Omitted if the campaign has no sessions.
+/// The sessions from yesterday to eight days ahead, in order. Omitted without sessions, and during an outage.
 /// </param>
 internal sealed record ConfiguredRules(
     string TimeZone,
     IReadOnlyDictionary<string, ConfiguredZone> Zones,
     IReadOnlyDictionary<string, ConfiguredTicketType> Types,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        IReadOnlyList<ConfiguredSession>? Sessions = null
+        IReadOnlyList<ConfiguredSession>? Sessions = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool HasSessions = false
 );
 
 /// <summary>A session, and when its tickets are valid.</summary>

@@ -37,6 +37,7 @@ export function parseRules(value: unknown): Rules {
       max: asNumberOrNull(type.max),
       weekStarts: weekdays.find((day) => day === type.weekStarts),
     })),
+    ...(value.hasSessions === true && { hasSessions: true }),
     ...(Array.isArray(value.sessions) && { sessions: asObjectList(value.sessions).map(parseSession) }),
   };
 }

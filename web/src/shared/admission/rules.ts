@@ -66,7 +66,9 @@ export interface Rules {
   readonly zones: ReadonlyMap<string, Zone>;
   readonly types: ReadonlyMap<string, TicketType>;
   /** The nearby sessions in order, if the event has sessions. No answer depends on them. */
-  readonly sessions?: readonly EventSession[];
+  readonly sessions?: readonly EventSession[] | undefined;
+  /** Set even if the API could not list the sessions. */
+  readonly hasSessions?: true;
 }
 
 /** The properties of a certificate that the rules read. Times are Unix seconds. */
