@@ -96,7 +96,7 @@ internal sealed partial class ColumnValues
     {
         if (text.Length <= MaxCodeLength && int.TryParse(text, CultureInfo.InvariantCulture, out _))
         {
-            return All.Count < RowCount || All.Exists(value => value.Text == "0");
+            return All.Count * 2 <= RowCount || All.Exists(value => value.Text == "0");
         }
 
         return !text.Any(letter => letter == '@' || char.IsDigit(letter)) || WordRegex().IsMatch(text);

@@ -21,7 +21,7 @@ internal static class ShopExports
         "id, title, job title, gender, city, ville, stadt, country, pays, land, language, langue, locale, currency, "
             + "devise, price, prix, preis, total, total paid, seat, workshop, dietary needs, product id, event id, "
             + "checked in, checked out, automatically checked in, requires special attention, created date, "
-            + "last updated date, ticket first name, ticket last name"
+            + "last updated date, ticket first name, ticket last name, position id"
     );
 
     public static bool IsStandardHeader(string header) => s_standardHeaders.Contains(NameKey.From(header));

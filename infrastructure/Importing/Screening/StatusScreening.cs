@@ -46,7 +46,10 @@ internal sealed class StatusScreening
             }
 
             others.Add(values);
-            if (isStatus || (isShopExport && values.HasFewValues && !ShopExports.IsStandardHeader(values.Header)))
+            var isRecognised =
+                ShopExports.IsStandardHeader(values.Header)
+                || table.RecognisedColumns.Any(pair => pair.Value == values.Column && !pair.Key.IsStatus);
+            if (isStatus || (isShopExport && values.HasFewValues && !isRecognised))
             {
                 doubtful.Add(values);
             }
