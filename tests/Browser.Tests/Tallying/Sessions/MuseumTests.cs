@@ -52,6 +52,7 @@ public sealed class MuseumTests
         await door.ExpectTextAsync("#answer", "For 14:30");
         await door.SaveScreenshotAsync("museum-too-early");
 
+        await ReviewAsync(desk);
         await CallOffAsync(desk);
         var notice = await ReadMailAsync(smtp);
         Assert.Contains("14:30–15:00", notice, StringComparison.Ordinal);
@@ -77,6 +78,22 @@ public sealed class MuseumTests
         await visitor.GotoAsync(words.First(word => word.Contains("/sign-ups/", StringComparison.Ordinal)));
         await visitor.Locator("form .button-primary").ClickAsync();
         Assert.Contains("14:30–15:00", await ReadMailAsync(smtp), StringComparison.Ordinal);
+    }
+
+    private static async Task ReviewAsync(ConsoleBrowser desk)
+    {
+        await OpenAsync("");
+        await Expect(desk.MainContent).ToContainTextAsync("Current session:");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("museum-live");
+        await OpenAsync("/reports");
+        await Expect(desk.Row("10:00–10:30")).ToBeVisibleAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("museum-reports");
+        await OpenAsync("/people");
+        await Expect(desk.Row("Ada Lovelace")).ToContainTextAsync("14:30–15:00");
+        await desk.Page.AssertAccessibleAndResponsiveAsync("museum-attendees");
+
+        Task OpenAsync(string tab) =>
+            desk.Page.Locator($"a[href='/console/campaigns/museum{tab}']:visible").First.ClickAsync();
     }
 
     private static async Task CallOffAsync(ConsoleBrowser desk)

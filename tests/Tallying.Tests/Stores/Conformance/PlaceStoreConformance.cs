@@ -205,6 +205,20 @@ public abstract class PlaceStoreConformance<THarness> : StorageConformance<THarn
         Assert.Equal(1, await records.DeleteObsoleteAsync(left.CreatedAt.AddDays(1), Cancellation));
     }
 
+    [Fact]
+    public async Task Retention_OfAPartyThatWaitsForASession_CountsFromItsEnd()
+    {
+        var records = Storage.GetService<SignUpRecordStore>();
+        var session = new EventSession(Guid.NewGuid(), Now.AddDays(30), Now.AddDays(31), Places: 1);
+        await Storage.GetService<EventSessionStore>().AddAsync(Campaign, [session], Cancellation);
+        await SaveTicketAsync(session: session.Id);
+        await PublishAsync();
+        await JoinAsync(SignUpForms.Create() with { Sessions = [session.Id] });
+
+        Assert.Equal(0, await records.DeleteObsoleteAsync(session.End, Cancellation));
+        Assert.Equal(1, await records.DeleteObsoleteAsync(session.End.AddDays(1), Cancellation));
+    }
+
     private static PlaceLedger CreateLedger(PlaceSnapshot stored) => new(stored, EntryRules.CreateDefault("UTC"), Now);
 
     private async Task<SignUp> FindAsync(Guid id) => (await SignUps.FindAsync(Campaign, id, Cancellation))!;
