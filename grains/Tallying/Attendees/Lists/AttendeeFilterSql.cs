@@ -99,12 +99,19 @@ internal sealed class AttendeeFilterSql
     /// A query for the first entry (<c>arrival</c>) of each attendee who came. It ignores the status.
     /// </summary>
     public string SelectArrivals =>
-        HasZoneOrDay && _filter.SessionId is null
-            ? $"""
+        (_filter.SessionId, HasZoneOrDay) switch
+        {
+            // CASE keeps the query planner on the session's index, and off that of all arrivals.
+            (not null, _) => $"""
+                SELECT {FirstEntry} AS arrival FROM tally_attendee a
+                WHERE {CampaignAndType} AND CASE WHEN {HasEntered} THEN 1 ELSE 0 END = 1
+                """,
+            (null, true) => $"""
                 SELECT min(e.time) AS arrival FROM tally_entry e
                 WHERE {GetCampaignAndTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
-                """
-            : $"SELECT {FirstEntry} AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND {HasEntered}";
+                """,
+            _ => $"SELECT first_entry AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND {HasEntered}",
+        };
 
     public bool HasZoneOrDay => _filter.ZoneId is not null || _filter.Day is not null;
 

@@ -1,7 +1,10 @@
 namespace Actors.Tallying.Attendees;
 
 /// <summary>Reads the tickets for the readiness check.</summary>
-/// <remarks>It reads the certificates, because the attendee list lags behind just after an import.</remarks>
+/// <remarks>
+/// It reads the certificates, because the attendee list lags behind just after an import. The index on
+/// <c>signed_until</c> skips those of past sessions.
+/// </remarks>
 public sealed class ReadinessStore(Tables tables)
 {
     private const string TicketsSql = $"tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail}";
@@ -35,7 +38,7 @@ public sealed class ReadinessStore(Tables tables)
               c.session_id IS NOT NULL AS is_for_session
             FROM tally_certificate c
             WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}
-              AND (c.session_id IS NULL OR c.validity_end > @now)
+              AND c.signed_until > @now AND (c.session_id IS NULL OR c.validity_end > @now)
             GROUP BY 1, 2, 3, 5
             """,
             new { campaign, now },
@@ -167,7 +170,7 @@ public sealed class ReadinessStore(Tables tables)
         var count = await tables.FindAsync<long>(
             $"""
             SELECT count(*) FROM {TicketsSql}
-            WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql} AND {unexpired}
+            WHERE c.campaign = @campaign AND c.signed_until > @now AND {HolderStore.CanBeIssuedSql} AND {unexpired}
             """,
             new { campaign, now = ColumnTypes.ToTicks(now) },
             cancellationToken

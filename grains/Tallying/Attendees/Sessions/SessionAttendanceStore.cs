@@ -40,7 +40,7 @@ public sealed class SessionAttendanceStore(Tables tables, EventSessionStore sess
         var rows = await tables.ListAsync<CountRow>(
             $"""
             SELECT a.session_id, count(*) AS expected, count(a.first_entry) AS came FROM tally_attendee a
-            WHERE a.campaign = @campaign AND a.session_id IS NOT NULL AND {AttendeeFilterSql.IsExpectedAtEvent}
+            WHERE a.campaign = @campaign AND {AttendeeFilterSql.IsExpectedAtEvent}
               AND a.session_id IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
             GROUP BY a.session_id
             """,
