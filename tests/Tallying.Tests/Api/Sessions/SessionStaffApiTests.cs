@@ -24,7 +24,11 @@ public sealed class SessionStaffApiTests(SharedApiFactory api)
         var url = $"/api/campaigns/{campaign.Slug}/attendance.csv?status=all&sessionId={sessions[0]}";
 
         var export = await campaign.StaffClient.GetStringAsync(url.ToUri(), Cancellation);
-        await PostCsvAsync(campaign, "import", export.Replace("2130-01-04", "2130-01-11", StringComparison.Ordinal));
+        await PostCsvAsync(
+            campaign,
+            "import?suggestions=true",
+            export.Replace("2130-01-04", "2130-01-11", StringComparison.Ordinal)
+        );
 
         Assert.Contains("2130-01-04 14:00–16:00", export, StringComparison.Ordinal);
         Assert.DoesNotContain("Bob", export, StringComparison.Ordinal);

@@ -8,8 +8,7 @@ internal static class WarningRules
     public static IEnumerable<PlannedRow> WarnAboutDoubtfulRows(PlanDraft draft)
     {
         var notInFile = draft
-            .InListedSessions(draft.Known.Tickets)
-            .Where(holder => !holder.Revoked)
+            .Known.Tickets.Where(holder => !holder.Revoked)
             .ExceptBy(draft.Rows.Select(row => row.CertificateId), holder => holder.Id)
             .ToList();
 
@@ -18,9 +17,16 @@ internal static class WarningRules
             .Rows.Where(row => row is { HasUniqueKey: false, Ticket.Revoked: false })
             .Where(row => row.Key != draft.Tickets.GetKey(row.Ticket!))
             .Select(row => row.Ticket!);
-        var absent = notInFile.Concat(takenByOthers).ToLookup(holder => draft.Tickets.GetKey(holder).Name);
-        var similar = new SimilarNames(notInFile.Select(holder => holder.NameOrEmpty));
-        return draft.AcceptedRows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
+        var unlisted = notInFile.ToLookup(holder => holder.SessionId);
+        var undescribed = notInFile.Concat(takenByOthers).ToLookup(holder => holder.SessionId);
+        return draft
+            .AcceptedRows.GroupBy(row => row.SessionId)
+            .SelectMany(rows =>
+            {
+                var absent = undescribed[rows.Key].ToLookup(holder => draft.Tickets.GetKey(holder).Name);
+                var similar = new SimilarNames(unlisted[rows.Key].Select(holder => holder.NameOrEmpty));
+                return rows.Select(row => row.Warn(GetWarning(row, absent, draft.Tickets, similar)));
+            });
     }
 
     /// <summary>Leaving a row out looks like a cancellation, but does nothing to an existing ticket.</summary>
