@@ -10,7 +10,7 @@ internal static class HeaderFinder
     private const int MinRowsForPattern = 4;
 
     /// <summary>One cell that differs from its column can be an odd value, such as "none" among addresses.</summary>
-    private const int MinSignsOfHeader = 2;
+    private const int MinSigns = 2;
 
     /// <summary>Returns the number of the header row, or 0, and the row to ask about if that is a guess.</summary>
     /// <param name="countKnown">Counts the known column names in a row.</param>
@@ -35,8 +35,8 @@ internal static class HeaderFinder
         var first = rows.Except(titles).FirstOrDefault(row => row.FilledCount * 2 > width) ?? rows[0];
 
         var below = sheet.Rows.Where(row => row.Line > first.Line).Take(SampleRows).ToList();
-        var signs = first.Cells.Select((cell, index) => Compare(cell, below.Select(row => row[index + 1]))).Sum();
-        if (signs >= MinSignsOfHeader && !first.HasEmail)
+        var signs = first.Cells.Select((cell, index) => Compare(cell, below.Select(row => row[index + 1]))).ToList();
+        if (signs.Sum() >= MinSigns && !first.HasEmail)
         {
             return (first.Line, null);
         }
@@ -45,7 +45,8 @@ internal static class HeaderFinder
         var differsFromNext =
             rows.Find(row => row.Line > first.Line) is { } next
             && first.Cells.Zip(next.Cells).Any(pair => IsAboveOtherKind(pair.First, pair.Second));
-        var isData = first.HasEmail || (first.Cells.Any(IsNumber) && !differsFromNext);
+        var fitsIn = !signs.Contains(1) && signs.Sum() <= -MinSigns;
+        var isData = first.HasEmail || fitsIn || (first.Cells.Any(IsNumber) && !differsFromNext);
         if (isData && titles is [.., var title])
         {
             // Nothing else looks like a header, so this may be one that names only some of the columns.

@@ -203,12 +203,12 @@ public sealed class RowScreening
         return isSummary ? RowMark.Summary : row.Mark;
     }
 
-    /// <summary>Returns whether a row such as "Total: 16 members" ends the list, below an empty row.</summary>
+    /// <summary>Returns whether the list ends, below an empty row, with a total or with its own count.</summary>
     private bool IsClosingTotal(SheetRow row) =>
         row.Line == _table.Rows[^1].Line
         && OddRowFinder.FollowsEmptyRow(_table.Rows, _table.Rows.Count - 1)
-        && BeginsWithTotal(row)
-        && row.Cells.Any(cell => cell.Any(char.IsDigit));
+        && string.Concat(row.Cells.SelectMany(cell => cell.Where(char.IsDigit))) is { Length: > 0 } figure
+        && (BeginsWithTotal(row) || (row.FilledCount == 1 && figure == $"{_table.Rows.Count - 1}"));
 
     /// <summary>Returns whether a row repeats the header, as it does where two lists were pasted together.</summary>
     private bool IsHeader(SheetRow row) =>

@@ -54,6 +54,7 @@ public sealed class ImportTableTests
     [Theory]
     [InlineData("Pupil;Class", 1, false)]
     [InlineData("Ed Fox;teacher", 0, true)]
+    [InlineData("Ed Fox;5A", 0, false)]
     [InlineData("Madonna;5A", 0, true)]
     public void FirstRow_WithoutKnownNames_IsTheHeaderIfSeveralCellsStandOut(string first, int line, bool isAsked)
     {
@@ -77,6 +78,8 @@ public sealed class ImportTableTests
     [InlineData("Ada;1;x|Bo;2;x|Total : 2 inscrits", true)]
     [InlineData("Woodwind|Ada;1;x||Brass|Bo;2;x", false)]
     [InlineData("Woodwind|Ada;1;x||Waiting list|Bo;2;x", true)]
+    [InlineData("Ada;1;x|Bo;2;x||Effectif : 2", false)]
+    [InlineData("Ada;1;x|Bo;2;x||Table 7", true)]
     [InlineData("Ada;1;x||Reserves|Bo;2;x", true)]
     public void ClosingTotalAndGroupHeadings_NeedNoAnswerIfTheyAreClear(string rows, bool isAsked)
     {
