@@ -65,6 +65,39 @@ public sealed class SignUpGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Confirm_SessionCalledOffBeforeTheTicketsExist_EndsTheSignUpAndSaysSo()
+    {
+        var start = new DateTimeOffset(2090, 3, 16, 12, 0, 0, TimeSpan.Zero);
+        var schedule = _world.Cluster.Grains.GetEventScheduleGrain(Slug);
+        var session = (await schedule.AddAsync([new(start, start.AddHours(1))], places: 1)).Sessions[0].Id;
+        var form = SignUpForms.Create() with { Sessions = [session] };
+        await Grain.SubmitAsync(form);
+        _outage.Start(Slug, afterSaves: 0);
+        await Assert.ThrowsAsync<TimeoutException>(() => Grain.ConfirmAsync(form.Id));
+
+        await schedule.CallOffAsync(session, site: "", text: null);
+        _outage.End(Slug);
+        await Grain.RefreshAsync();
+
+        Assert.Null(await Store.FindAsync(Slug, form.Id, Cancellation));
+        var tables = _world.Cluster.Services.GetRequiredService<Tables>();
+        var mails = await tables.ListAsync<string>("SELECT id FROM mail", parameters: null, Cancellation);
+        Assert.Single(mails, id => id.Contains($"{form.Id:N}:{SignUpNoticeKind.CalledOff}", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Confirm_SameChildInManyFormsAtOnce_GivesOnePlace()
+    {
+        var forms = Enumerable.Range(0, 3).Select(_ => SignUpForms.Create(email: "roy@example.org")).ToList();
+        await Task.WhenAll(forms.Select(form => Grain.SubmitAsync(form)));
+
+        var statuses = await Task.WhenAll(forms.Select(form => Grain.ConfirmAsync(form.Id)));
+
+        Assert.Single(statuses, status => status == ConfirmSignUpStatus.Booked);
+        Assert.Equal(2, (await Grain.GetPlacesAsync()).Total.Free);
+    }
+
+    [Fact]
     public async Task CancelTicket_OneOfABooking_OffersItsPlaceUnlessCheckedIn()
     {
         var manual = await _world.CreateCertificateAsync();

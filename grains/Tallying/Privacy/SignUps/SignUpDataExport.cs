@@ -7,12 +7,13 @@ internal static class SignUpDataExport
 {
     public static LocalizableText Title { get; } = Translatable("Sign-up form");
 
-    public static IReadOnlyList<PersonalDataSection> Create(SignUp signUp, string eventName)
+    public static IReadOnlyList<PersonalDataSection> Create(SignUp signUp, string eventName, EventSession? session)
     {
         var isWaiting = signUp.State is SignUpState.Waiting or SignUpState.Offered;
         PersonalDataField[] fields =
         [
             new("campaign", Translatable("Event"), eventName),
+            new("session", Translatable("Session"), session?.Start),
             new("time", Translatable("When"), signUp.CreatedAt),
             new("name", Translatable("Name"), signUp.Name),
             new("otherNames", Translatable("Names of the other people"), string.Join(", ", signUp.Names.Skip(1))),

@@ -7,6 +7,7 @@ internal sealed class SignUpDataHandler(
     SignUpStore signUps,
     SignUpPageStore signUpPages,
     SignUpRecordStore records,
+    EventSessionStore sessions,
     ErasureStore erasures,
     MailStore mails,
     OutboxStore outbox,
@@ -37,7 +38,7 @@ internal sealed class SignUpDataHandler(
         CancellationToken cancellationToken
     ) =>
         await ReadAsync(id, cancellationToken) is { } signUp
-            ? SignUpDataExport.Create(signUp, await GetEventNameAsync(signUp, cancellationToken))
+            ? await CreateExportAsync(signUp, cancellationToken)
             : null;
 
     public async Task<RecordTraces> FindTracesAsync(string id, CancellationToken cancellationToken) =>
@@ -72,7 +73,7 @@ internal sealed class SignUpDataHandler(
         CancellationToken cancellationToken
     ) =>
         await FindSourceAsync(chain, cancellationToken) is { } signUp && IsAuthor(chain, signUp)
-            ? SignUpDataExport.Create(signUp, chain[0].CampaignName)
+            ? await CreateExportAsync(signUp, cancellationToken)
             : [];
 
     /// <summary>Erases the sign-up that an attendee filled in, or whose last ticket the attendee has.</summary>
@@ -124,4 +125,14 @@ internal sealed class SignUpDataHandler(
 
     private async Task<string> GetEventNameAsync(SignUp signUp, CancellationToken cancellationToken) =>
         (await signUpPages.FindEventAsync(signUp.Campaign, cancellationToken))?.Name ?? signUp.Campaign;
+
+    private async Task<IReadOnlyList<PersonalDataSection>> CreateExportAsync(
+        SignUp signUp,
+        CancellationToken cancellationToken
+    ) =>
+        SignUpDataExport.Create(
+            signUp,
+            await GetEventNameAsync(signUp, cancellationToken),
+            await sessions.FindAsync(signUp.Campaign, signUp.SessionId, cancellationToken)
+        );
 }

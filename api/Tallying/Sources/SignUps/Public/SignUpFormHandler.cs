@@ -72,7 +72,7 @@ internal sealed class SignUpFormHandler(
 
         if (owner is null)
         {
-            return SignUpSentPage.Create(visit, input.Email);
+            return SignUpSentPage.Create(visit, input.Email, found.Values);
         }
 
         // The new form's page shows the result for each session, including refusals.
