@@ -27,6 +27,11 @@ internal sealed class SignUpListService(
         409,
         Translatable("No place can be given, because sign-up is paused or no longer offers this date or ticket type.")
     );
+    private static readonly Problem s_blocked = new(
+        "sign_up_unavailable",
+        409,
+        Translatable("This address has a blocked ticket. Unblock or revoke it first.")
+    );
 
     /// <param name="sessionId">The session, or null for all.</param>
     /// <param name="states">The states to return, or none for all.</param>
@@ -90,6 +95,7 @@ internal sealed class SignUpListService(
             {
                 ConfirmSignUpStatus.Booked => id,
                 ConfirmSignUpStatus.Expired => throw new ProblemException(s_notWaiting),
+                ConfirmSignUpStatus.Blocked => throw new ProblemException(s_blocked),
                 _ => throw new ProblemException(s_unavailable),
             }
         );

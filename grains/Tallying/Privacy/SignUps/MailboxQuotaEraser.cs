@@ -10,7 +10,7 @@ internal sealed class MailboxQuotaEraser(MailboxQuotaStore quota) : ICopyEraser
         var addresses = records.SelectMany(record => record.MailRecipients).Where(MailAddresses.IsValid);
         foreach (var address in addresses.Distinct(StringComparer.OrdinalIgnoreCase))
         {
-            await quota.ResetAsync(address, cancellationToken);
+            await quota.EraseAsync(address, cancellationToken);
         }
     }
 }

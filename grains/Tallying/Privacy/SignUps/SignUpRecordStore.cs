@@ -21,10 +21,8 @@ internal sealed class SignUpRecordStore(Tables tables, TimeProvider time)
                 cancellationToken
             );
 
-            // Answers are not searched, because a person whom they mention must not get another person's record.
-            found.AddRange(
-                page.Where(signUp => signUp.Names.Prepend(signUp.Name).Any(name => match.IsMatch([name, signUp.Email])))
-            );
+            // Answers and companions are not searched, because a person whom a form mentions must not get its record.
+            found.AddRange(page.Where(signUp => match.IsMatch([signUp.Name, signUp.Email])));
 
             // SQLite's driver completes synchronously. Let waiting scans use this thread.
             await Task.Yield();

@@ -75,6 +75,41 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Additions_BeyondTheDailyQuota_NeedAnEmailAgain()
+    {
+        var weeks = await AddWeeksAsync(5);
+        var places = await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "2", weeks[0]));
+        var form = await places.FollowAsync("Add a person or a date");
+
+        List<string?> headings = [];
+        foreach (var week in weeks[1..])
+        {
+            headings.Add((await form.PressAsync("Sign up", week, ("name", "Lea"))).Heading);
+        }
+
+        Assert.Equal(["Your places", "Your places", "Your places", "Check your email"], headings);
+    }
+
+    [Fact]
+    public async Task Link_OfAnOldCancelledForm_NeitherShowsNorAddsOtherPlaces()
+    {
+        var old = await _talk.SubmitAsync("Lea");
+        await (await (await _talk.ConfirmAsync(old)).FollowAsync("Cancel this ticket")).PressAsync("Cancel");
+        await _talk.ConfirmAsync(await _talk.SubmitAsync("LEA"));
+        Assert.Equal("Your places", (await _talk.OpenAsync(old)).Heading);
+
+        var tables = host.Factory.Services.GetRequiredService<Tables>();
+        await tables.WriteAsync(
+            "UPDATE tally_sign_up SET created_at = @longAgo WHERE campaign = @Slug",
+            new { _talk.Slug, longAgo = DateTimeOffset.UnixEpoch },
+            TestContext.Current.CancellationToken
+        );
+
+        Assert.Equal("This booking has no tickets left", (await _talk.OpenAsync(old)).Heading);
+        Assert.NotNull((await _talk.OpenAsync($"{old}/add")).Document.GetElementById("email"));
+    }
+
+    [Fact]
     public async Task BlockedPerson_IsNeitherInvitedNorAbleToSignUpAgain()
     {
         var places = await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "1", ("name2", "Tom")));

@@ -139,7 +139,9 @@ public sealed class SessionFormAttackTests(ConsoleHost host) : IDisposable
         var sessions = await PublishAsync(_talk);
 
         var pages = await Task.WhenAll(
-            sessions.Select((id, index) => PostAsync(_talk.Path, $"eve{index}", ("session", id), ("places", "4")))
+            sessions
+                .Concat(sessions)
+                .Select((id, index) => PostAsync(_talk.Path, $"eve{index}", ("session", id), ("places", "4")))
         );
 
         Assert.Contains(pages, page => page.Status is HttpStatusCode.TooManyRequests);

@@ -13,6 +13,7 @@ public sealed class SessionPlacesTests
 
     private readonly EventSession[] _weeks = [CreateSession(0), CreateSession(7), CreateSession(14)];
     private readonly ClaimBook _claims = new([]);
+    private readonly List<OwnedPlace> _owned = [];
     private SignUpSettings _settings = new(IsPublished: true, Limit: 1);
     private DateTimeOffset _now = s_start.AddDays(-3);
 
@@ -82,6 +83,36 @@ public sealed class SessionPlacesTests
 
         Assert.Equal(SignUpLimits.SignUpsPerCaller, statuses.Count(status => status == SubmitSignUpStatus.Accepted));
         Assert.Equal(1, Load().GetPlaces().Total.Held);
+    }
+
+    [Fact]
+    public void Submit_NetworkBeyondItsAllowance_StillGetsHalfOfAnotherSession()
+    {
+        _weeks[0] = _weeks[0] with { Places = 100 };
+        for (var visitor = 0; visitor < SignUpLimits.SignUpsPerCaller; visitor++)
+        {
+            Join(CreateForm(0) with { Caller = "museum" });
+        }
+
+        Assert.Equal(ConfirmSignUpStatus.Booked, Join(CreateForm(1) with { Caller = "museum" }));
+        Assert.Equal(SubmitSignUpStatus.TooMany, Load().Submit(CreateForm(1) with { Caller = "museum" }, s_secret));
+    }
+
+    [Fact]
+    public void Submit_OneFormForWholeSessions_HoldsOnlyOneFullParty()
+    {
+        Load().Submit(CreateForm(0, 1, 2) with { Places = 2 }, s_secret);
+
+        Assert.Equal(_settings.MaxPlaces, Load().GetPlaces().Total.Held);
+    }
+
+    [Fact]
+    public void GivePlace_ToAnAddressWithABlockedTicket_IsRefused()
+    {
+        var claim = _claims.Find(JoinWaitingList().Id)!;
+        _owned.Add(new(claim.Mailbox, _weeks[1].Id, TicketType: null, "Tom", IsBlocked: true));
+
+        Assert.Equal(ConfirmSignUpStatus.Blocked, Load().GivePlace(claim.Id));
     }
 
     [Fact]
@@ -186,6 +217,7 @@ public sealed class SessionPlacesTests
         var stored = new PlaceSnapshot(Guid.Empty, new(_settings))
         {
             Claims = _claims,
+            OwnedTickets = [.. _owned],
             HasSessions = hasSessions,
             Sessions = [.. _weeks],
         };

@@ -3,6 +3,16 @@ namespace Actors.Api.Tallying.Sources;
 /// <summary>Finds the places that the owner of an address may see and cancel with a sign-up's link.</summary>
 internal sealed class OwnSignUpReader(SignUpStore signUps, EventSessionStore sessions, BookingStore bookings)
 {
+    /// <summary>Lets the owner cancel a form's last place and then choose another.</summary>
+    private static readonly TimeSpan s_minLinkLifetime = TimeSpan.FromDays(7);
+
+    /// <summary>Returns whether a link still stands for its address. An old one reaches only its own form.</summary>
+    public static bool IsCurrent(EventVisit visit, SignUp linked, List<OwnSignUp> places) =>
+        visit.Now < linked.CreatedAt + s_minLinkLifetime
+        || places
+            .Where(own => own.SignUp.FormId == linked.FormId)
+            .Any(own => own.SignUp.State != SignUpState.Booked || own.Tickets.Any(ticket => !ticket.IsOver(visit.Now)));
+
     /// <summary>Returns the linked form and the address's other upcoming sign-ups, in order of time.</summary>
     public async Task<List<OwnSignUp>> ListAsync(EventVisit visit, SignUp linked, CancellationToken cancellationToken)
     {
@@ -15,7 +25,11 @@ internal sealed class OwnSignUpReader(SignUpStore signUps, EventSessionStore ses
             all.Add(await ReadAsync(visit, row, session, cancellationToken));
         }
 
-        return [.. all.OrderBy(own => own.Session?.Start)];
+        var isCurrent = IsCurrent(visit, linked, all);
+        return
+        [
+            .. all.Where(own => isCurrent || own.SignUp.FormId == linked.FormId).OrderBy(own => own.Session?.Start),
+        ];
     }
 
     /// <summary>A guest's ticket that has an address of its own is in the booking, but is left out here.</summary>

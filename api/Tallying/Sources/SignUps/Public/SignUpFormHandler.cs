@@ -6,6 +6,8 @@ internal sealed class SignUpFormHandler(
     IGrainFactory grains,
     EventSessionStore sessions,
     SessionMenuReader menus,
+    OwnSignUpReader ownSignUps,
+    MailboxQuotaStore quota,
     MailServerProvider mailServer
 )
 {
@@ -28,6 +30,11 @@ internal sealed class SignUpFormHandler(
         if (owner is null || !visit.Event.IsPublic)
         {
             return Results.LocalRedirect(visit.GetUrl(visit.Path));
+        }
+
+        if (!OwnSignUpReader.IsCurrent(visit, owner, await ownSignUps.ListAsync(visit, owner, http.RequestAborted)))
+        {
+            return Results.LocalRedirect(visit.GetUrl(visit.EventPath));
         }
 
         visit = visit with { Path = $"{visit.Path}/add" };
@@ -62,7 +69,9 @@ internal sealed class SignUpFormHandler(
 
         // Read before the command, so that the form can still be shown if the grain stops answering.
         var places = await grains.GetSignUpGrain(slug).GetPlacesAsync();
-        var outcome = await TrySubmitAsync(visit, input, command with { IsFromOwner = owner is not null });
+        var isFromOwner =
+            owner is not null && await quota.TryCountAdditionAsync(owner, command.Id, http.RequestAborted);
+        var outcome = await TrySubmitAsync(visit, input, command with { IsFromOwner = isFromOwner });
         if (outcome is not SubmitSignUpStatus.Accepted)
         {
             var (status, text) = Explain(outcome, visit.Language);
@@ -70,7 +79,7 @@ internal sealed class SignUpFormHandler(
             return await ShowFormAsync(http, visit, owner, input, status, [refusal], outcome is null ? places : null);
         }
 
-        if (owner is null)
+        if (!isFromOwner)
         {
             return SignUpSentPage.Create(visit, input.Email, found.Values);
         }

@@ -24,14 +24,29 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
     )
     {
         var isTagged = address.Contains('+', StringComparison.Ordinal);
-        return TryAddAsync(campaign, address, mailId, reserve: isTagged ? "" : Hash("untagged"), cancellationToken);
+        return TryAddAsync(
+            campaign,
+            GetKey(address),
+            mailId,
+            reserve: isTagged ? "" : Hash("untagged"),
+            cancellationToken
+        );
     }
 
     /// <summary>Counts an email with lost tickets. Their holder can always get them once a day.</summary>
     internal async Task<bool> TryCountTicketsAsync(string campaign, string address, CancellationToken cancellationToken)
     {
         var reserve = Hash($"{campaign}:{Recipients.GetKey(address)}");
-        return await TryAddAsync(campaign, address, $"{Guid.NewGuid()}", reserve, cancellationToken) is not null;
+        return await TryAddAsync(campaign, GetKey(address), $"{Guid.NewGuid()}", reserve, cancellationToken)
+            is not null;
+    }
+
+    /// <summary>Counts a form that a link confirms without a new email. Returns false if it needs one.</summary>
+    /// <remarks>Nothing resets this count, because one leaked link could otherwise cause endless emails.</remarks>
+    public async Task<bool> TryCountAdditionAsync(SignUp owner, Guid form, CancellationToken cancellationToken)
+    {
+        var mailbox = GetAdditionsKey(owner.Email);
+        return await TryAddAsync(owner.Campaign, mailbox, $"{form}", reserve: "", cancellationToken) is not null;
     }
 
     /// <summary>Resets the count of the mailbox that got a key. Returns false if the key is not in use.</summary>
@@ -52,7 +67,13 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
 
     /// <summary>Resets the count of a mailbox whose owner has confirmed a sign-up.</summary>
     internal Task ResetAsync(string address, CancellationToken cancellationToken) =>
-        DeleteAsync(Hash(SignUpRules.GetMailbox(address)), cancellationToken);
+        DeleteAsync(GetKey(address), cancellationToken);
+
+    internal async Task EraseAsync(string address, CancellationToken cancellationToken)
+    {
+        await DeleteAsync(GetKey(address), cancellationToken);
+        await DeleteAsync(GetAdditionsKey(address), cancellationToken);
+    }
 
     internal Task<int> DeleteExpiredAsync(CancellationToken cancellationToken) =>
         Tables.DeleteInBatchesAsync(limit =>
@@ -66,6 +87,10 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
             )
         );
 
+    private static string GetKey(string address) => Hash(SignUpRules.GetMailbox(address));
+
+    private static string GetAdditionsKey(string address) => Hash($"additions {SignUpRules.GetMailbox(address)}");
+
     private static string Hash(string text) => TextHash.ToHex(text, bytes: 12);
 
     private async Task DeleteAsync(string mailbox, CancellationToken cancellationToken) =>
@@ -78,7 +103,7 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
     /// <param name="reserve">Unless it is empty, the day's first email with this value may exceed the limits.</param>
     private async Task<Guid?> TryAddAsync(
         string campaign,
-        string address,
+        string mailbox,
         string mailId,
         string reserve,
         CancellationToken cancellationToken
@@ -98,7 +123,7 @@ public sealed class MailboxQuotaStore(Tables tables, TimeProvider time)
             """,
             new
             {
-                mailbox = Hash(SignUpRules.GetMailbox(address)),
+                mailbox,
                 mail = Hash(mailId),
                 campaign,
                 reserve,

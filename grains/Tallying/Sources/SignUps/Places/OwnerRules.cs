@@ -11,13 +11,12 @@ internal static class OwnerRules
         SignUpSettings settings
     )
     {
-        // A blocked person must not get a new ticket by typing another name. Shops also block unpaid tickets.
-        var names = claim.ListNames();
-        if (owned.Exists(place => place.IsBlocked && (place.IsFromSignUp || names.Exists(place.HasName))))
+        if (IsBlocked(claim, owned))
         {
             return (claim, ConfirmSignUpStatus.Blocked);
         }
 
+        var names = claim.ListNames();
         var comparable = owned.FindAll(place => IsForSameOccasion(place, claim, settings));
         var repeated = comparable.Find(place => place.Name.Length > 0 && names.Exists(place.HasName));
         if (repeated is not null)
@@ -40,6 +39,10 @@ internal static class OwnerRules
             ? (claim, ConfirmSignUpStatus.LimitReached)
             : (claim.WithNames(names) with { Places = names.Count }, null);
     }
+
+    /// <summary>Another name evades no block, except on tickets of other sources: shops block unpaid ones.</summary>
+    public static bool IsBlocked(PlaceClaim claim, List<OwnedPlace> owned) =>
+        owned.Exists(place => place.IsBlocked && (place.IsFromSignUp || claim.ListNames().Exists(place.HasName)));
 
     /// <summary>Two types on the form can be two days or two activities, so one person can have both.</summary>
     private static bool IsForSameOccasion(OwnedPlace place, PlaceClaim claim, SignUpSettings settings) =>

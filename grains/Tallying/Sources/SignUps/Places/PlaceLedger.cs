@@ -99,8 +99,11 @@ internal sealed class PlaceLedger
         }
 
         var caller = secret.HashForSignUp($"caller:{form.Caller}");
-        var limit = sessions.Min(session => session.GetNearestLimit(form.Type));
-        if (!CallerRules.MaySubmit(Book.ListByCaller(caller), limit) || !TryMakeRoom(sessions.Count))
+        var recent = Book.ListByCaller(caller);
+        if (
+            !sessions.TrueForAll(session => CallerRules.MaySubmit(recent, form, session))
+            || !TryMakeRoom(sessions.Count)
+        )
         {
             return SubmitSignUpStatus.TooMany;
         }
@@ -157,6 +160,11 @@ internal sealed class PlaceLedger
         if (!_stored.IsActive || FindSession(claim.SessionId) is not { } session || !session.Admits(claim.TicketType))
         {
             return ConfirmSignUpStatus.Closed;
+        }
+
+        if (OwnerRules.IsBlocked(claim, _ownedTickets.FindAll(ticket => ticket.Mailbox == claim.Mailbox)))
+        {
+            return ConfirmSignUpStatus.Blocked;
         }
 
         SaveAndServe(claim.MoveTo(SignUpState.Issuing) with { QueueNumber = 0 });
@@ -287,7 +295,8 @@ internal sealed class PlaceLedger
                 SessionId = session.Id,
                 FormId = index == 0 ? null : form.Id,
             }.WithNames([form.Name, .. form.OtherNames]);
-            var isHeld = CallerRules.MayHold(Book.ListByCaller(caller), claim, session.CountFree(form.Type));
+            var free = session.CountFree(form.Type);
+            var isHeld = CallerRules.MayHold(Book.ListByCaller(caller), claim, free, Settings.MaxPlaces);
             Changes.Added[id] = new(form, answers, SignUpTickets.GetBooking(secret, id).Id);
             Book.Save(isHeld ? claim.MoveTo(SignUpState.Held, _now + SignUpLimits.HoldTime) : claim);
         }
