@@ -50,7 +50,7 @@ public sealed class TicketEntryPointTests
     [Fact]
     public void SaveCertificate_IsObtainedOrCopiedOnlyByTicketsAndTheGrains()
     {
-        string[] rulesOfTheGrains = [nameof(CertificateEdits), nameof(PassPeriods)];
+        string[] rulesOfTheGrains = [nameof(CertificateEdits), nameof(PassPeriods), nameof(SessionTickets)];
 
         var callers = ListCallers(call => call.ReturnType is nameof(SaveCertificate));
 
