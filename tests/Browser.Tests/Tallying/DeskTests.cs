@@ -63,7 +63,7 @@ public sealed class DeskTests : IAsyncLifetime
         await _desk.ScanAndExpectRefusalAsync(ticket.QrText, "For ", "session-early");
         await _desk.SearchAsync("Costa");
         await Expect(_desk.SearchResults).ToContainTextAsync("For ");
-        await Page.Locator("#add-walk-in").ClickAsync();
+        await Page.Locator("#search-add-walk-in").ClickAsync();
         await _desk.ExpectTextAsync("#walk-in-session", "For ");
         await Page.Locator("#walk-in-surname").FillAsync("Roy");
         await _desk.SaveScreenshotAsync("session-walk-in");

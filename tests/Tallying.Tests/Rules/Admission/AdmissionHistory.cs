@@ -19,7 +19,7 @@ internal sealed record AdmissionHistory(EntryRules[] Rules, TicketVersion[] Tick
     public TicketTerms GetTicketAt(DateTimeOffset time) =>
         (Array.FindLast(Ticket, version => version.From <= time) ?? Ticket[0]).Terms;
 
-    /// <summary>Returns this history with only its first rules, each zone changed, and no passes.</summary>
+    /// <summary>Returns this history with only its first rules, each zone changed, and no passes or sessions.</summary>
     public AdmissionHistory WithFixedRules(Func<Zone, Zone> change) =>
         this with
         {
@@ -31,7 +31,15 @@ internal sealed record AdmissionHistory(EntryRules[] Rules, TicketVersion[] Tick
                     Types = Rules[0].Types.RemoveAll(type => type is { Policy: not null } or { ValidFor: not null }),
                 },
             ],
-            Ticket = [.. Ticket.Select(version => version with { Terms = version.Terms with { ExtraEntries = 0 } })],
+            Ticket =
+            [
+                .. Ticket.Select(version =>
+                    version with
+                    {
+                        Terms = version.Terms with { ExtraEntries = 0, SessionId = null },
+                    }
+                ),
+            ],
         };
 
     public AdmissionHistory WithoutOverrides() =>
