@@ -87,7 +87,7 @@ public sealed class EventPageLookTests
         await PutAsync("ticket-types/stalls", new { name = "Stalls" });
         await PutAsync("ticket-types/balcony", new { name = "Balcony" });
         SignUpType[] types = [new("stalls"), new("balcony", Limit: 0)];
-        SignUpQuestion[] questions = [new("Access needs")];
+        object[] questions = [new { text = "Access needs" }];
         await PutAsync(
             "sign-up",
             new

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Tests.StaffConsole;
 [Collection(nameof(ConsoleHost))]
 public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withoutMail)
 {
-    private static readonly SignUpQuestion[] s_questions = [new("Diet")];
+    private static readonly object[] s_questions = [new { text = "Diet" }];
     private readonly string _slug = $"talk-{Guid.NewGuid():N}";
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

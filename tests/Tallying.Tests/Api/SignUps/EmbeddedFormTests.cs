@@ -3,7 +3,7 @@ namespace Actors.Tallying.Tests.Api;
 [Collection(nameof(ConsoleHost))]
 public sealed class EmbeddedFormTests(ConsoleHost host) : IAsyncDisposable
 {
-    private const string Route = "/api/organisation";
+    private const string Route = "/api/organisation/profile";
     private readonly PublishedTalk _talk = new(host.Factory);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
