@@ -113,6 +113,18 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
+    public async Task WaitingList_WithAFamily_NamesEachPerson()
+    {
+        using var talk = new Api.PublishedTalk(host.Factory);
+        await talk.PublishAsync(new(IsPublished: true, Limit: 0));
+        await talk.ConfirmAsync(await talk.SubmitAsync("Ada", "2", ("name2", "Tom")));
+
+        await using var page = await host.OpenPageAsync($"/console/campaigns/{talk.Slug}/sign-up");
+
+        page.ShouldHaveRow("Ada, Tom");
+    }
+
+    [Fact]
     public async Task Publish_WithoutAMailServer_IsRefused()
     {
         using var admin = withoutMail.CreateClientWithToken();

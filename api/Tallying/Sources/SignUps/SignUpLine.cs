@@ -20,6 +20,9 @@ public sealed record SignUpLine(
     /// <summary>Null in a campaign without sessions. A form for several sessions gives a sign-up for each.</summary>
     public Guid? SessionId => Session?.Id;
 
+    /// <summary>The names for the further places. Once it is booked, only the tickets have them.</summary>
+    public IReadOnlyList<string> OtherNames { get; init; } = [];
+
     internal EventSession? Session { get; init; }
 
     internal static SignUpLine From(SignUp signUp, EventSession? session, EntryRules rules) =>
@@ -41,6 +44,7 @@ public sealed record SignUpLine(
         )
         {
             Session = session,
+            OtherNames = [.. signUp.Names.Skip(1)],
         };
 }
 
