@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Sources;
+namespace Actors.Tallying.Events;
 
 /// <summary>How far a sign-up has come. The values are stored. One that expires or is withdrawn is deleted.</summary>
 public enum SignUpState
