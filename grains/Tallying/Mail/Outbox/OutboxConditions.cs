@@ -15,10 +15,10 @@ internal static class OutboxConditions
     public static readonly string Qualifies = $"""
         (CASE WHEN NOT m.is_sign_up AND NOT {OutboxSql.IsCurrentAddress} THEN FALSE
           WHEN {OutboxSql.IsTicketMail} THEN {HolderStore.CanBeIssuedSql}
+          WHEN NOT m.is_sign_up AND {HasLeftSession} THEN FALSE
           WHEN l.notice = {(int)ScheduleNoticeKind.CalledOff} THEN m.is_sign_up OR NOT c.erased
           WHEN l.expires_at <= @now OR {IsSuperseded} THEN FALSE
           WHEN m.is_sign_up THEN {HasSignUp}
-          WHEN l.session_id IS NOT NULL AND (c.session_id IS NULL OR c.session_id <> l.session_id) THEN FALSE
           ELSE {AttendeeMessageStore.MayBeWrittenToSql("l.is_for_blocked", "l.is_for_inside")} END)
         """;
 
@@ -28,6 +28,10 @@ internal static class OutboxConditions
         + $"ELSE {IsReleased} END";
 
     public const string HasSignUp = "EXISTS (SELECT 1 FROM tally_sign_up w WHERE w.id = m.certificate)";
+
+    /// <summary>The condition that a ticket is no longer for the session of its notice.</summary>
+    private const string HasLeftSession =
+        "l.session_id IS NOT NULL AND (c.session_id IS NULL OR c.session_id <> l.session_id)";
 
     /// <summary>The condition that a notice's session has been moved or called off since.</summary>
     private const string IsSuperseded =

@@ -30,6 +30,18 @@ public abstract partial class OutboxConformance<THarness>
         Assert.Equal((ScheduleNoticeKind.CalledOff, 3), (message.Notice, message.Counts.Waiting));
     }
 
+    [Fact]
+    public async Task CallOff_TicketRescuedIntoAnotherSession_IsWithdrawn()
+    {
+        var session = await AddSessionAsync(day: 3);
+        var ada = await SaveCertificateAsync("Ada", "ada@example.org", session: session);
+        await RequestNoticeAsync(ScheduleNoticeKind.CalledOff, session);
+
+        await SaveCertificateAsync("Ada", "ada@example.org", ada, session: await AddSessionAsync(day: 10));
+
+        await AssertWithdrawnAsync();
+    }
+
     [Theory]
     [InlineData(ScheduleNoticeKind.CalledOff, "next@example.org pass@example.org waiting@example.org")]
     [InlineData(ScheduleNoticeKind.Moved, "waiting@example.org")]
