@@ -163,7 +163,7 @@ public sealed class WorkshopTests : IAsyncLifetime
     private async Task CallOffFirstAsync()
     {
         await _desk.ClickAsync("Call off", _desk.Row(First));
-        await Expect(_desk.Dialog).ToContainTextAsync("2 emails are sent");
+        await Expect(_desk.Dialog).ToContainTextAsync("2 emails will be sent");
         await _desk.Field("Reason (optional)").FillAsync("The kiln is broken.");
         await _desk.SubmitDialogAsync();
     }

@@ -26,6 +26,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
 
     public async ValueTask InitializeAsync()
     {
+        shared.Api.Settings["Public:Language"] = "en";
         _campaign = await shared.Api.NewCampaignAsync();
         await _campaign.PutAsync("", new { name = "Clay", timeZone = "Europe/Paris" });
         var added = await Schedule.AddAsync([GetTimes(days: 0), GetTimes(days: 7)], places: 2);
@@ -57,6 +58,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
         AssertSays(mail, FirstDate, SecondDate);
         var page = (await OpenAsync(ticket.Page.AbsoluteUri)).Document.Body!.TextContent;
         Assert.Contains(FirstDate, page, StringComparison.Ordinal);
+        Assert.DoesNotContain("not valid yet", page, StringComparison.Ordinal);
         Assert.DoesNotContain("14:00", page, StringComparison.Ordinal);
         Assert.Equal("20360109T133000Z", await ReadCalendarAsync(ticket, "DTSTART"));
     }
