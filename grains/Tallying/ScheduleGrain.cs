@@ -85,6 +85,12 @@ internal sealed class ScheduleGrain(
             return new(ScheduleStatus.TimesTaken, []);
         }
 
+        // An ended session loses its waiting list, which correcting a mistyped date would not bring back.
+        if (times.Until <= time.GetUtcNow() && await HasOpenSignUpsAsync(id))
+        {
+            return new(ScheduleStatus.PeopleWaiting, []);
+        }
+
         await BeginChangeAsync(change.Site);
         var changed = current with { Start = times.From, End = times.Until, Places = places };
         await store.ChangeAsync(changed, CancellationToken.None);
@@ -169,6 +175,12 @@ internal sealed class ScheduleGrain(
         return history.GetCurrent().Event.IsCalledOff || Intent?.CallOff is not null ? ScheduleStatus.CalledOff : null;
     }
 
+    private async Task<bool> HasOpenSignUpsAsync(Guid id)
+    {
+        var places = await GrainFactory.GetSignUpGrain(Slug).GetSessionPlacesAsync([id]);
+        return places.GetValueOrDefault(id)?.Total is { Held: > 0 } or { Offered: > 0 } or { Waiting: > 0 };
+    }
+
     private async Task<ScheduleStatus> CallOffEventAsync(string site, string? text)
     {
         var now = time.GetUtcNow();
@@ -231,6 +243,12 @@ internal sealed class ScheduleGrain(
             // The audience must be fixed while the tickets are unrevoked and the waiting list exists.
             await notices.RequestAsync(Slug, next.ToNotice(intent.Site), cancellationToken);
         }
+        else if (next is { IsNoticeDue: false, Session: { } moved } && !outdated.IsEmpty)
+        {
+            // Store this first, because nothing else would show after a crash that these tickets were late.
+            await store.SetNoticeDueAsync(moved, isDue: true, cancellationToken);
+            next = next with { IsNoticeDue = true };
+        }
 
         _pass = next;
         _batches = new(outdated.Chunk(TicketsPerStep));
@@ -257,6 +275,22 @@ internal sealed class ScheduleGrain(
         }
     }
 
+    private async Task TellOfMoveAsync(EventSession session, ScheduleNotice notice, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var hasFailures = _progress.Failed > 0;
+        if (session.End > now)
+        {
+            var outdated = hasFailures
+                ? await store.ListOutdatedTicketsAsync(Slug, session, now, cancellationToken)
+                : [];
+            await notices.RequestAsync(Slug, notice with { OutdatedTickets = [.. outdated] }, cancellationToken);
+        }
+
+        // Without a failure, another request would only reach people who signed up for the new times.
+        await store.SetNoticeDueAsync(session, isDue: hasFailures, cancellationToken);
+    }
+
     private async Task EndPassAsync(ScheduleIntent intent, ScheduleFollowUp pass, CancellationToken cancellationToken)
     {
         var isFirst = pass.RepeatAt is null;
@@ -264,14 +298,10 @@ internal sealed class ScheduleGrain(
         {
             await GrainFactory.GetSignUpGrain(Slug).CloseAsync(pass.Session?.Id);
         }
-        else if (isFirst || _progress.Total > 0)
+        else if (pass is { IsNoticeDue: true, Session: { } moved })
         {
-            // A repeat that changed no ticket would only reach people who signed up for the new times.
             await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
-            if (pass.Session?.End > time.GetUtcNow())
-            {
-                await notices.RequestAsync(Slug, pass.ToNotice(intent.Site), cancellationToken);
-            }
+            await TellOfMoveAsync(moved, pass.ToNotice(intent.Site), cancellationToken);
         }
 
         DateTimeOffset? repeatAt = isFirst || _progress.Failed > 0 ? time.GetUtcNow() + s_repeatDelay : null;

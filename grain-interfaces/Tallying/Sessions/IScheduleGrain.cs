@@ -63,4 +63,7 @@ public enum ScheduleStatus
 
     /// <summary>The session or the event is over, so it can no longer be called off.</summary>
     Ended,
+
+    /// <summary>A session with unfinished sign-ups cannot be moved into the past.</summary>
+    PeopleWaiting,
 }

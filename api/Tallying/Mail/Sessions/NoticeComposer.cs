@@ -6,6 +6,7 @@ internal sealed class NoticeComposer(
     EventMail eventMail,
     TicketMail ticketMail,
     CalendarCancellations calendars,
+    EventSessionStore sessions,
     SignUpPageStore signUpPages
 ) : IMailComposer
 {
@@ -21,7 +22,7 @@ internal sealed class NoticeComposer(
         var language = Languages.Find(requested.Language, IssuedTicket.LanguageArea) ?? eventMail.GetLanguage(template);
         var bundle = await bundles.ReadAsync(requested, context, cancellationToken) with
         {
-            Explanation = template.Text,
+            Explanation = await ExplainAsync(requested, context, language, cancellationToken),
         };
         var mail = requested.Notice switch
         {
@@ -51,6 +52,26 @@ internal sealed class NoticeComposer(
         }
 
         return links;
+    }
+
+    /// <summary>A move names the former times, because a family may have booked several dates.</summary>
+    private async Task<string> ExplainAsync(
+        RequestedMail requested,
+        TicketContext context,
+        Language language,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            requested is not { Notice: ScheduleNoticeKind.Moved, SessionId: { } id }
+            || await sessions.FindFormerTimesAsync(id, cancellationToken) is not { } former
+        )
+        {
+            return requested.Template.Text;
+        }
+
+        var name = SessionTexts.FormatName(language, former, context.Rules.Event);
+        return $"{language.L("This replaces the session of {session}.", name)}\n{requested.Template.Text}".TrimEnd();
     }
 
     private OutgoingMail WriteReminder(TicketBundle bundle, Language language)

@@ -5,6 +5,8 @@ namespace Actors.Api.Tallying.Sources;
 /// <param name="Places">The number of places, or null for no limit.</param>
 /// <param name="Free">The places that are neither taken, held nor offered, or null for no limit.</param>
 /// <param name="Tickets">The tickets that are not revoked. Staff can issue more than there are places.</param>
+/// <param name="Held">The places that are kept for unconfirmed sign-ups and for offers.</param>
+/// <param name="Waiting">The places that the waiting list asks for.</param>
 public sealed record EventSessionView(
     Guid Id,
     DateTimeOffset Start,
@@ -12,13 +14,25 @@ public sealed record EventSessionView(
     int? Places,
     int? Free,
     int Tickets,
-    bool CalledOff
+    bool CalledOff,
+    int Held,
+    int Waiting
 )
 {
     /// <param name="places">Null if the campaign has been anonymised.</param>
     internal static EventSessionView From(EventSession session, int tickets, SignUpPlaces? places)
     {
         var free = places is null ? 0 : places.Total.Free;
-        return new(session.Id, session.Start, session.End, session.Places, free, tickets, session.IsCalledOff);
+        return new(
+            session.Id,
+            session.Start,
+            session.End,
+            session.Places,
+            free,
+            tickets,
+            session.IsCalledOff,
+            Held: (places?.Total.Held + places?.Total.Offered) ?? 0,
+            Waiting: places?.Total.Waiting ?? 0
+        );
     }
 }

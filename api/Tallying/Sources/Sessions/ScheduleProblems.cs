@@ -9,12 +9,12 @@ internal static class ScheduleProblems
         Translatable("This session has had tickets or sign-ups, so it cannot be deleted. Call it off instead.")
     );
 
-    private static readonly Problem s_timesTaken = new(
+    public static readonly Problem TimesTaken = new(
         "event_session_exists",
         409,
         Translatable("Another session has the same start and end.")
     );
-    private static readonly Problem s_ended = new(
+    public static readonly Problem Ended = new(
         "event_ended",
         409,
         Translatable("A session or event that is over cannot be called off.")
@@ -61,8 +61,12 @@ internal static class ScheduleProblems
             ),
             ScheduleStatus.UnknownSession => new ProblemException(TallyProblems.SessionUnknown),
             ScheduleStatus.CalledOff => new ProblemException(TallyProblems.SessionCalledOff),
-            ScheduleStatus.TimesTaken => new ProblemException(s_timesTaken),
-            ScheduleStatus.Ended => new ProblemException(s_ended),
+            ScheduleStatus.TimesTaken => new ProblemException(TimesTaken),
+            ScheduleStatus.Ended => new ProblemException(Ended),
+            ScheduleStatus.PeopleWaiting => ProblemException.ForField(
+                "end",
+                Translatable("People are waiting for a place in this session, so it cannot be moved into the past.")
+            ),
             _ => new ProblemException(TallyProblems.CampaignClosed),
         };
     }

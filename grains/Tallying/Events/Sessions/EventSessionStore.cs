@@ -85,6 +85,18 @@ public sealed class EventSessionStore(Tables tables)
             cancellationToken
         );
 
+    /// <summary>Returns the times that a session had before its last move, or null.</summary>
+    public ValueTask<TimeWindow?> FindFormerTimesAsync(Guid id, CancellationToken cancellationToken) =>
+        tables.FindAsync(
+            """
+            SELECT former_starts_at AS starts_at, former_ends_at AS ends_at FROM tally_session
+            WHERE id = @id AND former_starts_at IS NOT NULL
+            """,
+            new { id },
+            (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),
+            cancellationToken
+        );
+
     /// <summary>Returns a page of the sessions that overlap a window, including those that are called off.</summary>
     public async Task<ListPage<EventSession>> PageAsync(
         string campaign,

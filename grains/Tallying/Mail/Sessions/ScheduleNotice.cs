@@ -16,6 +16,9 @@ public sealed record ScheduleNotice(
     /// <summary>When a reminder may be sent, or null for other notices.</summary>
     public TimeWindow? Window { get; init; }
 
+    /// <summary>The tickets that still have their former times. Their addresses are left to a later request.</summary>
+    public ImmutableHashSet<Guid> OutdatedTickets { get; init; } = [];
+
     public static string GetTitle(ScheduleNoticeKind kind, Language language) =>
         kind switch
         {

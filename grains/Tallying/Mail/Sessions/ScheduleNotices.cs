@@ -12,7 +12,12 @@ public sealed class ScheduleNotices(Tables tables, AttendeeMessageStore messages
             await WithdrawMisdatedRemindersAsync(cancellationToken);
         }
 
-        var audience = await ListAudienceAsync(campaign, notice, cancellationToken);
+        var everybody = await ListAudienceAsync(campaign, notice, cancellationToken);
+        var deferred = everybody
+            .Where(addressee => notice.OutdatedTickets.Contains(addressee.Id))
+            .Select(addressee => addressee.Recipient)
+            .ToHashSet();
+        var audience = everybody.Where(addressee => !deferred.Contains(addressee.Recipient)).ToList();
         if (audience.Any(addressee => addressee.Recipient.Length > 0))
         {
             await AddMessageAsync(campaign, notice, cancellationToken);

@@ -4,7 +4,13 @@ namespace Actors.Tallying.Sources;
 /// <param name="Session">The session as it is after the change, or null if the whole event is called off.</param>
 /// <param name="Text">What the organiser adds to the emails, or null.</param>
 /// <param name="RepeatAt">When the pass is due, or null for the first, which is due at once.</param>
-internal sealed record ScheduleFollowUp(EventSession? Session, string? Text, DateTimeOffset? RepeatAt)
+/// <param name="IsNoticeDue">Whether some people may not have been told of a move.</param>
+internal sealed record ScheduleFollowUp(
+    EventSession? Session,
+    string? Text,
+    DateTimeOffset? RepeatAt,
+    bool IsNoticeDue = false
+)
 {
     public bool IsCallOff => Session is not { IsCalledOff: false };
 

@@ -51,6 +51,9 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
             $"""
             UPDATE tally_session SET starts_at = @Start, ends_at = @End, places = @Places,
               revision = CASE WHEN {IsMoved} THEN revision + 1 ELSE revision END,
+              former_starts_at = CASE WHEN {IsMoved} THEN starts_at ELSE former_starts_at END,
+              former_ends_at = CASE WHEN {IsMoved} THEN ends_at ELSE former_ends_at END,
+              is_notice_due = (is_notice_due OR {IsMoved}),
               follow_up_at = CASE WHEN {IsMoved} THEN {FirstPass} ELSE follow_up_at END
             WHERE id = @Id AND NOT is_called_off
             """,
@@ -97,16 +100,28 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
     {
         var row = await tables.FindAsync<FollowUpRow>(
             $"""
-            SELECT id, follow_up_text, nullif(follow_up_at, {FirstPass}) AS repeat_at FROM tally_session
+            SELECT id, follow_up_text, is_notice_due, nullif(follow_up_at, {FirstPass}) AS repeat_at FROM tally_session
             WHERE campaign = @campaign AND follow_up_at IS NOT NULL ORDER BY follow_up_at LIMIT 1
             """,
             new { campaign },
             cancellationToken
         );
         return row is not null && await sessions.FindAsync(campaign, row.Id, cancellationToken) is { } session
-            ? new(session, row.FollowUpText, row.RepeatAt)
+            ? new(session, row.FollowUpText, row.RepeatAt, row.IsNoticeDue)
             : null;
     }
+
+    internal async Task SetNoticeDueAsync(EventSession session, bool isDue, CancellationToken cancellationToken) =>
+        await tables.WriteAsync(
+            "UPDATE tally_session SET is_notice_due = @isDue WHERE id = @Id AND revision = @Revision",
+            new
+            {
+                session.Id,
+                session.Revision,
+                isDue,
+            },
+            cancellationToken
+        );
 
     /// <summary>Records a finished pass, unless the session has been moved or called off since.</summary>
     /// <param name="repeatAt">When to repeat it, or null if the work is done.</param>
@@ -162,5 +177,5 @@ public sealed class ScheduleStore(Tables tables, EventSessionStore sessions)
         );
     }
 
-    private sealed record FollowUpRow(Guid Id, string? FollowUpText, DateTimeOffset? RepeatAt);
+    private sealed record FollowUpRow(Guid Id, string? FollowUpText, DateTimeOffset? RepeatAt, bool IsNoticeDue);
 }

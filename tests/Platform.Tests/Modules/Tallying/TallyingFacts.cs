@@ -161,6 +161,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}/readers
             tally.read                GET    /console/campaigns/{slug}/reports
             tally.read                GET    /console/campaigns/{slug}/rules
+            tally.read                GET    /console/campaigns/{slug}/sessions
             tally.admin               GET    /console/campaigns/{slug}/settings
             tally.admin               GET    /console/campaigns/{slug}/move
             tally.desk@any            GET    /console/desk

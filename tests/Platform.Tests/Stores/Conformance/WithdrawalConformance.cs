@@ -219,6 +219,9 @@ public abstract class WithdrawalConformance : IDisposable
 
     private static async Task AssertTicketsAsync(IServiceProvider services, WithdrawalSample sample)
     {
+        var rules = await sample.ReadStateAsync<EntryRulesHistory>("entry-rules", $"campaign:{Campaign}");
+        Assert.True(rules.GetCurrent().Event.IsCalledOff);
+        Assert.Equal([Campaign], await sample.ListAsync("SELECT campaign FROM tally_session WHERE is_called_off"));
         var revoked = await services.GetRequiredService<CertificateStore>().FindAsync(Revoked);
         Assert.True(revoked is { Content.Revoked: true, State.Revoked: true });
         Assert.True(await sample.FindTicketAsync(AddedAndRevoked) is { Revoked: true });

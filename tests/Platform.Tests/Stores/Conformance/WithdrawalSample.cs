@@ -87,6 +87,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             INSERT INTO tally_sign_up (id, campaign, state, name, name_key, email, recipient, mailbox, caller, places,
               answers, booking, created_at)
             VALUES (@id, 'expo', 2, '', '', '', '', '', '', 1, '[]', @id, 0);
+            INSERT INTO tally_session (id, campaign, starts_at, ends_at) VALUES (@id, 'expo', 1, 2);
             INSERT INTO tally_shop (campaign, source) VALUES ('expo', 'pretix');
             INSERT INTO bbb_server (name, settings) VALUES ('bbb', '{}');
             INSERT INTO push_subscriber (endpoint, user_id, device) VALUES ('e', 'ada', 'a'), ('f', 'ada', 'b');
@@ -127,6 +128,8 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             }
         );
         await WriteStateAsync("campaign", $"campaign:{Campaign}", s_campaign with { Doors = new(null, [], false) });
+        var calledOff = EntryRules.CreateDefault("UTC") with { Event = new("UTC", IsCalledOff: true) };
+        await WriteStateAsync("entry-rules", $"campaign:{Campaign}", new EntryRulesHistory(1, [calledOff], 1));
         await WriteReaderAsync(EndedReader, s_reader with { ValidityEnd = s_now });
         await WriteReaderAsync(AddedAndEndedReader, s_reader with { ValidityEnd = s_now });
         await WriteReaderAsync(DemotedReader, s_reader with { Supervisor = false, WalkIns = true });
@@ -165,6 +168,7 @@ internal sealed class WithdrawalSample(IServiceProvider services)
             INSERT INTO tally_campaign_lifecycle (campaign, stage, is_archived, postponed_until)
             VALUES ('expo', 0, TRUE, @future);
             UPDATE tally_sign_up_page SET settings = '{}';
+            UPDATE tally_session SET is_called_off = TRUE, revision = 1;
             DELETE FROM tally_sign_up;
             DELETE FROM bbb_server;
             DELETE FROM push_topic;

@@ -101,6 +101,7 @@ public sealed class SessionMailTests(TicketMessageTests.Fixture shared)
         AssertSays(ada, "has changed", "Thursday 10 January 2036, 14:30–15:30", ticket.Page.PathAndQuery);
         Assert.Contains(ada["attachments"]!.AsArray(), file => (string?)file!["type"] == "application/pdf");
         AssertSays(bob, "Thursday 10 January 2036, 14:30–15:30", "waiting list");
+        Assert.All([ada, bob], mail => AssertSays(mail, $"This replaces the session of {FirstDate}."));
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         page.ShouldShow("2 days");
         await page.SubmitAsync();
 
-        Assert.Equal(["2037-03-18T13:30:00Z", "2037-04-01T12:30:00Z"], await ListAsync("start"));
+        Assert.Equal(["2037-03-18T13:30:00+00:00", "2037-04-01T12:30:00+00:00"], await ListAsync("start"));
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class ScheduleConsoleTests(ConsoleHost host) : IAsyncLifetime
         await page.FillAsync("Last day", "2037-01-25");
         await page.SubmitAsync();
 
-        Assert.Equal("2037-01-21T13:00:00Z", (await ListAsync("start"))[^1]);
+        Assert.Equal("2037-01-21T13:00:00+00:00", (await ListAsync("start"))[^1]);
         Assert.Equal(["12", "12", "12"], await ListAsync("places"));
     }
 

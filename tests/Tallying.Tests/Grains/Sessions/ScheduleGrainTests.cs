@@ -58,6 +58,8 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
         _outage.Start(Slug, afterSaves: 1);
 
         var moved = (await Schedule.ChangeAsync(_second.Id, new(OnDay(21)))).Sessions[0];
+        await WaitForAsync(WorkStatus.Retrying);
+        Assert.Single(await ListToldAsync(ScheduleNoticeKind.Moved), name => name is "ada" or "bob");
         await CrashAndFinishAsync();
         await Schedule.ChangeAsync(_second.Id, new(OnDay(21)));
         await FinishAsync();
@@ -68,6 +70,19 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
         );
         Assert.Equal(["ada", "bob", "dee"], await ListToldAsync(ScheduleNoticeKind.Moved));
         Assert.Equal(new DateOnly(2037, 1, 21), (await ReadEventAsync()).EndDate);
+    }
+
+    [Fact]
+    public async Task Move_IntoThePastWithAWaitingList_IsRefused()
+    {
+        await Schedule.ChangeAsync(_first.Id, new(Places: new(0)));
+        await JoinWaitingListAsync("dee", _first);
+        var past = SessionRules.ToWholeSeconds(_world.Now.AddHours(-2), _world.Now.AddHours(-1));
+
+        var outcome = await Schedule.ChangeAsync(_first.Id, new(past));
+
+        Assert.Equal(ScheduleStatus.PeopleWaiting, outcome.Status);
+        Assert.Equal(SignUpState.Waiting, await ReadSignUpStateAsync());
     }
 
     [Fact]

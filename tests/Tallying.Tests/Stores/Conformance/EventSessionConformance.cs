@@ -63,6 +63,9 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
         var moved = session with { End = At(45), Revision = 1 };
         await Schedule.ChangeAsync(moved, Cancellation);
         await Schedule.EndPassAsync(moved, At(1), Cancellation);
+        Assert.Equal(new TimeWindow(At(0), At(30)), await Store.FindFormerTimesAsync(session.Id, Cancellation));
+        Assert.True((await Schedule.FindFollowUpAsync(Campaign, Cancellation))!.IsNoticeDue);
+        await Schedule.SetNoticeDueAsync(moved, isDue: false, Cancellation);
         Assert.Equal(new(moved, Text: null, At(1)), await Schedule.FindFollowUpAsync(Campaign, Cancellation));
 
         await Schedule.CallOffAsync(session.Id, "Snow", Cancellation);
