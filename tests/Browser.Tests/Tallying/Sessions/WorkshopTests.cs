@@ -1,5 +1,3 @@
-using Actors.Tallying.Events;
-using Actors.Tallying.Mail;
 using static Microsoft.Playwright.Assertions;
 
 namespace Actors.Browser.Tests.Tallying;

@@ -199,6 +199,24 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
         Assert.Equal(2, copy.Places);
     }
 
+    [Fact]
+    public async Task Session_ADayBeforeItsStart_RemindsItsHoldersWithoutAnyCall()
+    {
+        var start = DateTimeOffset.FromUnixTimeSeconds(_world.Now.AddHours(24).AddMinutes(1).ToUnixTimeSeconds());
+        var added = await Schedule.AddAsync([new(start, start.AddHours(1))], places: 2);
+        await Grains.GetSignUpGrain(Slug).SaveSettingsAsync(new(IsPublished: true, SendsReminder: true), Site);
+        await IssueAsync("ada", added.Sessions[0]);
+        await IssueAsync("bob", _first);
+
+        await _world.Cluster.AdvanceUntilAsync(
+            async () => await ListToldAsync(ScheduleNoticeKind.Reminder) is not [],
+            TimeSpan.FromSeconds(20),
+            Cancellation
+        );
+
+        Assert.Equal(["ada"], await ListToldAsync(ScheduleNoticeKind.Reminder));
+    }
+
     private static TimeWindow OnDay(int day)
     {
         var start = new DateTimeOffset(2037, 1, day, 14, 0, 0, TimeSpan.FromHours(1));
