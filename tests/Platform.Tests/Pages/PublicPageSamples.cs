@@ -44,7 +44,8 @@ internal sealed class PublicPageSamples(string text, Language language)
                 Questions = [new(text), new(text, IsRequired: true)],
             };
             var talk = new SignUpEvent("talk", text, settings, Site: "", IsActive: true, Rules.Event);
-            return new(talk, new(new("talk", text, []), Rules, Secret: null!), language, Now, "/events/talk");
+            var secret = new CertificateSecret([.. new byte[32]]);
+            return new(talk, new(new("talk", text, []), Rules, secret), language, Now, "/events/talk");
         }
     }
 

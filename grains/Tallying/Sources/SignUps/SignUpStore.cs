@@ -56,6 +56,8 @@ public sealed class SignUpStore(Tables tables)
             WHERE own.id = @Id AND s.campaign = own.campaign AND s.mailbox = own.mailbox AND s.recipient = own.recipient
               AND (coalesce(s.form_id, s.id) = @FormId
                 OR s.state BETWEEN {(int)SignUpState.Waiting} AND {(int)SignUpState.Issuing}
+                OR (s.state = {(int)SignUpState.Booked} AND EXISTS (
+                  SELECT 1 FROM tally_session t WHERE t.id = s.session_id AND t.is_called_off AND t.ends_at > @now))
                 OR EXISTS (SELECT 1 FROM tally_certificate c WHERE c.campaign = s.campaign AND c.booking = s.booking
                   AND NOT c.revoked AND (c.session_id IS NULL OR c.validity_end > @now)))
             ORDER BY coalesce(s.form_id, s.id) <> @FormId, s.created_at, s.id LIMIT {MaxPerOwner}

@@ -194,6 +194,10 @@ internal sealed class TallyingFacts : ModuleFacts
             anyone                    POST   /events/{slug}/lost-ticket
             anyone                    GET    /events/{slug}/sign-ups/{token}
             anyone                    POST   /events/{slug}/sign-ups/{token}
+            anyone                    GET    /events/{slug}/sign-ups/{token}/add
+            anyone                    POST   /events/{slug}/sign-ups/{token}/add
+            anyone                    GET    /events/{slug}/sign-ups/{token}/answers
+            anyone                    POST   /events/{slug}/sign-ups/{token}/answers
             anyone                    GET    /events/{slug}/sign-ups/{token}/cancel
             anyone                    POST   /events/{slug}/sign-ups/{token}/cancel
             anyone                    POST   /events/{slug}/sign-ups/{token}/withdraw

@@ -110,6 +110,28 @@ public sealed class FamilySignUpTests(ConsoleHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Link_AfterStaffMovedATicketAndCalledOffADate_ShowsBoth()
+    {
+        var weeks = await AddWeeksAsync(3);
+        var link = await _talk.SubmitAsync("Lea", "2", weeks[1], weeks[2]);
+        var places = await _talk.ConfirmAsync(link);
+        var ids = places
+            .Document.QuerySelectorAll("a[href^='/ticket/']")
+            .Select(ticket => Guid.Parse(ticket.GetAttribute("href")!.Split('/', '?')[3]))
+            .ToList();
+        var tickets = host.Factory.Services.GetRequiredService<Tickets>();
+
+        await tickets.ChangeAsync(_talk.Slug, ids[1], new(SessionId: Guid.Parse(weeks[0].Id)));
+        await host.PostAsync($"/api/campaigns/{_talk.Slug}/sessions/{weeks[2].Id}/call-off", new { });
+
+        // The call-off does the same in the background.
+        await Task.WhenAll(ids[2..].Select(id => tickets.RevokeAsync(_talk.Slug, id)));
+        places = await _talk.OpenAsync(link);
+        Assert.Equal(["16", "23", "30"], ListTexts(places, ".place h3").Select(date => date.Split(' ')[1]));
+        Assert.Equal(["This session has been called off"], ListTexts(places, ".problem b"));
+    }
+
+    [Fact]
     public async Task BlockedPerson_IsNeitherInvitedNorAbleToSignUpAgain()
     {
         var places = await _talk.ConfirmAsync(await _talk.SubmitAsync("Lea", "1", ("name2", "Tom")));

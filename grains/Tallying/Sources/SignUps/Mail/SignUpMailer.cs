@@ -123,6 +123,7 @@ internal sealed class SignUpMailer(
         {
             Sessions = [.. found.Values.OrderBy(session => session.Start)],
             Type = first.Type,
+            Places = form.Max(signUp => signUp.Places),
         };
     }
 

@@ -19,6 +19,9 @@ internal sealed record SignUpNotice(SignUpNoticeKind Kind, SignUpRecipient Recip
     /// <summary>The ID of the ticket type, or null.</summary>
     public string? Type { get; init; }
 
+    /// <summary>The number of places in each session.</summary>
+    public int Places { get; init; } = 1;
+
     public string MailId => $"{GetIdPrefix(Recipient.Campaign, Recipient.SignUp)}{Kind}:{Number}";
 
     public static string GetIdPrefix(string campaign) => $"sign-up:{campaign}:";

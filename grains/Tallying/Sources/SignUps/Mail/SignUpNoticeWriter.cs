@@ -70,7 +70,13 @@ internal sealed class SignUpNoticeWriter(
             ),
             SignUpNoticeKind.Waiting => new(
                 language.L("You are on the waiting list"),
-                language.L("If a place at {event} becomes available for you, we will offer it by email.", eventName),
+                language.L("If a place at {event} becomes available for you, we will offer it by email.", eventName)
+                    + " "
+                    + language.N(
+                        "You are waiting for {count} place. Any tickets that you already have stay valid.",
+                        "You are waiting for {count} places. Any tickets that you already have stay valid.",
+                        notice.Places
+                    ),
                 language.L("View my sign-up")
             ),
             _ => new(
