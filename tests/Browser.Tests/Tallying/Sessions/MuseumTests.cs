@@ -78,6 +78,12 @@ public sealed class MuseumTests
         await visitor.GotoAsync(words.First(word => word.Contains("/sign-ups/", StringComparison.Ordinal)));
         await visitor.Locator("form .button-primary").ClickAsync();
         Assert.Contains("14:30–15:00", await ReadMailAsync(smtp), StringComparison.Ordinal);
+
+        // The accessibility check needs scripts.
+        await using var scripted = await SharedBrowser.NewContextAsync(new() { Locale = "en-GB" });
+        var slots = await scripted.NewPageAsync();
+        await slots.GotoAsync(page.AbsoluteUri);
+        await slots.AssertAccessibleAndResponsiveAsync("museum-slots", savesWholePage: true);
     }
 
     private static async Task ReviewAsync(ConsoleBrowser desk)
