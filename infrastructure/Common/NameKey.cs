@@ -9,11 +9,37 @@ namespace Actors;
 /// <remarks><see cref="string.Normalize()"/> is not used because it does not decompose text without ICU.</remarks>
 public static class NameKey
 {
+    private const int MaxStackLength = 256;
     private const string AccentedCyrillic = "ЁЙЇЎЀЍЃЌ";
     private const string PlainCyrillic = "ЕИІУЕИГК";
 
     /// <summary>Returns the comparison key of a name. Text without letters or digits is returned trimmed.</summary>
     public static string From(string text)
+    {
+        var key = text.Length <= MaxStackLength && Ascii.IsValid(text) ? FromAscii(text) : FromAnyScript(text);
+        return key.Length > 0 ? key : text.Trim();
+    }
+
+    public static bool AreSame(string one, string other) => From(one) == From(other);
+
+    /// <summary>An import computes dozens of keys for each row, so the common case allocates only its result.</summary>
+    private static string FromAscii(string text)
+    {
+        Span<char> key = stackalloc char[text.Length];
+        var length = 0;
+        foreach (var character in text)
+        {
+            if (char.IsAsciiLetterOrDigit(character))
+            {
+                key[length++] = character;
+            }
+        }
+
+        Ascii.ToUpperInPlace(key[..length], out _);
+        return new string(key[..length]);
+    }
+
+    private static string FromAnyScript(string text)
     {
         var key = new StringBuilder(text.Length);
         foreach (var character in text.EnumerateRunes())
@@ -43,10 +69,8 @@ public static class NameKey
             }
         }
 
-        return key.Length > 0 ? key.ToString() : text.Trim();
+        return key.ToString();
     }
-
-    public static bool AreSame(string one, string other) => From(one) == From(other);
 
     /// <summary>
     /// Returns whether a letter is Latin or Greek, including extended, ligature and full-width forms.

@@ -1,11 +1,15 @@
+using System.Text.RegularExpressions;
 using MimeKit;
 
 namespace Actors.Mail;
 
 /// <summary>Parses email addresses and normalizes them to a form that every mail server accepts.</summary>
-public static class MailAddresses
+public static partial class MailAddresses
 {
     private const int MaxLength = 254;
+
+    /// <summary>Up to this length, neither the local part nor a label of the domain can be too long.</summary>
+    private const int MaxPlainLength = 64;
 
     private static readonly ParserOptions s_strictParserOptions = new()
     {
@@ -25,7 +29,7 @@ public static class MailAddresses
     public static MailParty Parse(string text) => TryParse(text) ?? throw CreateInvalidAddressException(text);
 
     /// <summary>Returns whether <see cref="Parse"/> accepts the text.</summary>
-    public static bool IsValid(string text) => TryParse(text) is not null;
+    public static bool IsValid(string text) => IsPlain(text) || TryParse(text) is not null;
 
     /// <summary>Returns what all spellings of an address have in common. An invalid one only loses its case.</summary>
     public static string GetKey(string text) => (TryParse(text.Trim())?.Address ?? text.Trim()).ToLowerInvariant();
@@ -33,6 +37,9 @@ public static class MailAddresses
     /// <summary>Splits a list of addresses that are separated by commas or semicolons.</summary>
     public static string[] Split(string? addresses) =>
         addresses?.Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+
+    /// <summary>Most addresses need no parser, which matters when an import checks 100,000 of them.</summary>
+    private static bool IsPlain(string text) => text.Length <= MaxPlainLength && PlainAddressRegex().IsMatch(text);
 
     private static MailParty? TryParse(string text) =>
         TryParseMailbox(text) is { } parsed
@@ -109,4 +116,10 @@ public static class MailAddresses
 
     private static ArgumentException CreateInvalidAddressException(string text) =>
         new($"'{text.ReplaceLineEndings(" ")}' is not a valid email address.", nameof(text));
+
+    [GeneratedRegex(
+        @"^[A-Za-z0-9]+([._+-][A-Za-z0-9]+)*@[A-Za-z0-9]+([.-][A-Za-z0-9]+)*\z",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex PlainAddressRegex();
 }

@@ -10,6 +10,8 @@ namespace Actors.Storage;
 /// <summary>The SQLite implementation of <see cref="Tables"/>. Writes run one at a time.</summary>
 internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
 {
+    private const int MinWideRowColumns = 10;
+
     /// <summary>
     /// The size of SQLite's page cache. It is small because every commit scans the whole cache
     /// (<c>pcache1TruncateUnsafe</c>). With a 64 MiB cache, that scan took over a third of SQLite's time.
@@ -72,7 +74,14 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
                     _ => $"value ->> '$.{column[0]}' AS {column[0]}",
                 }
             );
-        return $"(SELECT {string.Join(", ", selected)} FROM json_each({parameter})) AS item";
+
+        // SQLite renders "value" anew for each column, so a wide row is converted once. OFFSET keeps the subquery from
+        // being flattened (https://sqlite.org/optoverview.html#flattening).
+        var rows =
+            columns.AsSpan().Count(',') + 1 >= MinWideRowColumns
+                ? $"(SELECT jsonb(value) AS value FROM json_each({parameter}) LIMIT -1 OFFSET 0)"
+                : $"json_each({parameter})";
+        return $"(SELECT {string.Join(", ", selected)} FROM {rows}) AS item";
     }
 
     /// <summary>Returns an empty statement, because SQLite writes are already serialized.</summary>

@@ -13,7 +13,10 @@ internal static class OutcomeRules
     /// <summary>Adds the old and new values to each imported row, and the warnings about them.</summary>
     public static IEnumerable<PlannedRow> DescribeChanges(PlanDraft draft)
     {
-        foreach (var row in draft.Rows.Where(row => row.IsImported))
+        var described = draft.Rows.Where(row =>
+            row.IsImported && (row.Ticket is not null || row.Incoming.CellWarnings.Length > 0)
+        );
+        foreach (var row in described)
         {
             var result = row.Result with
             {
