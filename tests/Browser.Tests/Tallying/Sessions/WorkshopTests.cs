@@ -89,7 +89,7 @@ public sealed class WorkshopTests : IAsyncLifetime
         await OpenMailAsync(Family, "Called off");
         await ExpectViewAsync("called-off", First, "The kiln is broken.");
         await GetLinks("See the other dates").ClickAsync();
-        await ExpectViewAsync("page", "Called off", "10 places left");
+        await ExpectViewAsync("page", "This session has been called off", "10 places left");
         await _parent.GotoAsync(ticketUrl!);
         await ExpectViewAsync("called-off-ticket", "This session has been called off");
 
