@@ -306,7 +306,9 @@ internal sealed partial class CertificateGrain(
     {
         // Another activation may have created the certificate, which must not be overwritten.
         _cached = await store.FindAsync(Id);
-        return await walkIns.IssueAsync(Id, _cached.Content, command, SaveAsync);
+        return await walkIns.IssueAsync(Id, _cached.Content, command, (edit, isReplacement) =>
+            SaveAsync(TicketCommands.IssueWalkIn(command.Campaign, edit, isReplacement))
+        );
     }
 
     /// <remarks>

@@ -8,6 +8,12 @@ internal static class TicketCommands
     public static SaveCertificate Issue(string campaign, NewTicket ticket) =>
         Create(campaign, s_blank, ticket.Details, openingEntries: ticket.OpeningEntries);
 
+    public static SaveCertificate IssueWalkIn(string campaign, TicketEdit edit, bool isReplacement)
+    {
+        var command = Create(campaign, s_blank, edit);
+        return isReplacement ? command with { Ticket = command.Ticket! with { IsReplacement = true } } : command;
+    }
+
     public static SaveCertificate Change(CertificateInfo current, TicketEdit edit)
     {
         // Start from what the caller expects. The grain's copy may be stale, and is reloaded if the two differ.

@@ -17,13 +17,16 @@ internal sealed class WalkInIssuer(
 {
     private static readonly TimeSpan s_validityWithoutSession = TimeSpan.FromHours(12);
 
+    /// <param name="isReplacement">Whether to issue the ticket even in an event that is called off.</param>
+    public delegate Task<SaveCertificateOutcome> SaveTicket(TicketEdit edit, bool isReplacement);
+
     /// <param name="certificate">The stored certificate with this UUID, or null.</param>
     /// <param name="save">Saves the certificate within the current turn of its grain.</param>
     public async Task<IssueWalkInStatus> IssueAsync(
         Guid id,
         CertificateInfo? certificate,
         IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
+        SaveTicket save
     )
     {
         var walkIn = await walkIns.FindAsync(id, CancellationToken.None);
@@ -71,7 +74,7 @@ internal sealed class WalkInIssuer(
         CertificateInfo? certificate,
         WalkIn walkIn,
         IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
+        SaveTicket save
     )
     {
         if (certificate is null)
@@ -88,7 +91,7 @@ internal sealed class WalkInIssuer(
                 return refusal;
             }
 
-            certificate = await CreateCertificateAsync(id, command, save);
+            certificate = await CreateCertificateAsync(command, save);
         }
 
         if (walkIn.State == WalkInState.Claimed)
@@ -110,23 +113,16 @@ internal sealed class WalkInIssuer(
         return command.SendsMail && !walkIn.HasMail ? IssueWalkInStatus.IssuedWithoutMail : IssueWalkInStatus.Issued;
     }
 
-    private async Task<CertificateInfo> CreateCertificateAsync(
-        Guid id,
-        IssueWalkIn command,
-        Func<SaveCertificate, Task<SaveCertificateOutcome>> save
-    )
+    private async Task<CertificateInfo> CreateCertificateAsync(IssueWalkIn command, SaveTicket save)
     {
         var edit = new TicketEdit(command.Type, Name: command.Name, Email: command.Email);
-        var saved = await save(
-            TicketCommands.Issue(command.Campaign, new(id, edit with { SessionId = command.SessionId }))
-        );
+        var saved = await save(edit with { SessionId = command.SessionId }, isReplacement: false);
         if (saved.Status is SaveCertificateStatus.UnknownSession or SaveCertificateStatus.SessionCalledOff)
         {
             // The visitor has already come in. The certificate replaces the phone's provisional ticket, even if the
             // whole event is called off, but it must not be valid for all later sessions.
             edit = edit with { Validity = new(Start: null, time.GetUtcNow() + s_validityWithoutSession) };
-            var issue = TicketCommands.Issue(command.Campaign, new(id, edit));
-            saved = await save(issue with { Ticket = issue.Ticket! with { IsReplacement = true } });
+            saved = await save(edit, isReplacement: true);
         }
 
         if (saved.Status != SaveCertificateStatus.Saved)
