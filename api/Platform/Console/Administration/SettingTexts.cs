@@ -41,7 +41,11 @@ internal static class SettingTexts
                     Translatable("Your word for the member number"),
                     Translatable("For example, “Library card number”.")
                 ),
-                new("Organisation:EmbeddingSites", Translatable("Websites that may embed sign-up forms")),
+                new(
+                    "Organisation:EmbeddingSites",
+                    Translatable("Websites that may embed sign-up forms"),
+                    Translatable("Enter only websites that you trust, separated by spaces.")
+                ),
                 new(
                     "Organisation:DisabledModules",
                     Translatable("Modules that stay off"),
