@@ -144,7 +144,11 @@ internal sealed partial class CampaignGrain(
 
     public Task<ConflictInfo?> ResolveConflictAsync(Guid eventId) => records.ResolveConflictAsync(Slug, eventId);
 
-    public async Task<CertificateChanges?> ReadChangesAsync(long after, int limit, string[]? detailKeys = null) =>
+    public async Task<CertificateChanges?> ReadChangesAsync(
+        long after,
+        int limit,
+        ImmutableArray<string>? detailKeys = null
+    ) =>
         _savedState is null
             ? null
             : await records.ReadChangesAsync(Slug, after, limit, new ShownDetails(detailKeys ?? []));

@@ -4,7 +4,7 @@ namespace Actors.Platform.Tests;
 
 /// <summary>
 /// Tests that grain arguments and results are immutable, because Orleans is configured not to copy them. Only records
-/// of scalars, strings and ImmutableArray are allowed. Also tests that grain state round-trips through JSON.
+/// of scalars, strings and immutable collections are allowed. Also tests that grain state round-trips through JSON.
 /// </summary>
 public sealed class BoundaryTests
 {
@@ -124,6 +124,12 @@ public sealed class BoundaryTests
         )
         {
             return null;
+        }
+
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableDictionary<,>))
+        {
+            return FindMutabilityProblem(type.GenericTypeArguments[0], path, seen)
+                ?? FindMutabilityProblem(type.GenericTypeArguments[1], path, seen);
         }
 
         if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>))

@@ -168,7 +168,7 @@ internal static class PointageEndpoints
                 .ReadChangesAsync(
                     content.HasNames && !hadData ? 0 : after,
                     Math.Clamp(limit ?? CertificatesPerPage, 1, CertificatesPerPage),
-                    [.. content.Details.Keys]
+                    content.Details.Keys
                 );
             if (content.HasNames && !changes!.Certificates.IsEmpty)
             {
