@@ -8,11 +8,8 @@ internal static class TicketCommands
     public static SaveCertificate Issue(string campaign, NewTicket ticket) =>
         Create(campaign, s_blank, ticket.Details, openingEntries: ticket.OpeningEntries);
 
-    public static SaveCertificate IssueWalkIn(string campaign, TicketEdit edit, bool isReplacement)
-    {
-        var command = Create(campaign, s_blank, edit);
-        return isReplacement ? command with { Ticket = command.Ticket! with { IsReplacement = true } } : command;
-    }
+    public static SaveCertificate IssueWalkIn(string campaign, TicketEdit edit, bool isReplacement) =>
+        Create(campaign, s_blank, edit, isReplacement: isReplacement);
 
     public static SaveCertificate Change(CertificateInfo current, TicketEdit edit)
     {
@@ -65,7 +62,8 @@ internal static class TicketCommands
         CertificateContent content,
         TicketEdit edit,
         Pass? pass = null,
-        int openingEntries = 0
+        int openingEntries = 0,
+        bool isReplacement = false
     )
     {
         var (data, metadata) = edit.Fields ?? new(content.Data, content.Metadata);
@@ -84,7 +82,8 @@ internal static class TicketCommands
             edit.Booking,
             pass,
             openingEntries,
-            edit.SessionId
+            edit.SessionId,
+            IsReplacement: isReplacement
         );
         return new SaveCertificate(campaign, data, metadata, start, end, edit.Expected, change);
     }
