@@ -9,7 +9,10 @@ namespace Actors.Organisations;
 /// <param name="MemberNumberLabel">The organisation's word for the member number.</param>
 /// <param name="Language">The code of the default language, such as <c>en</c>. Null stands for French.</param>
 /// <param name="TimeZone">The IANA time zone, Europe/Paris until one is set. Saving null keeps it.</param>
-/// <param name="EmbeddingSites">The origins that may show public forms in a frame, separated by spaces.</param>
+/// <param name="EmbeddingSites">
+/// The origins that may show public forms in a frame, separated by spaces. Saving null keeps them, and saving an empty
+/// string removes them.
+/// </param>
 public sealed record OrganisationDetails(
     string? Name = null,
     string? Colour = null,

@@ -31,14 +31,22 @@ internal sealed class OrganisationService(
                 throw new ProblemException(errors);
             }
 
-            if (!HasSameAddresses(details, await GetProfileAsync(caller, CancellationToken.None)))
+            var current = await GetProfileAsync(caller, CancellationToken.None);
+            var keepsSites = entered.EmbeddingSites is null;
+            var changesSites = !keepsSites && details.EmbeddingSites != current.EmbeddingSites;
+            if (changesSites || !HasSameAddresses(details, current))
             {
                 await tokens.EnsurePermanentAsync(caller, CancellationToken.None);
             }
 
-            // A client that does not know this field must not shift every time.
-            var timeZone = details.TimeZone ?? organisation.Stored.Details.TimeZone;
-            await store.SaveDetailsAsync(details with { TimeZone = timeZone }, CancellationToken.None);
+            // A client that does not know these fields must not shift every time, or break the embedded forms.
+            var stored = organisation.Stored.Details;
+            var merged = details with
+            {
+                TimeZone = details.TimeZone ?? stored.TimeZone,
+                EmbeddingSites = keepsSites ? stored.EmbeddingSites : details.EmbeddingSites,
+            };
+            await store.SaveDetailsAsync(merged, CancellationToken.None);
             return await GetProfileAsync(caller, CancellationToken.None);
         });
 
@@ -74,14 +82,13 @@ internal sealed class OrganisationService(
             return Describe(found);
         });
 
-    /// <summary>Compares the links, the embedding sites, and the address for replies, which quote tickets.</summary>
+    /// <summary>Compares the links, and the address for replies, which quote tickets.</summary>
     private static bool HasSameAddresses(OrganisationDetails first, OrganisationDetails second) =>
         first.ContactEmail == second.ContactEmail
         && first.ContactUrl == second.ContactUrl
         && first.LegalNoticeUrl == second.LegalNoticeUrl
         && first.PrivacyUrl == second.PrivacyUrl
-        && first.AccessibilityUrl == second.AccessibilityUrl
-        && first.EmbeddingSites == second.EmbeddingSites;
+        && first.AccessibilityUrl == second.AccessibilityUrl;
 
     private ModuleInfo Describe(ProductModule productModule) =>
         new(

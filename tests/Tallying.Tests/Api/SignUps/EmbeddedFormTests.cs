@@ -11,7 +11,7 @@ public sealed class EmbeddedFormTests(ConsoleHost host) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _talk.Dispose();
-        await AllowAsync(sites: null);
+        await AllowAsync(sites: "");
     }
 
     [Fact]
@@ -50,6 +50,21 @@ public sealed class EmbeddedFormTests(ConsoleHost host) : IAsyncDisposable
         Assert.Equal(HttpStatusCode.Forbidden, page.Status);
     }
 
+    [Fact]
+    public async Task Sites_OmittedFromTheProfile_StayUntilTheyAreEmptied()
+    {
+        await AllowAsync("https://partner.example");
+        var profile = (await host.GetAsync(Route)).AsObject();
+        profile.Remove("embeddingSites");
+
+        using var response = await host.AdminClient.PutAsJsonAsync(Route, profile, Cancellation);
+
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal("https://partner.example", await GetAncestorsAsync(HttpMethod.Get, _talk.Path));
+        await AllowAsync(sites: "");
+        Assert.Equal("'none'", await GetAncestorsAsync(HttpMethod.Get, _talk.Path));
+    }
+
     [Theory]
     [InlineData("*")]
     [InlineData("https:")]
@@ -62,7 +77,7 @@ public sealed class EmbeddedFormTests(ConsoleHost host) : IAsyncDisposable
     public async Task Sites_OtherThanExactOrigins_AreRefused(string sites) =>
         Assert.Equal(HttpStatusCode.BadRequest, await AllowAsync(sites));
 
-    private async Task<HttpStatusCode> AllowAsync(string? sites)
+    private async Task<HttpStatusCode> AllowAsync(string sites)
     {
         var profile = await host.GetAsync(Route);
         profile["embeddingSites"] = sites;
