@@ -113,15 +113,17 @@ public sealed class SignUpConsoleTests(ConsoleHost host, SharedApiFactory withou
     }
 
     [Fact]
-    public async Task WaitingList_WithAFamily_NamesEachPerson()
+    public async Task Lists_WithFamilies_NameEachPerson()
     {
         using var talk = new Api.PublishedTalk(host.Factory);
         await talk.PublishAsync(new(IsPublished: true, Limit: 0));
         await talk.ConfirmAsync(await talk.SubmitAsync("Ada", "2", ("name2", "Tom")));
+        await talk.SubmitAsync("Bob", "2", ("name2", "Eva"));
 
         await using var page = await host.OpenPageAsync($"/console/campaigns/{talk.Slug}/sign-up");
 
         page.ShouldHaveRow("Ada, Tom");
+        page.ShouldHaveRow("Bob, Eva");
     }
 
     [Fact]

@@ -25,6 +25,8 @@ public sealed record SignUpLine(
 
     internal EventSession? Session { get; init; }
 
+    internal string AllNames => string.Join(", ", OtherNames.Prepend(Name));
+
     internal static SignUpLine From(SignUp signUp, EventSession? session, EntryRules rules) =>
         new(
             signUp.Id,
