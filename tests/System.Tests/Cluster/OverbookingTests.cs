@@ -30,34 +30,30 @@ public sealed class OverbookingTests
             "--Mail:Security=none",
             "--Mail:From=library@example.org"
         );
-        using var host = AlarmHost.Build(
-            ["--ConnectionStrings:Actors", cluster.DatabaseConnectionString, "--Logging:LogLevel:Default", "None"],
-            isSilo: false
-        );
-        await host.StartAsync(Cancellation);
-        var secret = await PublishAsync(host.Services.GetRequiredService<IGrainFactory>(), sessionCount);
-        await host.StopAsync(Cancellation);
+        var secret = await CallGrainsAsync(cluster, grains => PublishAsync(grains, sessionCount));
 
         var sessions = await QueryAsync<Guid>(cluster, "SELECT id FROM tally_session");
         Assert.Equal(sessionCount, sessions.Length);
+        var firstOwner = await FindOwnerAsync(cluster);
         var forms = Task.WhenAll(
             Enumerable
                 .Range(0, Visitors)
                 .Select(visitor => PostAsync(cluster, visitor, SignUpPageRules.GetPagePath(Slug), sessions))
         );
-        var killed = await KillOwnerAsync(cluster, CountSignUpsSql, forms);
-        await killed.StartAsync(Cancellation);
+        await KillOwnerAsync(cluster, firstOwner, CountSignUpsSql, forms);
+        await firstOwner.StartAsync(Cancellation);
         await cluster.WaitUntilHealthyAsync(Cancellation);
 
         // Links from the emails would arrive one by one, and the confirmations would not be concurrent.
         var ids = await QueryAsync<Guid>(cluster, "SELECT id FROM tally_sign_up ORDER BY id");
         Assert.Equal(Visitors, ids.Length);
+        var secondOwner = await FindOwnerAsync(cluster);
         var confirmations = Task.WhenAll(
             ids.Select(
                 (id, visitor) => PostAsync(cluster, visitor, SignUpLinks.GetPath(Slug, secret, id), sessions: [])
             )
         );
-        await KillOwnerAsync(cluster, CountTicketsSql, confirmations);
+        await KillOwnerAsync(cluster, secondOwner, CountTicketsSql, confirmations);
 
         Assert.Equal(Places, await CountAsync(cluster, CountTicketsSql));
         Assert.All(await QueryAsync<long>(cluster, $"{CountTicketsSql} GROUP BY session_id"), tickets =>
@@ -86,31 +82,47 @@ public sealed class OverbookingTests
         return new((await grains.GetCampaignGrain(Slug).GetSecretAsync())!.Value);
     }
 
+    /// <summary>Activates the grain, and returns its silo.</summary>
+    private static Task<ClusterSilo> FindOwnerAsync(ProcessCluster cluster) => CallGrainsAsync(cluster, async grains =>
+        {
+            var grain = grains.GetSignUpGrain(Slug);
+            await grain.GetPlacesAsync();
+            var address = await grains.FindSiloAsync(grain);
+            return Assert.Single(cluster.Silos, silo => silo.SiloPortRelay.Endpoint.Port == address?.Endpoint.Port);
+        });
+
+    /// <summary>Uses a new client each time, because an earlier one may still call a killed gateway.</summary>
+    private static async Task<T> CallGrainsAsync<T>(ProcessCluster cluster, Func<IGrainFactory, Task<T>> call)
+    {
+        using var host = AlarmHost.Build(
+            ["--ConnectionStrings:Actors", cluster.DatabaseConnectionString, "--Logging:LogLevel:Default", "None"],
+            isSilo: false
+        );
+        await host.StartAsync(Cancellation);
+        var result = await call(host.Services.GetRequiredService<IGrainFactory>());
+        await host.StopAsync(Cancellation);
+        return result;
+    }
+
     /// <summary>Kills the grain's silo once it has stored some rows, and waits for the requests to succeed.</summary>
-    private static async Task<ClusterSilo> KillOwnerAsync(ProcessCluster cluster, string progressSql, Task requests)
+    private static async Task KillOwnerAsync(
+        ProcessCluster cluster,
+        ClusterSilo owner,
+        string progressSql,
+        Task requests
+    )
     {
         var startedAt = TimeProvider.System.GetTimestamp();
-        ClusterSilo? owner = null;
         await Poll.UntilAsync(
-            async () =>
-            {
-                var names = await QueryAsync<string>(
-                    cluster,
-                    "SELECT application_name FROM pg_stat_activity WHERE query LIKE '%tally_sign_up s%'"
-                );
-                owner ??= cluster.Silos.FirstOrDefault(silo => names.Contains(silo.Name, StringComparer.Ordinal));
-                return requests.IsCompleted
-                    || (owner is not null && await CountAsync(cluster, progressSql) >= Places / 10);
-            },
+            async () => requests.IsCompleted || await CountAsync(cluster, progressSql) >= Places / 10,
             Cancellation
         );
         Assert.False(requests.IsCompleted, $"The requests ended before the kill. {requests.Exception?.InnerException}");
-        await owner!.Process.KillAsync();
+        await owner.Process.KillAsync();
         var stored = await CountAsync(cluster, progressSql);
         await requests.WaitAsync(Cancellation);
         var elapsed = TimeProvider.System.GetElapsedTime(startedAt);
         TestContext.Current.TestOutputHelper!.WriteLine($"Killed at {stored} rows. All succeeded after {elapsed}.");
-        return owner;
     }
 
     /// <summary>Posts from the visitor's own address, and again while the page reports the outage.</summary>
@@ -118,6 +130,7 @@ public sealed class OverbookingTests
     {
         using var deadline = Deadline.Start();
         using var client = cluster.Apis[0].Process.CreateClientFrom($"127.1.{visitor / 250}.{(visitor % 250) + 1}");
+        client.Timeout = Timeout.InfiniteTimeSpan;
         using var form = new FormUrlEncodedContent([
             new("name", "Ada"),
             new("email", $"visitor{visitor}@example.org"),
