@@ -117,6 +117,23 @@ public sealed class ConsoleBrowser : IAsyncDisposable
         return await File.ReadAllBytesAsync(await download.PathAsync());
     }
 
+    /// <summary>Counts each click on a link or button, and each field that is filled in, ticked or chosen.</summary>
+    /// <param name="steps">The steps to count, which must not reload the page.</param>
+    public async Task<int> CountActionsAsync(Func<Task> steps)
+    {
+        await Page.EvaluateAsync(
+            """
+            () => {
+              window.actions = new Set();
+              addEventListener('click', (event) => event.target.closest('a, button') && actions.add(event), true);
+              addEventListener('input', (event) => actions.add(event.target), true);
+            }
+            """
+        );
+        await steps();
+        return await Page.EvaluateAsync<int>("() => actions.size");
+    }
+
     public async ValueTask DisposeAsync()
     {
         if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)

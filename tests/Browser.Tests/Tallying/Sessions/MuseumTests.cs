@@ -5,15 +5,6 @@ namespace Actors.Browser.Tests.Tallying;
 /// <summary>Tests a museum's free entry in slots of 30 minutes, starting from an empty installation.</summary>
 public sealed class MuseumTests
 {
-    /// <summary>Counts each click on a link or button, and each field that is filled in, ticked or chosen.</summary>
-    private const string CountActions = """
-        () => {
-          window.actions = new Set();
-          addEventListener('click', (event) => event.target.closest('a, button') && actions.add(event), true);
-          addEventListener('input', (event) => actions.add(event.target), true);
-        }
-        """;
-
     private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -36,9 +27,7 @@ public sealed class MuseumTests
         await desk.Field("Name").FillAsync("Museum");
         await desk.SubmitDialogAsync();
 
-        await desk.Page.EvaluateAsync(CountActions);
-        await PublishAsync(desk);
-        Assert.InRange(await desk.Page.EvaluateAsync<int>("() => actions.size"), 10, 15);
+        Assert.InRange(await desk.CountActionsAsync(() => PublishAsync(desk)), 10, 15);
 
         await BookAsync(new Uri(api.BaseAddress, "/events/museum"), smtp);
         using var museum = new CampaignClient(api.CreateClient(), "museum");

@@ -55,7 +55,10 @@ public sealed class WorkshopTests : IAsyncLifetime
     [Fact]
     public async Task Family_WithoutJavaScript_BooksSeveralDatesAndHearsOfEveryChange()
     {
-        await PublishAsync();
+        await _desk.ClickAsync("New event");
+        await _desk.Field("Name").FillAsync("Pottery");
+        await _desk.SubmitDialogAsync();
+        Assert.InRange(await _desk.CountActionsAsync(PublishAsync), 10, 15);
 
         await SignUpAsync(Family, ["Léa Roy", "Tom Roy"], First, Second);
         await OpenMailAsync(Family, "your tickets");
@@ -98,13 +101,8 @@ public sealed class WorkshopTests : IAsyncLifetime
         await _desk.Row(First).ScrollIntoViewIfNeededAsync();
     }
 
-    /// <summary>From the empty event on, this takes 12 clicks and entries.</summary>
     private async Task PublishAsync()
     {
-        await _desk.ClickAsync("New event");
-        await _desk.Field("Name").FillAsync("Pottery");
-        await _desk.SubmitDialogAsync();
-
         await _desk.ClickAsync("Sessions");
         await _desk.ClickAsync("Add sessions");
         await _desk.Field("First day").FillAsync("2036-01-09");

@@ -243,6 +243,30 @@ public sealed class TicketPageTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Pass_ForASession_ShowsItsTimesWithoutTheMargins()
+    {
+        using var certificate = new TestWalletCertificate();
+        await using var signing = certificate.CreateApi();
+        using var campaign = await signing.NewCampaignAsync();
+        await campaign.PutAsync("", new { name = "Clay", timeZone = "Europe/Paris" });
+        var start = new DateTimeOffset(2036, 1, 9, 13, 30, 0, TimeSpan.Zero);
+        var schedule = signing.Services.GetRequiredService<IGrainFactory>().GetEventScheduleGrain(campaign.Slug);
+        var added = await schedule.AddAsync([new(start, start.AddHours(1))], places: 2);
+        var id = Guid.NewGuid();
+        await campaign.PutAsync($"/certificates/{id}", new { sessionId = added.Sessions[0].Id });
+        var url = (await TestTicket.LoadAsync(campaign, $"{id}")).GetFileUrl("ticket.pkpass");
+
+        var file = await campaign.AnonymousClient.GetByteArrayAsync(new Uri($"{url}&language=en"), Cancellation);
+
+        await using var archive = new ZipArchive(new MemoryStream(file));
+        await using var json = await archive.GetEntry("pass.json")!.OpenAsync(Cancellation);
+        var pass = (await JsonNode.ParseAsync(json, cancellationToken: Cancellation))!;
+        var dates = (string?)pass["eventTicket"]!["auxiliaryFields"]![0]!["value"];
+        Assert.Contains("Wednesday 9 January 2036, 14:30–15:30", dates, StringComparison.Ordinal);
+        Assert.Equal(start, (DateTimeOffset)pass["relevantDate"]!);
+    }
+
+    [Fact]
     public async Task Pass_WithAnExpiredCertificate_IsNotOfferedAndIsReported()
     {
         using var certificate = new TestWalletCertificate(daysLeft: -1);
