@@ -275,7 +275,7 @@ internal sealed class ScheduleGrain(
         }
     }
 
-    private async Task TellOfMoveAsync(EventSession session, ScheduleNotice notice, CancellationToken cancellationToken)
+    private async Task NotifyMoveAsync(EventSession session, ScheduleNotice notice, CancellationToken cancellationToken)
     {
         var now = time.GetUtcNow();
         var hasFailures = _progress.Failed > 0;
@@ -301,7 +301,7 @@ internal sealed class ScheduleGrain(
         else if (pass is { IsNoticeDue: true, Session: { } moved })
         {
             await GrainFactory.GetSignUpGrain(Slug).RefreshAsync();
-            await TellOfMoveAsync(moved, pass.ToNotice(intent.Site), cancellationToken);
+            await NotifyMoveAsync(moved, pass.ToNotice(intent.Site), cancellationToken);
         }
 
         DateTimeOffset? repeatAt = isFirst || _progress.Failed > 0 ? time.GetUtcNow() + s_repeatDelay : null;

@@ -52,7 +52,7 @@ internal sealed partial class ColumnValues
     public bool ConsistsOfStatuses =>
         HasSeveralStatuses && (_knownCount * 2 > RowCount || (Filled.Count == All.Count && Splits));
 
-    /// <summary>Whether every row has a date or an amount above 0, so that "Paid" excludes nobody.</summary>
+    /// <summary>Whether every row has a date or an amount above 0, so that "Paid" excludes no row.</summary>
     public bool HasFigureInEveryRow => All.TrueForAll(value => IsFigure(value.Text));
 
     /// <summary>Whether a few words or codes fill most rows, or only some rows have a date.</summary>

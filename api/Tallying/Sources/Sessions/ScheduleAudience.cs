@@ -1,6 +1,6 @@
 namespace Actors.Api.Tallying.Sources;
 
-/// <summary>The people whom a move or a call-off would affect.</summary>
+/// <summary>Counts the people affected by a move or a call-off.</summary>
 /// <param name="Tickets">The tickets that are neither revoked nor over.</param>
 /// <param name="Waiting">The sign-ups that are on the waiting list or have an offer.</param>
 /// <param name="Emails">The number of emails, which is one for each address.</param>

@@ -3,7 +3,7 @@ namespace Actors.Tallying.Mail;
 /// <summary>Deletes old reminders, and the emails to parties whose sign-up is gone.</summary>
 internal sealed class OutboxRetention(Tables tables, TimeProvider time)
 {
-    /// <summary>Longer than the mail queue retries, and long enough for staff to see whom a call-off missed.</summary>
+    /// <summary>Longer than the mail queue retries, and long enough for staff to review failed call-off emails.</summary>
     private static readonly TimeSpan s_period = TimeSpan.FromDays(7);
 
     public async Task ApplyAsync(CancellationToken cancellationToken)

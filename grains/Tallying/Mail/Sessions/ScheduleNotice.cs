@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Mail;
 
-/// <summary>An email to everybody whom a session or an event concerns, in the product's own words.</summary>
+/// <summary>A move, call-off or reminder email for a session or an event. Its wording is built in.</summary>
 /// <param name="SessionId">The session, or null for the whole event without its past sessions.</param>
 /// <param name="Revision">The session's revision. For an event, any number that tells its notices apart.</param>
 /// <param name="Site">See <see cref="AttendeeMailTemplate.Site"/>.</param>

@@ -4,7 +4,7 @@ namespace Actors.Tallying.Sources;
 /// <param name="Session">The session as it is after the change, or null if the whole event is called off.</param>
 /// <param name="Text">What the organiser adds to the emails, or null.</param>
 /// <param name="RepeatAt">When the pass is due, or null for the first, which is due at once.</param>
-/// <param name="IsNoticeDue">Whether some people may not have been told of a move.</param>
+/// <param name="IsNoticeDue">Whether the email about a move still has to be requested.</param>
 internal sealed record ScheduleFollowUp(
     EventSession? Session,
     string? Text,
