@@ -210,7 +210,7 @@ public abstract class Tables(StorageHealth health)
     /// <summary>Runs a query on a connection. The callback may be retried.</summary>
     protected abstract ValueTask<T> ReadAsync<T>(Func<DbConnection, Task<T>> read, CancellationToken cancellationToken);
 
-    /// <summary>Runs a write in its own transaction.</summary>
+    /// <summary>Runs a write atomically. The callback may run again after a rollback.</summary>
     protected abstract ValueTask<T> WriteAsync<T>(
         Func<DbConnection, Task<T>> write,
         CancellationToken cancellationToken

@@ -29,6 +29,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     private readonly ObjectPool<SqliteConnection> _readConnections;
     private readonly SemaphoreSlim _writeLock = new(1);
     private readonly SqliteConnection _writeConnection;
+    private readonly GroupCommit _commits;
     private readonly ConcurrentDictionary<(string Table, string Columns), string> _insertSql = [];
     private readonly Dictionary<(string Table, string Columns), SqliteInsert> _preparedInserts = [];
 
@@ -37,6 +38,7 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         : base(health)
     {
         _writeConnection = new CachingSqliteConnection(connectionString);
+        _commits = new GroupCommit(_writeConnection, TimeProvider.System);
         _readConnections = new DefaultObjectPoolProvider { MaximumRetained = MaxIdleReaders }.Create(
             new ReadConnectionPolicy(connectionString)
         );
@@ -93,7 +95,9 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
     public override ValueTask<AppendResult> InsertAsync(AppendBatch rows)
     {
         var sql = _insertSql.GetOrAdd((rows.Table, rows.Columns), static (_, batch) => BuildInsertSql(batch), rows);
-        return this.TraceAsync("SQL write", sql, () => WriteAsync(InsertRowsAsync, CancellationToken.None));
+        return this.TraceAsync("SQL write", sql, () =>
+            CommitAsync(InsertRowsAsync, isUrgent: true, CancellationToken.None)
+        );
 
         async Task<AppendResult> InsertRowsAsync(DbConnection connection)
         {
@@ -168,26 +172,31 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         }
     }
 
-    protected override async ValueTask<T> WriteAsync<T>(
+    protected override ValueTask<T> WriteAsync<T>(
         Func<DbConnection, Task<T>> write,
+        CancellationToken cancellationToken
+    ) => CommitAsync(write, isUrgent: false, cancellationToken);
+
+    private async ValueTask<T> CommitAsync<T>(
+        Func<DbConnection, Task<T>> write,
+        bool isUrgent,
         CancellationToken cancellationToken
     )
     {
-        Waits.RecordWrite();
-        await _writeLock.WaitAsync(cancellationToken);
+        T result = default!;
+        var pending = new GroupCommit.PendingWrite(async connection => result = await write(connection))
+        {
+            IsUrgent = isUrgent,
+        };
+        await WaitForTurnAsync(pending, cancellationToken);
         try
         {
-            // The driver blocks the calling thread on disk I/O, so move the write off the grain's scheduler.
-            var result = await Task.Run(
-                async () =>
-                {
-                    await using var transaction = await _writeConnection.BeginTransactionAsync(CancellationToken.None);
-                    var writeResult = await write(_writeConnection);
-                    await transaction.CommitAsync(CancellationToken.None);
-                    return writeResult;
-                },
-                CancellationToken.None
-            );
+            if (!pending.IsCommitted)
+            {
+                // The driver blocks the calling thread on disk I/O, so move the write off the grain's scheduler.
+                await Task.Run(() => _commits.CommitAsync(pending), CancellationToken.None);
+            }
+
             Health.Report(problem: null);
             return result;
         }
@@ -205,6 +214,27 @@ internal sealed class SqliteTables : Tables, ISqliteWriter, IDisposable
         finally
         {
             _writeLock.Release();
+        }
+    }
+
+    /// <summary>Takes the write lock. If this is cancelled, nothing has been written.</summary>
+    private async Task WaitForTurnAsync(GroupCommit.PendingWrite pending, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        Waits.RecordWrite();
+        _commits.Add(pending);
+        try
+        {
+            await _writeLock.WaitAsync(cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            if (_commits.TryRemove(pending))
+            {
+                throw;
+            }
+
+            await _writeLock.WaitAsync(CancellationToken.None);
         }
     }
 
