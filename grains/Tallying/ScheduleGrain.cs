@@ -211,7 +211,7 @@ internal sealed class ScheduleGrain(
     private async Task PublishAsync()
     {
         var callOff = Intent?.CallOff;
-        var span = new SessionSpan(await sessions.FindSpanAsync(Slug, CancellationToken.None));
+        var span = new SessionSpan(await FindSpanAsync());
         await Rules.ChangeAsync(new EntryRulesChange(CallOff: callOff is not null, Sessions: span));
         if (callOff is not null)
         {
@@ -219,6 +219,14 @@ internal sealed class ScheduleGrain(
         }
 
         GrainFactory.GetReaderDirectoryGrain(Slug).NotifyConfigurationAsync().Ignore();
+    }
+
+    /// <summary>Leaves out called-off sessions, unless the event or all of its sessions are called off.</summary>
+    private async Task<TimeWindow?> FindSpanAsync()
+    {
+        var isCalledOff = await CheckEventAsync() is ScheduleStatus.CalledOff;
+        var held = isCalledOff ? null : await sessions.FindHeldSpanAsync(Slug, CancellationToken.None);
+        return held ?? await sessions.FindSpanAsync(Slug, CancellationToken.None);
     }
 
     private async Task<ScheduleOutcome> ReadOutcomeAsync(Guid id) =>

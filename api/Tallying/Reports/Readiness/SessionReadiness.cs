@@ -64,7 +64,7 @@ internal sealed class SessionReadiness(EventSessionStore store) : IReadinessSour
     private async Task<ReadinessFinding?> CheckEndAsync(ReadinessContext context, CancellationToken cancellationToken)
     {
         if (
-            await store.FindSpanAsync(context.Campaign.Slug, cancellationToken) is not { } span
+            await store.FindHeldSpanAsync(context.Campaign.Slug, cancellationToken) is not { } span
             || span.Until - span.From < s_standingSeries
             || span.Until - context.Forecast.Now > s_notice
         )

@@ -75,15 +75,11 @@ public sealed class EventSessionStore(Tables tables)
 
     /// <summary>Returns the time from the first start to the last end, or null if the event has no sessions.</summary>
     public ValueTask<TimeWindow?> FindSpanAsync(string campaign, CancellationToken cancellationToken) =>
-        tables.FindAsync(
-            """
-            SELECT starts_at, (SELECT max(ends_at) FROM tally_session WHERE campaign = @campaign) AS ends_at
-            FROM tally_session WHERE campaign = @campaign ORDER BY starts_at LIMIT 1
-            """,
-            new { campaign },
-            (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),
-            cancellationToken
-        );
+        QuerySpanAsync("campaign = @campaign", campaign, cancellationToken);
+
+    /// <summary>Like <see cref="FindSpanAsync"/>, but without the sessions that are called off.</summary>
+    public ValueTask<TimeWindow?> FindHeldSpanAsync(string campaign, CancellationToken cancellationToken) =>
+        QuerySpanAsync("campaign = @campaign AND NOT is_called_off", campaign, cancellationToken);
 
     /// <summary>Returns the times that a session had before its last move, or null.</summary>
     public ValueTask<TimeWindow?> FindFormerTimesAsync(Guid id, CancellationToken cancellationToken) =>
@@ -210,6 +206,22 @@ public sealed class EventSessionStore(Tables tables)
             $"SELECT {Columns} FROM tally_session s WHERE {condition} ORDER BY {Order} LIMIT {limit}",
             parameters,
             (SessionRow row) => row.ToSession(),
+            cancellationToken
+        );
+
+    private ValueTask<TimeWindow?> QuerySpanAsync(
+        string condition,
+        string campaign,
+        CancellationToken cancellationToken
+    ) =>
+        tables.FindAsync(
+            $"""
+            SELECT starts_at,
+              (SELECT ends_at FROM tally_session WHERE {condition} ORDER BY ends_at DESC LIMIT 1) AS ends_at
+            FROM tally_session WHERE {condition} ORDER BY starts_at LIMIT 1
+            """,
+            new { campaign },
+            (SpanRow row) => (TimeWindow?)new TimeWindow(row.StartsAt, row.EndsAt),
             cancellationToken
         );
 

@@ -116,6 +116,21 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task CallOff_LastSession_ShortensTheEventUnlessNoneIsLeft()
+    {
+        var before = await ReadDetailsAsync();
+
+        await Schedule.CallOffAsync(_second.Id, Site, text: null);
+        Assert.Equal(EventDays.GetDate(_first.End, before), (await ReadDetailsAsync()).EndDate);
+
+        await Schedule.CallOffAsync(_first.Id, Site, text: null);
+        Assert.Equal(before.EndDate, (await ReadDetailsAsync()).EndDate);
+
+        async Task<EventDetails> ReadDetailsAsync() =>
+            (await Grains.GetEntryRulesGrain(Slug).GetAsync()).GetCurrent().Event;
+    }
+
+    [Fact]
     public async Task CallOff_WholeEvent_SparesWhatIsOverAndRefusesWhatIsNew()
     {
         var yesterday = SessionRules.ToWholeSeconds(_world.Now.AddHours(-25), _world.Now.AddHours(-24));

@@ -54,6 +54,16 @@ public abstract class EventSessionConformance<THarness> : StorageConformance<THa
     }
 
     [Fact]
+    public async Task HeldSpan_FirstAndLastSessionCalledOff_LeavesThemOut()
+    {
+        var first = CreateSlot(0) with { IsCalledOff = true };
+        var last = CreateSlot(60) with { IsCalledOff = true };
+        await Store.AddAsync(Campaign, [first, CreateSlot(30), last], Cancellation);
+
+        Assert.Equal(new TimeWindow(At(30), At(60)), await Store.FindHeldSpanAsync(Campaign, Cancellation));
+    }
+
+    [Fact]
     public async Task FollowUp_OvertakenByACallOff_IsNotEndedByTheEarlierPass()
     {
         var session = CreateSlot(0);
