@@ -47,6 +47,23 @@ internal sealed class SessionChoiceService(
         var withChosen = listed.Contains(chosen) ? listed : listed.Insert(0, chosen);
         return new(details, withChosen, isPartial, chosen, tickets.GetValueOrDefault(chosen.Id));
     }
+
+    /// <summary>Returns the day of the current or next session if many sessions have passed, or else null.</summary>
+    public async Task<DateOnly?> FindDefaultDayAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var now = time.GetUtcNow();
+        if (await sessions.ListNextAsync(slug, now, limit: 1, cancellationToken) is not [var next])
+        {
+            return null;
+        }
+
+        var current = await rules.GetCurrentAsync(slug);
+        var day = ZoneDays.GetDay(current, current.Zones[0], next.Start);
+        var before = new TimeWindow(DateTimeOffset.UnixEpoch, ZoneDays.GetPeriod(current, current.Zones[0], day).From);
+        var earlier = await sessions.ListAsync(slug, before, MaxListed + 1, cancellationToken);
+        return earlier.Length > MaxListed ? day : null;
+    }
 }
 
 /// <param name="IsPartial">Whether the event has too many sessions to list them all.</param>

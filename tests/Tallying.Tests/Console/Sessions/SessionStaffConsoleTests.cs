@@ -48,6 +48,8 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
 
         await using var live = await host.OpenPageAsync("/console/campaigns/staff-booking");
         await live.WaitUntilAsync(() => live.ShowsText("1 session has more tickets than places."));
+        live.ShouldShow($"Next session: {First} · 0 tickets");
+        Assert.Empty(live.GetTexts("#current-session"));
         await using var reports = await host.OpenPageAsync("/console/campaigns/staff-booking/reports");
         await reports.FillAsync("Day", "2132-01-02");
         await reports.WaitUntilAsync(() => reports.ShowsText(Late));
@@ -73,6 +75,34 @@ public sealed class SessionStaffConsoleTests(ConsoleHost host)
             await page.ClickAsync("More actions");
             await page.ClickAsync(action);
         }
+    }
+
+    [Fact]
+    public async Task Attendees_AfterManySessions_OpenOnTheNextDayButAreSearchedOnAll()
+    {
+        await using var form = await OpenAsync("staff-history", weeks: 2);
+        await form.ClickAsync("Add attendee");
+        await form.FillAsync("Given name", "Bob");
+        await ChooseAsync(form, Second);
+        await form.SubmitAsync();
+        await host.PostAsync(
+            "/api/campaigns/staff-history/sessions",
+            new
+            {
+                start = "2025-01-01T14:00",
+                end = "2025-01-01T16:00",
+                repeat = "FREQ=DAILY;COUNT=61",
+            }
+        );
+
+        await using var page = await host.OpenPageAsync("/console/campaigns/staff-history/people");
+        await page.WaitUntilAsync(() => page.GetTexts("input[value='2130-01-04']").Length == 1);
+        Assert.Single(page.GetTexts("input[type=date]"));
+        page.ShouldHaveNoRow("Bob");
+
+        await page.FillAsync("Search", "Bob");
+        await page.WaitUntilAsync(() => page.ShowsText("Bob"));
+        page.ShouldHaveRow("Bob", Second);
     }
 
     private static async Task ChooseAsync(ConsolePage page, string session)
