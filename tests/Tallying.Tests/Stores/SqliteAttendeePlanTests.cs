@@ -32,6 +32,20 @@ public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
         await AssertIsCoveredAsync(AttendeeSnapshot.CreateLinesSql(filter), filter);
     }
 
+    [Fact]
+    public async Task List_OfOneDayOfASeries_ReadsNoIndexOfTheWholeEvent()
+    {
+        var scans = new SampleScans(Storage);
+        var rules = scans.Rules with { Event = scans.Rules.Event with { HasSessions = true } };
+        var filter = new AttendeeFilterSql(Tables, "expo", new(rules, scans.Time, Day: new DateOnly(2027, 1, 6)));
+        var query = new ListQuery(Sort: AttendanceStore.SurnameSort);
+        var sql = Lists.BuildSelect(AttendanceStore.CreateListSql(filter, query), query, filter.Where);
+
+        var plan = await Tables.ListAsync<SqlitePlanRow>($"EXPLAIN QUERY PLAN {sql}", filter.Parameters, Cancellation);
+
+        Assert.All(plan, step => Assert.DoesNotMatch(@"^SCAN a\b|\(campaign=\?\)", step.Detail));
+    }
+
     private AttendeeFilterSql CreateFilter(string status)
     {
         var scans = new SampleScans(Storage);

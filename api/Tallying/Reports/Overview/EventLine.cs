@@ -6,5 +6,6 @@ public sealed record EventLine(
     CampaignSchedule Schedule,
     CampaignPhase Phase,
     CampaignTotals Totals,
-    Attendance? Today
+    Attendance? Today,
+    bool OmitsEarlierSessions
 );

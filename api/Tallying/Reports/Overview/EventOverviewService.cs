@@ -79,7 +79,8 @@ internal sealed class EventOverviewService(
         {
             var totals = await figures.GetTotalsAsync(caller, schedule, now, cancellationToken);
             var today = await figures.FindTodayAsync(caller, schedule, now, cancellationToken);
-            lines.Add(new EventLine(schedule, schedule.GetPhase(now), totals, today));
+            var omitsEarlierSessions = schedule.FindTotalsStart(now) is not null;
+            lines.Add(new EventLine(schedule, schedule.GetPhase(now), totals, today, omitsEarlierSessions));
         }
 
         var counts = readable.CountBy(schedule => schedule.GetPhase(now)).ToDictionary();

@@ -41,7 +41,7 @@ internal sealed class EventTotalsReader(
             {
                 // An overview is still useful while the attendee list is behind, so do not wait for it.
                 await index.TryCatchUpAsync(slug, cancel);
-                return await store.GetTotalsAsync(slug, cancel);
+                return await store.GetTotalsAsync(slug, cancel, schedule.FindTotalsStart(now));
             },
             cancellationToken
         );

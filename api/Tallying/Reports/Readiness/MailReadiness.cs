@@ -20,7 +20,7 @@ internal sealed class MailReadiness(
         }
 
         var (caller, campaign, forecast, version, language) = context;
-        var counts = await counter.CountAsync(campaign.Slug, forecast.Rules, cancellationToken);
+        var counts = await counter.CountAsync(campaign.Slug, forecast.Rules, cancellationToken, skipPastSessions: true);
         var outdated = await SelectAsync(nameof(counts.Outdated), counts.Outdated, cancel =>
             SelectOutdatedAsync(context, cancel)
         );

@@ -13,10 +13,16 @@ internal sealed class AttendeeFilterSql
     /// <summary><see cref="IsExpected"/> without a zone or day, which does not depend on the rules.</summary>
     public const string IsExpectedAtEvent = $"({IsValid} OR a.first_entry IS NOT NULL)";
 
+    /// <summary>Selects a campaign's certificates without reading those of sessions before <c>@since</c>.</summary>
+    /// <remarks>The outer query must not name the campaign, or SQLite reads all of its attendees.</remarks>
+    public const string SelectTicketsSince =
+        "SELECT certificate FROM tally_certificate WHERE campaign = @campaign AND signed_until > @since";
+
     /// <summary>Stands for every ticket type that the rules do not restrict or allow by name, and for none.</summary>
     private const string OtherTypes = "";
 
     private readonly AttendeeFilter _filter;
+    private readonly string _isCandidate;
     private readonly string _isEntitled;
     private readonly string _isSelected;
     private readonly string _wasEntitled;
@@ -43,6 +49,7 @@ internal sealed class AttendeeFilterSql
         }
 
         _entryCondition = CreateEntryCondition();
+        _isCandidate = CreateCandidateCondition();
         _isSelected = filter.Selection is { } selection
             ? ReadinessStore.CreateCondition(tables, selection, Parameters)
             : "1 = 1";
@@ -64,7 +71,7 @@ internal sealed class AttendeeFilterSql
             ? $"{Where} AND a.first_entry IS NOT NULL"
             : Where;
 
-    public string CampaignAndType => $"{GetCampaignAndTypeCondition("a")} AND {_isSelected}";
+    public string CampaignAndType => $"{_isCandidate} {GetTypeCondition("a")} AND {_isSelected}";
 
     public string Status =>
         $"""
@@ -108,7 +115,7 @@ internal sealed class AttendeeFilterSql
                 """,
             (null, true) => $"""
                 SELECT min(e.time) AS arrival FROM tally_entry e
-                WHERE {GetCampaignAndTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
+                WHERE e.campaign = @campaign {GetTypeCondition("e")} AND ({_entryCondition}) GROUP BY e.certificate
                 """,
             _ => $"SELECT first_entry AS arrival FROM tally_attendee a WHERE {CampaignAndType} AND {HasEntered}",
         };
@@ -156,10 +163,30 @@ internal sealed class AttendeeFilterSql
             _ => throw new InvalidOperationException($"The status filter {_filter.Status} does not exist."),
         };
 
-    private string GetCampaignAndTypeCondition(string row) =>
-        _filter.Type is null
-            ? $"{row}.campaign = @campaign"
-            : $"{row}.campaign = @campaign AND {row}.ticket_type = @type";
+    private string GetTypeCondition(string row) => _filter.Type is null ? "" : $"AND {row}.ticket_type = @type";
+
+    /// <summary>
+    /// Creates the condition by which the database finds the campaign's attendees. For one day of a series, it skips
+    /// the tickets of earlier sessions, unless they were let in that day.
+    /// </summary>
+    private string CreateCandidateCondition()
+    {
+        if (_filter is not { Rules.Event.HasSessions: true, Day: not null, SessionId: null })
+        {
+            return "a.campaign = @campaign";
+        }
+
+        var periods = _filter.Zones.Select(_filter.GetPeriod).ToList();
+        Parameters["since"] = ColumnTypes.ToTicks(periods.Min(period => period.From));
+        Parameters["dayEnd"] = ColumnTypes.ToTicks(periods.Max(period => period.Until));
+        var zones = string.Join(", ", periods.Select((_, index) => $"@zone{index}"));
+        return $"""
+            a.certificate IN (
+              {SelectTicketsSince} AND coalesce(validity_start, 0) < @dayEnd
+              UNION ALL SELECT certificate FROM tally_entry
+              WHERE campaign = @campaign AND zone IN ({zones}) AND time >= @since AND time < @dayEnd)
+            """;
+    }
 
     private string SelectFromFirstEntry(string column) =>
         $"(SELECT e.{column} {FromEntries} ORDER BY e.time, e.event_id LIMIT 1)";

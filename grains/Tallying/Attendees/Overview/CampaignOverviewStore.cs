@@ -58,8 +58,16 @@ public sealed class CampaignOverviewStore(Tables tables)
         );
 
     /// <summary>Returns the totals, as far as <see cref="AttendanceIndex"/> has caught up.</summary>
-    public async Task<CampaignTotals> GetTotalsAsync(string campaign, CancellationToken cancellationToken)
+    /// <param name="since">Leaves out the tickets of the sessions before this time.</param>
+    public async Task<CampaignTotals> GetTotalsAsync(
+        string campaign,
+        CancellationToken cancellationToken,
+        DateTimeOffset? since = null
+    )
     {
+        var isCounted = since is null
+            ? "campaign = @campaign"
+            : $"certificate IN ({AttendeeFilterSql.SelectTicketsSince})";
         var rows = await tables.ListAsync<CampaignTotals>(
             $"""
             SELECT count(*) FILTER (WHERE {AttendeeFilterSql.IsExpectedAtEvent}) AS attendees,
@@ -67,10 +75,11 @@ public sealed class CampaignOverviewStore(Tables tables)
               (SELECT count(*) FROM tally_open_conflict WHERE campaign = @campaign) AS open_conflicts,
               (SELECT count(*) FROM {OutboxSql.WithCertificate}
                 WHERE m.campaign = @campaign AND {OutboxSql.IsTicketMail} AND m.state = {(int)OutboxState.Failed}
-                  AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}) AS failed_emails
-            FROM tally_attendee a WHERE campaign = @campaign
+                  AND {HolderStore.CanBeIssuedSql} AND {OutboxSql.IsCurrentAddress}
+                  AND c.signed_until > @since) AS failed_emails
+            FROM tally_attendee a WHERE {isCounted}
             """,
-            new { campaign },
+            new { campaign, since = since ?? DateTimeOffset.UnixEpoch },
             cancellationToken
         );
         return rows[0];

@@ -17,17 +17,22 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
         $"FROM tally_certificate c LEFT JOIN tally_outbox m ON {OutboxSql.IsOwnTicketMail} "
         + $"WHERE c.campaign = @campaign AND {HolderStore.CanBeIssuedSql}";
 
-    private readonly ConcurrentDictionary<string, CachedCounts> _cache = new(StringComparer.Ordinal);
+    /// <summary>The index on <c>signed_until</c> skips the tickets of past sessions.</summary>
+    private const string FromCurrentTicketsSql = $"{FromTicketsSql} AND c.signed_until > @now";
+
+    private readonly ConcurrentDictionary<(string Campaign, bool SkipsPast), CachedCounts> _cache = new();
 
     /// <summary>Returns the counts. Counting 100,000 tickets takes a second, so they are kept until a change.</summary>
     /// <param name="rules">The rules, current or planned, that decide which tickets are outdated.</param>
     public async Task<TicketMailCounts> CountAsync(
         string campaign,
         EntryRules rules,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        bool skipPastSessions = false
     )
     {
         var now = time.GetUtcNow();
+        var skipsPast = skipPastSessions && rules.Event.HasSessions;
         var version = await tables.FindAsync<VersionRow>(
             """
             SELECT (SELECT max(change) FROM tally_certificate WHERE campaign = @campaign) AS change,
@@ -37,7 +42,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             cancellationToken
         );
         if (
-            _cache.TryGetValue(campaign, out var known)
+            _cache.TryGetValue((campaign, skipsPast), out var known)
             && known.Version == version
             && now < known.NextExpiry
             && EntryRulesEditor.AreEqual(known.Rules, rules)
@@ -50,9 +55,9 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             $"""
             SELECT {OutboxSql.TicketMailState} AS state, {s_timesColumns},
               count(*) AS count, count(c.barcodes) AS from_shop
-            {FromTicketsSql} GROUP BY 1, 2, 3, 4, 5, 6, 7
+            {(skipsPast ? FromCurrentTicketsSql : FromTicketsSql)} GROUP BY 1, 2, 3, 4, 5, 6, 7
             """,
-            new { campaign },
+            new { campaign, now },
             cancellationToken
         );
         var written = groups.Where(group => group.State is Unsent or (int)OutboxState.Queued or (int)OutboxState.Sent);
@@ -74,7 +79,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
             Outdated = SelectOutdated(written, rules).Sum(group => group.Count),
         };
         var nextExpiry = groups.Where(group => group.ValidityEnd > now).Min(group => group.ValidityEnd);
-        _cache[campaign] = new(version, rules, counts, nextExpiry ?? DateTimeOffset.MaxValue);
+        _cache[(campaign, skipsPast)] = new(version, rules, counts, nextExpiry ?? DateTimeOffset.MaxValue);
         return counts;
 
         int CountIn(int state) => groups.Where(group => group.State == state).Sum(group => group.Count);
@@ -105,20 +110,21 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
+        var now = time.GetUtcNow();
         var written = await tables.ListAsync<WrittenRow>(
             $"""
-            SELECT m.certificate, m.mail, m.recipient, {s_timesColumns} {FromTicketsSql}
+            SELECT m.certificate, m.mail, m.recipient, {s_timesColumns} {FromCurrentTicketsSql}
               AND {OutboxSql.TicketMailState} IN ({(int)OutboxState.Queued}, {(int)OutboxState.Sent})
             """,
-            new { campaign },
+            new { campaign, now },
             cancellationToken
         );
         var unsent = await tables.ListAsync<UnsentRow>(
             $"""
-            SELECT c.certificate, {AddressSql}, {s_timesColumns} {FromTicketsSql}
+            SELECT c.certificate, {AddressSql}, {s_timesColumns} {FromCurrentTicketsSql}
               AND {OutboxSql.TicketMailState} = {Unsent} AND {OutboxSql.KnownTimes} IS NOT NULL
             """,
-            new { campaign },
+            new { campaign, now },
             cancellationToken
         );
         return
@@ -144,7 +150,7 @@ public sealed class TicketMailCounter(Tables tables, TimeProvider time)
     ) =>
         tables.ListAsync(
             $"""
-            SELECT {AddressSql} {FromTicketsSql} AND {OutboxSql.TicketMailState} = @state
+            SELECT {AddressSql} {FromCurrentTicketsSql} AND {OutboxSql.TicketMailState} = @state
               AND (c.validity_end IS NULL OR c.validity_end > @now) {(skipShopTickets ? "AND c.barcodes IS NULL" : "")}
             """,
             new

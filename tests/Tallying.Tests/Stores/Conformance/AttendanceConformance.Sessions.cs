@@ -36,6 +36,32 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
+    public async Task Figures_OfASeries_CountAnEarlierTicketOnlyOnTheDayOfItsEntry()
+    {
+        Scans.Rules = Scans.Rules with { Event = Scans.Rules.Event with { HasSessions = true } };
+        var past = await AddSessionAsync(Scans.Time.AddDays(-7));
+        await AddTicketAsync(past);
+        await AddTicketAsync(past);
+        await AddTicketAsync(await AddSessionAsync(Scans.Time.AddDays(7)));
+        var current = await AddTicketAsync(await AddSessionAsync(Scans.Time));
+        var pass = await SaveCertificateAsync(Guid.NewGuid(), new TextPair("name", "Pass"));
+        var late = await AddTicketAsync(past);
+        await Scans.EnterAsync(late);
+        Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
+        var today = Everybody with { Day = ZoneDays.GetDay(Scans.Rules, Scans.Rules.Zones[0], Scans.Time) };
+        var counter = new TicketMailCounter(Storage.GetService<Tables>(), new FakeTimeProvider(Scans.Time));
+
+        var list = await Store.ListAsync("expo", new(), today, certificate: null, Cancellation);
+        var totals = await Overviews.GetTotalsAsync("expo", Cancellation, since: Scans.Time);
+        var allMail = await counter.CountAsync("expo", Scans.Rules, Cancellation);
+        var currentMail = await counter.CountAsync("expo", Scans.Rules, Cancellation, skipPastSessions: true);
+
+        Assert.Equal(new[] { current, pass, late }.Order(), list.Items.Select(line => line.Id).Order());
+        Assert.Equal((3, 0), (totals.Attendees, totals.CheckedIn));
+        Assert.Equal((6, 3), (allMail.People, currentMail.People));
+    }
+
+    [Fact]
     public async Task ReadinessClasses_OfASeries_LeaveOutPastSessions()
     {
         await AddTicketAsync(await AddSessionAsync(Scans.Time.AddDays(-7)));
