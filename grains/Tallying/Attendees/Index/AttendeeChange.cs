@@ -25,6 +25,11 @@ internal sealed record AttendeeChange(Attendee Attendee, AdmissionState State, b
     /// <summary>Derives everything from the attendee's whole history.</summary>
     public static AttendeeChange FromHistory(Attendee attendee)
     {
+        if (attendee.Rows.Count == 0)
+        {
+            return new AttendeeChange(attendee, AdmissionState.Empty, IsRebuild: true);
+        }
+
         var change = new AttendeeChange(attendee, attendee.State, IsRebuild: true);
         change.Entries.AddRange(attendee.History.GetEntries(attendee.Certificate.Id));
         foreach (var conflict in attendee.History.GetConflicts().Where(found => found.ResolvedAt is null))

@@ -4,12 +4,6 @@ namespace Actors.Tallying.Attendees;
 /// <param name="Rows">The log rows of this certificate and of the certificates that it replaced, oldest first.</param>
 public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRow> Rows)
 {
-    /// <summary>
-    /// The maximum length of <see cref="SearchKey"/>. The search key is stored in a PostgreSQL index together with the
-    /// name, and PostgreSQL limits the size of an index row.
-    /// </summary>
-    private const int MaxSearchKeyLength = 600;
-
     public string Name => Certificate.ReadHolder().GetDisplayName(Certificate.Id, Certificate.Booking?.BuyerName);
 
     public string? Email => NullIfEmpty(Certificate.ReadHolder().Email);
@@ -26,22 +20,7 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
 
     public string? Company => NullIfEmpty(Certificate.ReadHolder().Company);
 
-    /// <summary>
-    /// The text that attendee searches match against: the normalized data and metadata values, as many as fit in
-    /// <see cref="MaxSearchKeyLength"/>.
-    /// </summary>
-    public string SearchKey =>
-        new[] { Name, Email, Reference }
-            .Concat(
-                Certificate.Booking is { } booking ? [booking.Reference, booking.BuyerEmail, booking.BuyerName] : []
-            )
-            .Concat(Certificate.Data.Concat(Certificate.Metadata).Select(pair => pair.Value))
-            .OfType<string>()
-            .Select(text => ColumnText.Truncate(NameKey.From(text)))
-            .Distinct()
-            .Aggregate((keys, key) => keys.Length + key.Length < MaxSearchKeyLength ? $"{keys} {key}" : keys);
-
-    public AttendeeHistory History { get; } = new(Rows);
+    public AttendeeHistory History { get; } = Rows.Count == 0 ? AttendeeHistory.Empty : new(Rows);
 
     /// <summary>The check-in state of the current certificate.</summary>
     public AdmissionState State => History.GetState(Certificate.Id);

@@ -36,6 +36,8 @@ public sealed class AttendeeHistory
         ];
     }
 
+    internal static AttendeeHistory Empty { get; } = new([]);
+
     /// <summary>Returns whether a scan is an entry or exit that was copied from a replaced certificate.</summary>
     public static bool IsCopy(Scan scan) => scan is { IsPassage: true, RelatedEventId: not null };
 
