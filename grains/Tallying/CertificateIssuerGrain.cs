@@ -62,7 +62,8 @@ internal sealed class CertificateIssuerGrain(
         return [.. issued];
     }
 
-    private static BarcodeHash[] GetBarcodes(BatchedSave save) => [.. (save.Command.Ticket?.Barcodes ?? []).Distinct()];
+    private static BarcodeHash[] GetBarcodes(BatchedSave save) =>
+        save.Command.Ticket?.Barcodes is { } barcodes ? [.. barcodes.Distinct()] : [];
 
     private bool IsValid(BatchedSave save) =>
         save.Command.Campaign == Slug

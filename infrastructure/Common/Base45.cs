@@ -8,16 +8,20 @@ public static class Base45
     /// <summary>Encodes each pair of bytes as three characters, and a trailing single byte as two.</summary>
     public static string Encode(ReadOnlySpan<byte> bytes)
     {
-        var text = new StringBuilder(bytes.Length * 3 / 2 + 1);
-        while (bytes is [var high, var low, .. var rest])
+        var text = new char[(bytes.Length * 3 + 1) / 2];
+        var length = 0;
+        for (var index = 0; index < bytes.Length; index += 2)
         {
-            var value = high << 8 | low;
-            text.Append(Alphabet[value % 45]).Append(Alphabet[value / 45 % 45]).Append(Alphabet[value / (45 * 45)]);
-            bytes = rest;
+            var isPair = index + 1 < bytes.Length;
+            var value = isPair ? bytes[index] << 8 | bytes[index + 1] : bytes[index];
+            text[length++] = Alphabet[value % 45];
+            text[length++] = Alphabet[value / 45 % 45];
+            if (isPair)
+            {
+                text[length++] = Alphabet[value / (45 * 45)];
+            }
         }
 
-        return bytes is [var last]
-            ? text.Append(Alphabet[last % 45]).Append(Alphabet[last / 45]).ToString()
-            : text.ToString();
+        return new string(text);
     }
 }

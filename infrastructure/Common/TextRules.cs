@@ -37,8 +37,19 @@ public static class TextRules
     public static bool HasVisibleCharacter(string text) => text.EnumerateRunes().Any(IsVisible);
 
     /// <summary>Returns whether the text is free of control characters.</summary>
-    public static bool IsSingleLine(string text) =>
-        !text.AsSpan().ContainsAnyInRange('\0', '\u001F') && !text.AsSpan().ContainsAnyInRange('\u007F', '\u009F');
+    public static bool IsSingleLine(string text)
+    {
+        // ContainsAnyInRange boxes its arguments until the JIT has optimised it, which is too late for an import.
+        foreach (var character in text)
+        {
+            if (char.IsControl(character))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     /// <summary>Returns whether the text is free of control characters other than line breaks and tabs.</summary>
     public static bool IsMultilineText(string text) =>

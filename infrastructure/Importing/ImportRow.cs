@@ -17,7 +17,7 @@ public sealed record ImportRow(
     public ImmutableArray<ImportChange> Changes { get; init; } = [];
 
     public static string JoinDetails(params string?[] values) =>
-        string.Join(" · ", values.Where(value => !string.IsNullOrEmpty(value)));
+        string.Join(" · ", Array.FindAll(values, value => !string.IsNullOrEmpty(value)));
 
     public ImportRow WarnIfProblem(ImportProblem? problem) =>
         problem is null ? this : this with { Warnings = Warnings.Add(problem) };

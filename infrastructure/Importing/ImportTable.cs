@@ -172,7 +172,7 @@ public sealed partial record ImportTable(
             return new("too_long", Translatable("A value is longer than {max} characters.", SheetLimits.MaxCellLength));
         }
 
-        if (row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
+        if (row.Cells.Length > Headers.Length && row.Cells.Skip(Headers.Length).Any(cell => cell.Length > 0))
         {
             return new(
                 "too_many_cells",

@@ -13,7 +13,16 @@ public sealed record NewTicket(Guid Id, TicketEdit Details)
 
     /// <summary>Counts the characters of the free fields, which are the only part that can be large.</summary>
     public int GetTextLength() =>
-        Details.Fields is { } fields
-            ? fields.Data.Concat(fields.Metadata).Sum(pair => pair.Key.Length + pair.Value.Length)
-            : 0;
+        Details.Fields is { } fields ? GetLength(fields.Data) + GetLength(fields.Metadata) : 0;
+
+    private static int GetLength(ImmutableArray<TextPair> pairs)
+    {
+        var length = 0;
+        foreach (var (key, value) in pairs)
+        {
+            length += key.Length + value.Length;
+        }
+
+        return length;
+    }
 }

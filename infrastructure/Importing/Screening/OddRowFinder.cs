@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Actors.Importing;
 
 /// <summary>Finds totals, footers and headings in any language, by how they differ from the other rows.</summary>
@@ -8,6 +10,8 @@ internal static class OddRowFinder
     private const int MaxFooterRows = 3;
     private const int MinRecordCells = 3;
     private const int MinDateDigits = 4;
+
+    private static readonly SearchValues<char> s_digits = SearchValues.Create("0123456789");
 
     /// <summary>Returns the numbers of the rows that stand out. A row with an email address never does.</summary>
     public static HashSet<int> FindLines(ImportTable table) =>
@@ -79,5 +83,5 @@ internal static class OddRowFinder
     public static bool FollowsEmptyRow(IReadOnlyList<SheetRow> rows, int index) =>
         index > 0 && rows[index].Line > rows[index - 1].Line + 1;
 
-    private static bool HasDigit(string cell) => cell.AsSpan().ContainsAnyInRange('0', '9');
+    private static bool HasDigit(string cell) => cell.AsSpan().ContainsAny(s_digits);
 }

@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Actors.Tallying.Sources;
 
 /// <summary>
@@ -13,6 +15,7 @@ public sealed class ImportBaselines
     private readonly IReadOnlyDictionary<Guid, string> _stored;
     private readonly Dictionary<Guid, string> _inherited = [];
     private readonly Dictionary<Guid, string?> _identities = [];
+    private readonly Dictionary<string, string> _sharedHashes = new(StringComparer.Ordinal);
     private ILookup<string?, LastRow>? _rowsByIdentity;
 
     internal ImportBaselines(EventTickets known)
@@ -106,6 +109,8 @@ public sealed class ImportBaselines
     public Dictionary<Guid, string> GetChanges(IEnumerable<PlannedRow> rows)
     {
         var changes = new Dictionary<Guid, string>();
+        var buffer = new ArrayBufferWriter<byte>();
+        using var writer = new Utf8JsonWriter(buffer);
         foreach (var row in rows.Where(row => row.Incoming.ExportedTicket is null))
         {
             var baseline = Read(row.CertificateId);
@@ -115,10 +120,10 @@ public sealed class ImportBaselines
             baseline.Remove(ImportedValue.BlockedKey);
             foreach (var value in row.ListValues())
             {
-                baseline[value.Key] = Hash(value.Key, value.InFile);
+                baseline[value.Key] = Hash(value);
             }
 
-            var json = JsonSerializer.Serialize(new SortedList<string, string>(baseline, StringComparer.Ordinal));
+            var json = ToJson(baseline, writer, buffer);
             if (json != _stored.GetValueOrDefault(row.CertificateId))
             {
                 changes[row.CertificateId] = json;
@@ -128,6 +133,28 @@ public sealed class ImportBaselines
         return changes;
     }
 
+    /// <summary>Sorts the keys, so that equal baselines have equal texts.</summary>
+    private static string ToJson(
+        Dictionary<string, string> baseline,
+        Utf8JsonWriter writer,
+        ArrayBufferWriter<byte> buffer
+    )
+    {
+        var keys = baseline.Keys.ToArray();
+        Array.Sort(keys, StringComparer.Ordinal);
+        buffer.ResetWrittenCount();
+        writer.Reset();
+        writer.WriteStartObject();
+        foreach (var key in keys)
+        {
+            writer.WriteString(key, baseline[key]);
+        }
+
+        writer.WriteEndObject();
+        writer.Flush();
+        return Encoding.UTF8.GetString(buffer.WrittenSpan);
+    }
+
     private Dictionary<string, string> Read(Guid certificate)
     {
         var json = _stored.GetValueOrDefault(certificate) ?? _inherited.GetValueOrDefault(certificate);
@@ -135,6 +162,24 @@ public sealed class ImportBaselines
     }
 
     private string Hash(string key, string value) => _secret.HashImportedValue($"{key}\n{value}");
+
+    /// <summary>Hashes a value of the file. Those that many rows share are hashed only once.</summary>
+    private string Hash(ImportedValue value)
+    {
+        if (value.Key is not (ImportedValue.TypeKey or ImportedValue.CategoryKey or ImportedValue.SessionKey))
+        {
+            return Hash(value.Key, value.InFile);
+        }
+
+        var text = $"{value.Key}\n{value.InFile}";
+        if (!_sharedHashes.TryGetValue(text, out var hash))
+        {
+            hash = Hash(value.Key, value.InFile);
+            _sharedHashes.Add(text, hash);
+        }
+
+        return hash;
+    }
 
     internal sealed record LastRow(string TypeHash, bool IsValid);
 

@@ -20,11 +20,35 @@ public static class CertificateLimits
         HaveValidKeys(data)
         && HaveValidKeys(metadata)
         && ClaimsCodec.GetEncodedByteCount(data) <= MaxDataBytes
-        && metadata.Sum(pair => Encoding.UTF8.GetByteCount(pair.Key) + Encoding.UTF8.GetByteCount(pair.Value))
-            <= MaxMetadataBytes;
+        && CountBytes(metadata) <= MaxMetadataBytes;
 
-    private static bool HaveValidKeys(ImmutableArray<TextPair> pairs) =>
-        pairs.Length <= MaxFieldCount
-        && pairs.All(pair => pair.Key.Length is >= 1 and <= MaxKeyLength)
-        && pairs.DistinctBy(pair => pair.Key).Count() == pairs.Length;
+    private static int CountBytes(ImmutableArray<TextPair> pairs)
+    {
+        var bytes = 0;
+        foreach (var (key, value) in pairs)
+        {
+            bytes += Encoding.UTF8.GetByteCount(key) + Encoding.UTF8.GetByteCount(value);
+        }
+
+        return bytes;
+    }
+
+    private static bool HaveValidKeys(ImmutableArray<TextPair> pairs)
+    {
+        if (pairs.Length > MaxFieldCount)
+        {
+            return false;
+        }
+
+        for (var index = 0; index < pairs.Length; index++)
+        {
+            var key = pairs[index].Key;
+            if (key.Length is 0 or > MaxKeyLength || pairs.IndexOfKey(key) != index)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 }

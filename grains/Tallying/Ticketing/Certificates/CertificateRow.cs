@@ -98,7 +98,7 @@ public record CertificateRow : ReaderCertificateRow
             NullIfEmpty(certificate.Booking?.Reference),
             NullIfEmpty(certificate.Booking?.BuyerName),
             NullIfEmpty(certificate.Booking?.BuyerEmail),
-            NullIfEmpty(certificate.ReadHolder().Email),
+            NullIfEmpty(TicketHolder.ReadEmail(certificate.Data, certificate.Metadata)),
             certificate.Blocked,
             certificate.Note,
             certificate.PastTerms is null ? null : ColumnTypes.ToJson(certificate.PastTerms),

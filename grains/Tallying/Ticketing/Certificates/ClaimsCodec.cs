@@ -50,7 +50,13 @@ internal static class ClaimsCodec
     public static int GetEncodedByteCount(ImmutableArray<TextPair> data)
     {
         const int MaxMapHeaderLength = 2;
-        return MaxMapHeaderLength + data.Sum(entry => TextLength(entry.Key) + TextLength(entry.Value));
+        var total = MaxMapHeaderLength;
+        foreach (var (key, value) in data)
+        {
+            total += TextLength(key) + TextLength(value);
+        }
+
+        return total;
 
         static int TextLength(string text)
         {

@@ -59,14 +59,14 @@ public sealed record Holder(
     /// <summary>The spelling in Latin letters that the attendee gave for a name in another script.</summary>
     public string LatinName => ReadHolder().LatinName;
 
-    public string Category => GetField(Data, CategoryField);
+    public string Category => Data.GetField(CategoryField);
 
     public string Email => ReadHolder().Email;
 
     /// <inheritdoc cref="TicketHolder.GetRecipient"/>
     public string Recipient => TicketHolder.GetRecipient(Email, Booking);
 
-    public string Reference => GetField(Metadata, ReferenceField);
+    public string Reference => Metadata.GetField(ReferenceField);
 
     public TicketValidity GetValidity(EntryRules rules) =>
         new(rules, rules.FindType(Type), ValidityStart, ValidityEnd) { Session = SessionTimes };
@@ -92,13 +92,10 @@ public sealed record Holder(
             return entries.RemoveAll(entry => entry.Key == key);
         }
 
-        var existing = entries.FirstOrDefault(entry => entry.Key == key);
+        var index = entries.IndexOfKey(key);
         var updated = new TextPair(key, value);
-        return existing is null ? entries.Add(updated) : entries.Replace(existing, updated);
+        return index < 0 ? entries.Add(updated) : entries.SetItem(index, updated);
     }
 
     private TicketHolder ReadHolder() => TicketHolder.Read(Data, Metadata);
-
-    private static string GetField(ImmutableArray<TextPair> entries, string key) =>
-        entries.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
 }

@@ -52,8 +52,18 @@ public static class HolderKeys
     /// <summary>An import reads the same few keys many times for each row.</summary>
     private static readonly ConcurrentDictionary<string, (HolderField, int)> s_cache = new(StringComparer.Ordinal);
 
-    /// <summary>Returns whether a key is one that Actors writes, in exactly that spelling.</summary>
-    private static bool IsOwn(string key) => key is Name or GivenName or Surname or LatinName or Company or Email;
+    /// <summary>Returns the field of a key that Actors writes, in exactly that spelling.</summary>
+    private static HolderField GetOwnField(string key) =>
+        key switch
+        {
+            Name => HolderField.Name,
+            GivenName => HolderField.GivenName,
+            Surname => HolderField.Surname,
+            LatinName => HolderField.LatinName,
+            Company => HolderField.Company,
+            Email => HolderField.Email,
+            _ => HolderField.None,
+        };
 
     /// <summary>Returns whether a key is one that Actors writes, or another word for it.</summary>
     public static bool HasOwnEquivalent(string key) =>
@@ -64,11 +74,12 @@ public static class HolderKeys
     /// <summary>Returns a pair's field and its rank. Of several pairs for one field, the lowest rank counts.</summary>
     internal static (HolderField Field, int Rank) Match(TextPair pair)
     {
-        var (field, rank) = Find(pair.Key);
-        if (IsOwn(pair.Key))
+        if (GetOwnField(pair.Key) is not HolderField.None and var own)
         {
-            return (field, 0);
+            return (own, 0);
         }
+
+        var (field, rank) = Find(pair.Key);
 
         // A key such as "mail" can also hold a consent or a postal address.
         var isOtherValue = field is HolderField.Email && !pair.Value.Contains('@', StringComparison.Ordinal);

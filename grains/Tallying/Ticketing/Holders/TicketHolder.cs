@@ -24,12 +24,9 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
         var inData = new BestPairs(data);
         var inMetadata = new BestPairs(metadata);
         var name = ReadName(inData) ?? PersonName.FromFull(ReadLabel(inData, data));
-
-        // The address has a column of its own, and PostgreSQL rejects NUL.
-        var email = inMetadata[HolderField.Email] ?? inData[HolderField.Email] ?? "";
         return new(
             Divide(name.Full, inMetadata) ?? name,
-            email.Replace("\0", "", StringComparison.Ordinal),
+            ReadEmail(inData, inMetadata),
             ReadBesideName(HolderField.Company),
             ReadBesideName(HolderField.LatinName)
         );
@@ -37,6 +34,14 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
         string ReadBesideName(HolderField field) =>
             inMetadata[field] ?? (inData[field] is { } value && value != name.Full ? value : "");
     }
+
+    /// <summary>Reads only the <see cref="Email"/>.</summary>
+    internal static string ReadEmail(ImmutableArray<TextPair> data, ImmutableArray<TextPair> metadata) =>
+        ReadEmail(new BestPairs(data), new BestPairs(metadata));
+
+    /// <remarks>The address has a column of its own, and PostgreSQL rejects NUL.</remarks>
+    private static string ReadEmail(BestPairs data, BestPairs metadata) =>
+        (metadata[HolderField.Email] ?? data[HolderField.Email] ?? "").Replace("\0", "", StringComparison.Ordinal);
 
     /// <summary>Changes a holder. Null keeps a value, and an empty one removes it.</summary>
     /// <remarks>The data is in the QR code, so it changes only for another full name, or to remove a value.</remarks>
@@ -49,7 +54,9 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
         string? latinName = null
     )
     {
-        var current = data.IsEmpty && metadata.IsEmpty ? None : Read(data, metadata);
+        // A new ticket has no old values to replace. The metadata alone cannot give it a name.
+        var needsMetadata = !metadata.IsEmpty && (email ?? company ?? latinName) is not null;
+        var current = data.IsEmpty && !needsMetadata ? None : Read(data, metadata);
         WriteValue(HolderField.Email, HolderKeys.Email, current.Email, email);
         WriteValue(HolderField.Company, HolderKeys.Company, current.Company, company);
         WriteValue(HolderField.LatinName, HolderKeys.LatinName, current.LatinName, latinName);
@@ -121,6 +128,11 @@ public sealed record TicketHolder(PersonName Name, string Email, string Company,
     /// </summary>
     private static ImmutableArray<TextPair> Rename(ImmutableArray<TextPair> data, string old, string full)
     {
+        if (data.IsEmpty)
+        {
+            return Holder.SetField(data, HolderKeys.Name, full);
+        }
+
         data = Holder.SetField(RemoveParts(data, old), HolderKeys.Name, full);
 
         // Removing a pair can uncover the next best one for its field.

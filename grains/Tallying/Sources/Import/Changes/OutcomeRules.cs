@@ -93,8 +93,15 @@ internal static class OutcomeRules
             return new("certificate_too_large", Translatable("Too much text for one ticket. Import fewer columns."));
         }
 
-        var error = data.Concat(metadata).Select(TextPairRules.FindError).FirstOrDefault(found => found is not null);
-        return error is null ? null : new("invalid", error);
+        foreach (var pair in data.AddRange(metadata))
+        {
+            if (TextPairRules.FindError(pair) is { } error)
+            {
+                return new("invalid", error);
+            }
+        }
+
+        return null;
     }
 
     private static bool IsUnchanged(Holder known, TicketEdit edit) =>

@@ -43,7 +43,7 @@ internal sealed class RowMerge(PlannedRow row)
             )
         )
         {
-            var current = GetField(data, Holder.CategoryField);
+            var current = data.GetField(Holder.CategoryField);
             yield return new(ImportedValue.CategoryKey, AttendeeFields.Category.Label, _incoming.Category, current);
         }
 
@@ -57,7 +57,7 @@ internal sealed class RowMerge(PlannedRow row)
                 HolderKeys.Email => holder.Email,
                 HolderKeys.Company => holder.Company,
                 HolderKeys.LatinName => holder.LatinName,
-                _ => GetField(metadata, entry.Key),
+                _ => metadata.GetField(entry.Key),
             };
             yield return new(key, GetLabel(entry.Key), entry.Value, stored);
         }
@@ -138,9 +138,13 @@ internal sealed class RowMerge(PlannedRow row)
     {
         var data = WithoutBarcodes(known?.Data ?? []);
         var metadata = WithoutBarcodes(known?.Metadata ?? []);
-        var taken = ListMetadata().Where(entry => !row.KeptValues.Contains(ImportedValue.GetMetadataKey(entry.Key)));
-        foreach (var (key, value) in taken)
+        foreach (var (key, value) in ListMetadata())
         {
+            if (!row.KeptValues.IsEmpty && row.KeptValues.Contains(ImportedValue.GetMetadataKey(key)))
+            {
+                continue;
+            }
+
             (data, metadata) = key switch
             {
                 HolderKeys.Email => TicketHolder.Write(data, metadata, email: value),
@@ -165,9 +169,6 @@ internal sealed class RowMerge(PlannedRow row)
 
         return new(data, metadata);
     }
-
-    private static string GetField(ImmutableArray<TextPair> fields, string key) =>
-        fields.FirstOrDefault(entry => entry.Key == key)?.Value ?? "";
 
     private static LocalizableText GetLabel(string metadataKey) =>
         metadataKey switch
@@ -244,5 +245,7 @@ internal sealed class RowMerge(PlannedRow row)
 
     /// <summary>Removes the clear copies of barcodes that earlier imports stored.</summary>
     private ImmutableArray<TextPair> WithoutBarcodes(ImmutableArray<TextPair> fields) =>
-        fields.RemoveAll(pair => _context.Detector.ContainsBarcode(pair.Value, _incoming.BarcodeCell));
+        fields.IsEmpty
+            ? fields
+            : fields.RemoveAll(pair => _context.Detector.ContainsBarcode(pair.Value, _incoming.BarcodeCell));
 }

@@ -24,20 +24,28 @@ internal sealed class DerivedIds(TicketIndex tickets, CertificateSecret secret)
     /// attendee, and the next file may lack that column.
     /// </summary>
     public IEnumerable<Guid> List(PlannedRow row) =>
+        row.IsNamedInBooking ? ListForName(row).Concat(List(row.Identity)) : List(row.Identity);
+
+    private IEnumerable<Guid> ListForName(PlannedRow row) =>
         Enumerable
-            .Range(0, row.IsNamedInBooking ? MaxIdsPerName : 0)
+            .Range(0, MaxIdsPerName)
             .Select(occurrence =>
                 List(PlannedRow.AddOccurrence(row.Incoming.AddSession(row.Key.Identity), occurrence)).First()
             )
-            .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id)
-            .Concat(List(row.Identity));
+            .Where(id => tickets.Find(id) is not { } holder || holder.Booking?.Id == row.Booking?.Id);
 
     /// <summary>Skips deleted certificates: their attendees get new codes and the old ones stay refused.</summary>
-    private IEnumerable<Guid> List(string identity) =>
-        Enumerable
-            .Range(0, int.MaxValue)
-            .Select(attempt => DeriveId(identity, attempt))
-            .Where(id => tickets.Find(id) is not { Deleted: true });
+    private IEnumerable<Guid> List(string identity)
+    {
+        for (var attempt = 0; attempt < int.MaxValue; attempt++)
+        {
+            var id = DeriveId(identity, attempt);
+            if (tickets.Find(id) is not { Deleted: true })
+            {
+                yield return id;
+            }
+        }
+    }
 
     private Guid DeriveId(string identity, int attempt) => secret.GetAttendeeId($"{attempt}:{identity}");
 

@@ -43,7 +43,8 @@ internal static class IdentifierRules
     /// </summary>
     public static IEnumerable<PlannedRow> DeriveRemainingUuids(PlanDraft draft)
     {
-        foreach (var row in draft.UnmatchedRows.OrderBy(row => row.IsNamedInBooking))
+        var byIsNamedInBooking = draft.UnmatchedRows.ToLookup(row => row.IsNamedInBooking);
+        foreach (var row in byIsNamedInBooking[false].Concat(byIsNamedInBooking[true]))
         {
             var id = draft.Ids.List(row).First(candidate => draft.IsFree(candidate) && MayReuse(row, candidate));
             yield return draft.Tickets.Find(id) is { } ticket

@@ -34,8 +34,8 @@ internal static class RepeatedRows
     /// <summary>Returns the rows that still stand for a ticket, valid ones first.</summary>
     public static List<PlannedRow> ListRemaining(IEnumerable<PlannedRow> rows)
     {
-        var byValidity = rows.Where(row => row.Result.Outcome is ImportOutcome.New).ToLookup(row => row.IsValid);
-        return [.. byValidity[true], .. byValidity[false]];
+        var remaining = rows.Where(row => row.Result.Outcome is ImportOutcome.New).ToList();
+        return remaining.TrueForAll(row => row.IsValid) ? remaining : [.. remaining.OrderBy(row => !row.IsValid)];
     }
 
     private static IEnumerable<PlannedRow> NumberEqualRows(List<PlannedRow> rows) =>
@@ -84,13 +84,13 @@ internal static class RepeatedRows
     /// <summary>Of several rows for one ticket, the first valid one applies.</summary>
     private static IEnumerable<PlannedRow> DropDuplicates(List<PlannedRow> rows)
     {
-        var firsts = new Dictionary<string, PlannedRow>();
-        var valid = rows.Where(row => row.IsValid)
-            .SelectMany(row => new[] { row.Identity, row.Key.Identity })
-            .ToHashSet();
+        var firsts = new Dictionary<string, PlannedRow>(rows.Count);
+        var valid = new Lazy<HashSet<string>>(() =>
+            [.. rows.Where(row => row.IsValid).SelectMany(row => new[] { row.Identity, row.Key.Identity })]
+        );
         foreach (var row in rows)
         {
-            var isSuperseded = !row.IsValid && valid.Contains(row.Identity);
+            var isSuperseded = !row.IsValid && valid.Value.Contains(row.Identity);
             if (!isSuperseded && firsts.TryAdd(row.Identity, row))
             {
                 continue;

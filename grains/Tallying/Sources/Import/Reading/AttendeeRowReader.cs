@@ -99,18 +99,25 @@ internal sealed partial class AttendeeRowReader(
 
     private ImmutableArray<TextPair> ReadMetadata(RowCells cells, string email, string reference, string company)
     {
-        TextPair[] standard =
-        [
-            new(HolderKeys.Email, email),
-            new(Holder.ReferenceField, reference),
-            new(HolderKeys.Company, company),
-            new(HolderKeys.LatinName, cells.Read(AttendeeFields.LatinName)),
-        ];
-        return
-        [
-            .. standard.Where(entry => entry.Value.Length > 0),
-            .. _extraColumns.Select(extra => new TextPair(extra.Key, cells.Read(extra.Column))),
-        ];
+        var metadata = new List<TextPair>();
+        AddUnlessEmpty(HolderKeys.Email, email);
+        AddUnlessEmpty(Holder.ReferenceField, reference);
+        AddUnlessEmpty(HolderKeys.Company, company);
+        AddUnlessEmpty(HolderKeys.LatinName, cells.Read(AttendeeFields.LatinName));
+        foreach (var (column, key) in _extraColumns)
+        {
+            metadata.Add(new(key, cells.Read(column)));
+        }
+
+        return [.. metadata];
+
+        void AddUnlessEmpty(string key, string value)
+        {
+            if (value.Length > 0)
+            {
+                metadata.Add(new(key, value));
+            }
+        }
     }
 
     private RowStatus ReadStatus(SheetRow row, string typeLabel)
@@ -189,6 +196,11 @@ internal sealed partial class AttendeeRowReader(
 
     private static ImportProblem? ValidateBarcode(string barcode)
     {
+        if (barcode.Length == 0)
+        {
+            return null;
+        }
+
         if (SpreadsheetErrorRegex().IsMatch(barcode))
         {
             return new(
@@ -205,7 +217,7 @@ internal sealed partial class AttendeeRowReader(
             );
         }
 
-        if (barcode.Length > 0 && !Barcodes.IsValid(barcode))
+        if (!Barcodes.IsValid(barcode))
         {
             return new(
                 "barcode_invalid",

@@ -112,9 +112,9 @@ public sealed class NameColumns
     private string ReadSurname(Func<int, string> readCell)
     {
         var surname = readCell(_surnameColumn);
-        if (surname.Length == 0)
+        if (surname.Length == 0 || (_particleColumn == 0 && _secondSurnameColumn == 0))
         {
-            return "";
+            return surname.Trim();
         }
 
         var particle = readCell(_particleColumn);
