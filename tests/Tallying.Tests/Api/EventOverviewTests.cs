@@ -26,6 +26,21 @@ public sealed class EventOverviewTests
     }
 
     [Theory]
+    [InlineData(2)]
+    [InlineData(20)]
+    public void GetPhase_OfAnEventWithAStartTime_IsRunningOnceTheDeskStopsWarning(int startHour)
+    {
+        var details = new EventDetails("Asia/Tokyo", new DateOnly(2027, 3, 17), StartTime: new TimeOnly(startHour, 0));
+        var schedule = new CampaignSchedule("expo", "Expo", s_now, CampaignStage.Open, false, details, null);
+        var warnsUntil = EarlyEntry
+            .GetCutoff(EntryRules.CreateDefault(details.TimeZone) with { Event = details })!
+            .Value;
+
+        Assert.Equal(CampaignPhase.Upcoming, schedule.GetPhase(warnsUntil.AddSeconds(-1)));
+        Assert.Equal(CampaignPhase.Running, schedule.GetPhase(warnsUntil));
+    }
+
+    [Theory]
     [InlineData(0, "16 March 2027")]
     [InlineData(1, "16–17 March 2027")]
     [InlineData(17, "16 March – 2 April 2027")]

@@ -38,7 +38,14 @@ public sealed record CampaignSchedule(
         }
 
         var hours = new EventHours(Details, dayEnds: TimeOnly.MinValue);
-        if (now - LastScanAt < ActivityWindow && !(LastScanAt < EarlyEntry.GetCutoff(hours)))
+        var opensAt = EarlyEntry.GetCutoff(hours);
+        if (now < opensAt)
+        {
+            // Until the same instant, the desk and the scanners say that the event has not started.
+            return CampaignPhase.Upcoming;
+        }
+
+        if (now - LastScanAt < ActivityWindow && !(LastScanAt < opensAt))
         {
             return CampaignPhase.Running;
         }
@@ -49,11 +56,6 @@ public sealed record CampaignSchedule(
         }
 
         var today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(now, TimeZones.Find(Details.TimeZone)).DateTime);
-        if (today < first)
-        {
-            return CampaignPhase.Upcoming;
-        }
-
         var end = hours.GetPeriod()?.End;
         return today <= (Details.EndDate ?? first) || now < end ? CampaignPhase.Running : CampaignPhase.Finished;
     }
