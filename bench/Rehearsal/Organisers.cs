@@ -37,9 +37,7 @@ internal static class Organisers
         await coordinator.Field("New password").FillAsync("violet tractor under rain");
         await coordinator.ClickAsync("Save and sign in");
         await Expect(coordinator.Page.Locator("body")).ToContainTextAsync(TownName);
-        await coordinator.ClickAsync("New event");
-        await coordinator.Field("Name").FillAsync(Festival.Name);
-        await coordinator.SubmitDialogAsync();
+        await coordinator.CreateEventAsync(Festival.Name);
     }
 
     public static async Task ImportAsync(ConsoleBrowser coordinator, byte[] file)

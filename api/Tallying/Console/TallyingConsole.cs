@@ -1,5 +1,6 @@
 using Actors.Api.StaffConsole.Components;
 using Actors.Api.StaffConsole.Home;
+using Actors.Api.StaffConsole.Tallying.Common;
 using Actors.Api.StaffConsole.Tallying.Events;
 using Actors.Api.StaffConsole.Tallying.Reports;
 using Actors.Api.StaffConsole.Tallying.Sources;
@@ -41,6 +42,7 @@ internal static class TallyingConsole
                 TallyScopes.Desk
             )
         );
+        services.AddScoped<CampaignTitleCache>();
         services.AddSingleton<IHomeContributor, TallyingHome>();
         services.AddSingleton<ICampaignChoices, CampaignChoices>();
         services.AddSingleton(new SlotContent(ConsoleSlots.GetMenuTag("campaigns"), typeof(LiveEventTag)));

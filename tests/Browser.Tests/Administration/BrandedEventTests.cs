@@ -116,10 +116,8 @@ public sealed class BrandedEventTests
     private static async Task CreateEventWithAttendeeAsync(ConsoleBrowser desk)
     {
         await desk.ClickMenuAsync("Events");
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync(EventName);
-        await desk.SubmitDialogAsync();
-        await desk.ClickAsync("Import");
+        await desk.CreateEventAsync(EventName);
+        await desk.ChooseStepAsync("Import attendees");
         await desk.ChooseFileAsync(
             "attendees.csv",
             "First name,Last name,Email,Company\nAmara,Okafor,amara@example.org,Studio Nord\n"u8.ToArray()

@@ -30,9 +30,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     {
         await using var desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, "/console/campaigns");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-campaigns");
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("Fête d’été");
-        await desk.SubmitDialogAsync();
+        await desk.CreateEventAsync("Fête d’été");
         await Expect(desk.MainContent).ToContainTextAsync("Next steps");
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-campaign-empty");
 

@@ -57,7 +57,7 @@ public sealed class CodesConsoleTests
         await desk.ClickAsync("Import, and revoke 1");
         await desk.ClickAsync("Send the tickets");
         await Expect(desk.MainContent).ToContainTextAsync("No mail server is set");
-        await desk.ClickAsync("Badges");
+        await desk.OpenTabAsync("Tickets", "Badges");
         var printed = await new Printout(await desk.DownloadAsync("Download PDF")).ReadPageTextsAsync();
         Assert.Matches(@"^Concert Inès Lefèvre \S+ Concert Zoé Roy \S+ $", Assert.Single(printed));
 

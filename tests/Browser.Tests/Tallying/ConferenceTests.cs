@@ -158,7 +158,7 @@ public sealed class ConferenceTests
 
     private static async Task SetEntryRulesAsync(ConsoleBrowser desk)
     {
-        await desk.ClickAsync("Entry rules");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         foreach (var preset in (string[])["Several days", "Zones"])
         {
             await desk.ClickAsync("Preview", desk.MainContent.Locator($"details .card:has(> :text-is('{preset}'))"));

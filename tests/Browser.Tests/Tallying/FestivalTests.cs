@@ -33,13 +33,13 @@ public sealed class FestivalTests
         await ImportTheWrongFileAndUndoAsync(desk);
         await ImportTheRightFilesAsync(desk);
         await ChooseDaysAsync(desk);
-        await OpenTabAsync(desk, "Tickets");
+        await desk.OpenTabAsync("Tickets");
         await desk.ClickAsync("Send tickets");
         await desk.SubmitDialogAsync();
         await ExpectTicketsAsync(smtp, firstDay: 9);
         await Expect(desk.DetailValue("Sent")).ToHaveTextAsync("3");
 
-        await OpenTabAsync(desk, "Import");
+        await desk.OpenTabAsync("Attendees", "Import");
         await desk.ClickAsync("Undo the last import");
         await Expect(desk.Row("Bo Kern")).ToContainTextAsync("Emailed since the import");
         await CheckAppearanceAsync(desk, "undo-too-late");
@@ -48,28 +48,28 @@ public sealed class FestivalTests
         await ExpectTicketsAsync(smtp, firstDay: 16);
 
         await OpenAScannerAsync(desk);
-        await OpenTabAsync(desk, "Live");
+        await desk.OpenTabAsync("Live");
         await Expect(desk.MainContent).ToContainTextAsync("The readiness check found no problem with 3 tickets.");
         await CheckAppearanceAsync(desk, "ready");
     }
 
     private static async Task ImportTheWrongFileAndUndoAsync(ConsoleBrowser desk)
     {
-        await OpenTabAsync(desk, "Import");
+        await desk.OpenTabAsync("Attendees", "Import");
         await desk.ChooseFileAsync(
             "last-year.csv",
             Encoding.UTF8.GetBytes($"{Attendees}\n9;Old Guest;old@example.org;Gala")
         );
         await ImportAsync(desk);
         await Expect(desk.MainContent).ToContainTextAsync("Undo the last import");
-        await OpenTabAsync(desk, "Attendees");
+        await desk.OpenTabAsync("Attendees");
         await Expect(desk.Row()).ToHaveCountAsync(4);
         await desk.ClickAsync("Undo the last import");
         await Expect(desk.DetailValue("Attendees to remove")).ToHaveTextAsync("4");
         await CheckAppearanceAsync(desk, "undo");
         await desk.ClickAsync("Undo the import");
         await Expect(desk.MainContent.Locator(".note", new() { HasText = "The import is undone." })).ToBeFocusedAsync();
-        await OpenTabAsync(desk, "Attendees");
+        await desk.OpenTabAsync("Attendees");
         await Expect(desk.MainContent).ToContainTextAsync("No attendees yet.");
     }
 
@@ -78,7 +78,7 @@ public sealed class FestivalTests
         var early =
             Attendees.Replace("bo@", "b0@", StringComparison.Ordinal)
             + "\n4;Di Roy;di@example.org;Friday\n5;Ed Lund;ed@example.org;Friday";
-        await OpenTabAsync(desk, "Import");
+        await desk.OpenTabAsync("Attendees", "Import");
         await desk.ChooseFileAsync("early.csv", Encoding.UTF8.GetBytes(early));
         await Expect(desk.DetailValue("New")).ToHaveTextAsync("5");
         await ImportAsync(desk);
@@ -93,7 +93,7 @@ public sealed class FestivalTests
         await Expect(desk.StatusNotice).ToContainTextAsync("1 ticket revoked.");
         await ImportAsync(desk);
 
-        await OpenTabAsync(desk, "Attendees");
+        await desk.OpenTabAsync("Attendees");
         await desk.Field("Select Di Roy").CheckAsync();
         await desk.Field("Select Ed Lund").CheckAsync();
         await desk.ClickAsync("More actions");
@@ -106,10 +106,10 @@ public sealed class FestivalTests
 
     private static async Task ChooseDaysAsync(ConsoleBrowser desk)
     {
-        await OpenTabAsync(desk, "Live");
+        await desk.OpenTabAsync("Live");
         await Expect(desk.MainContent.Locator(".readiness")).ToContainTextAsync("Friday");
         await CheckAppearanceAsync(desk, "findings");
-        await OpenTabAsync(desk, "Entry rules");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         await desk.ClickAsync(
             "Preview",
             desk.MainContent.Locator(".presets .card", new() { HasText = "Several days" })
@@ -122,7 +122,7 @@ public sealed class FestivalTests
 
     private static async Task PostponeByAWeekAsync(ConsoleBrowser desk)
     {
-        await OpenTabAsync(desk, "Settings");
+        await desk.OpenTabAsync("Settings");
         await desk.Field("First day").FillAsync("2036-07-16");
         await desk.Field("Last day").FillAsync("2036-07-18");
         await desk.ClickAsync("Save");
@@ -136,7 +136,7 @@ public sealed class FestivalTests
 
     private static async Task OpenAScannerAsync(ConsoleBrowser desk)
     {
-        await OpenTabAsync(desk, "Scanners");
+        await desk.OpenTabAsync("Scanners");
         await desk.ClickAsync("Add scanner");
         await desk.Field("Name").FillAsync("Main gate");
         await desk.SubmitDialogAsync();
@@ -169,13 +169,6 @@ public sealed class FestivalTests
     {
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         await Expect(desk.MainContent).ToContainTextAsync("The import is finished.");
-    }
-
-    private static async Task OpenTabAsync(ConsoleBrowser desk, string tab)
-    {
-        var tabs = desk.MainContent.Locator("nav.tabs");
-        await desk.ClickAsync(tab, tabs);
-        await Expect(tabs.Locator(".active")).ToHaveTextAsync(tab);
     }
 
     private static Task CheckAppearanceAsync(ConsoleBrowser desk, string name, bool savesWholePage = false) =>

@@ -16,11 +16,9 @@ public sealed class FirstEventTests
         await desk.Field("API key")
             .FillAsync((await File.ReadAllTextAsync(Path.Combine(api.DataPath, "admin-token"), Cancellation)).Trim());
         await desk.ClickAsync("Sign in");
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("Saturday’s conference");
-        await desk.SubmitDialogAsync();
+        await desk.CreateEventAsync("Saturday’s conference");
 
-        await desk.ClickAsync("Import");
+        await desk.ChooseStepAsync("Import attendees");
         var rows = Enumerable
             .Range(1, 500)
             .Select(number => $"Müller {number:000};Zoé;zoe{number}@example.org;T-{number}\r\n");
@@ -31,7 +29,7 @@ public sealed class FirstEventTests
         await Expect(desk.DetailValue("New")).ToHaveTextAsync("500");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
         await Expect(desk.MainContent).ToContainTextAsync("The import is finished.");
-        await desk.ClickAsync("Badges");
+        await desk.OpenTabAsync("Tickets", "Badges");
         var badges = new Printout(await desk.DownloadAsync("Download PDF"));
         Assert.Equal(63, (await badges.ReadPageTextsAsync()).Length);
 

@@ -56,10 +56,8 @@ public sealed class PoolTests
 
     private static async Task CreatePoolAsync(ConsoleBrowser desk)
     {
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("Pool");
-        await desk.SubmitDialogAsync();
-        await desk.ClickAsync("Entry rules");
+        await desk.CreateEventAsync("Pool");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         await desk.ClickAsync("Preview", desk.MainContent.Locator(".presets .card", new() { HasText = "For a pool" }));
         await desk.SubmitDialogAsync();
         await desk.ClickAsync("Edit", desk.MainContent.Locator("section[aria-label='Season pass']"));

@@ -91,7 +91,7 @@ public sealed class SupervisorTests
 
     private static async Task ExpectAdmissionCheckAsync(ConsoleBrowser desk, string verdict, string explanation)
     {
-        await desk.ClickAsync("Entry rules");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         await desk.Field("Attendee’s name or ticket code").FillAsync("Lovelace");
         await desk.ClickAsync("Test the ticket");
         await Expect(desk.MainContent.Locator(".note").Filter(new() { HasText = verdict }))

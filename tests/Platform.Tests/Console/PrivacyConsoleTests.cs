@@ -38,7 +38,7 @@ public sealed class PrivacyConsoleTests(ConsoleHost host)
         await host.PutAsync("/api/campaigns/archived-people/archive", new { isArchived = true });
 
         await page.RefreshUntilAsync(() => !page.ShowsText("Add attendee"));
-        Assert.DoesNotContain("Import", page.GetTexts("nav.tabs a"));
+        Assert.Equal(["List", "Sign-up page", "pretix"], page.GetTexts(".subtabs a"));
     }
 
     [Fact]

@@ -85,6 +85,28 @@ public sealed class ConsoleBrowser : IAsyncDisposable
     /// <summary>Follows a link in the menu.</summary>
     public Task ClickMenuAsync(string text) => ClickAsync(text, Page.Locator("#menu"));
 
+    /// <summary>Opens a tab and then, if given, one of its pages.</summary>
+    public async Task OpenTabAsync(string tab, string? page = null)
+    {
+        await FollowLinkAsync(tab, MainContent.Locator(".tabs"));
+        if (page is not null)
+        {
+            await FollowLinkAsync(page, MainContent.Locator(".subtabs"));
+        }
+    }
+
+    /// <summary>Creates an event without dates, from the home page or the list of events.</summary>
+    public async Task CreateEventAsync(string name)
+    {
+        await ClickAsync("New event");
+        await Field("Name").FillAsync(name);
+        await SubmitDialogAsync();
+        await Expect(PageHeading).ToHaveTextAsync(name);
+    }
+
+    /// <summary>Follows one of the steps that an event without attendees offers on its first page.</summary>
+    public Task ChooseStepAsync(string step) => FollowLinkAsync(step, MainContent.Locator(".event-steps"));
+
     /// <summary>Submits or confirms the open dialog and waits until it has closed.</summary>
     public async Task SubmitDialogAsync()
     {
@@ -145,5 +167,14 @@ public sealed class ConsoleBrowser : IAsyncDisposable
         }
 
         await Page.Context.CloseAsync();
+    }
+
+    /// <summary>Clicks a link and waits for its page, which the skip link then names.</summary>
+    private async Task FollowLinkAsync(string text, ILocator within)
+    {
+        var link = within.GetByRole(AriaRole.Link, new() { Name = text, Exact = true });
+        var target = new Uri(new Uri(Page.Url), await link.GetAttributeAsync("href"));
+        await link.ClickAsync();
+        await Expect(Page.Locator("[data-skip]")).ToHaveAttributeAsync("href", $"{target.AbsolutePath}#main");
     }
 }

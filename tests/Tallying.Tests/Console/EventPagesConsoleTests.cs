@@ -16,7 +16,36 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
         await page.WaitUntilAsync(() => page.ShowsText("Page not found"));
 
         page.ShouldShow("This event does not exist.");
-        Assert.Empty(page.GetTexts(".tabs, .heading .actions *"));
+        Assert.Empty(page.GetTexts(".tabs, .page-bar"));
+    }
+
+    [Theory]
+    [InlineData("", "Live")]
+    [InlineData("/import/undo", "Attendees, Import")]
+    [InlineData("/sign-up", "Attendees, Sign-up page")]
+    [InlineData("/Badges", "Tickets, Badges")]
+    [InlineData("/move", "Settings")]
+    public async Task Tabs_OfAPage_MarkWhereItBelongs(string path, string marked)
+    {
+        await host.PutAsync("/api/campaigns/tabs", new { name = "Tabs" });
+
+        await using var page = await host.OpenPageAsync($"/console/campaigns/tabs{path}");
+
+        Assert.Equal(marked, string.Join(", ", page.GetTexts("main nav [aria-current]")));
+    }
+
+    [Fact]
+    public async Task Tabs_ForAReadOnlyUser_LeadToThePagesThatTheyMayOpen()
+    {
+        await host.PutAsync("/api/campaigns/tabs", new { name = "Tabs" });
+        var user = await host.SignInWithScopesAsync(TallyScopes.Read);
+        await using var page = await host.OpenPageAsync("/console/campaigns/tabs", user: user);
+
+        await page.ClickAsync("Settings");
+
+        Assert.Equal(["Live", "Attendees", "Scanners", "Reports", "Settings"], page.GetTexts(".tabs a"));
+        Assert.Equal(["Sessions", "Entry rules"], page.GetTexts(".subtabs a"));
+        Assert.StartsWith("Sessions · Tabs", page.GetTitle(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -87,15 +116,22 @@ public sealed class EventPagesConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task EventsPage_OpenedForANewEvent_CreatesItWithItsDatesAndPlace()
+    public async Task EventsPage_OpenedForANewEvent_CreatesItAndAsksForThePlaceBeforeTicketsAreSent()
     {
         await using var page = await host.OpenPageAsync("/console/campaigns?new=true");
         await page.FillAsync("Name", "Future fair");
-        await page.FillAsync("Place", "Corn Exchange");
         await page.FillAsync("First day", "2037-03-16");
         await page.FillAsync("Last day", "2037-03-17");
         await page.SubmitAsync();
-        page.ShouldShow("16–17 March 2037 · Corn Exchange");
+        page.ShouldShow("How will people get their tickets?");
+
+        await page.ClickAsync("Tickets");
+        await page.ClickAsync("Add the place");
+        await page.FillAsync("Place", "Corn Exchange");
+        await page.SubmitAsync("Save");
+        await page.ClickAsync("Tickets");
+        await page.RefreshUntilAsync(() => page.ShowsText("16–17 March 2037 · Corn Exchange"));
+        Assert.False(page.ShowsText("Add the place"));
 
         await using var list = await host.OpenPageAsync("/console/campaigns");
         await list.FillAsync("Search", "Future fair");

@@ -301,9 +301,17 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
-    public async Task NextSteps_OfAnEventWithDates_MarksOnlyThoseAsDone()
+    public async Task NextSteps_OfAnEventWithDatesAndPlace_MarksOnlyThoseAsDone()
     {
-        await host.PutAsync("/api/campaigns/first-steps", new { name = "First steps", startDate = "2037-01-05" });
+        await host.PutAsync(
+            "/api/campaigns/first-steps",
+            new
+            {
+                name = "First steps",
+                place = "Hall",
+                startDate = "2037-01-05",
+            }
+        );
 
         await using var page = await host.OpenPageAsync("/console/campaigns/first-steps");
 

@@ -73,17 +73,6 @@ function revealDialogErrors(): void {
   }
 }
 
-let revealedTab: Element | undefined;
-
-/** Centres the current tab on a phone, where the tabs scroll sideways. */
-function revealCurrentTab(): void {
-  const tab = document.querySelector('.tabs .active');
-  if (!tab || tab === revealedTab) return;
-  revealedTab = tab;
-  const { left, width } = tab.getBoundingClientRect();
-  tab.parentElement?.scrollBy(left + (width - innerWidth) / 2, 0);
-}
-
 /** The element that last received the focus, and the list that contained it. */
 let lastFocus: { element: Element; list: HTMLElement | null } | undefined;
 
@@ -152,7 +141,6 @@ function startInteractivePage(): void {
     updateDialogs();
     updatePanelFocus();
     revealDialogErrors();
-    revealCurrentTab();
     keepFocusInList();
     restoreDrafts();
   }).observe(document.body, { childList: true, subtree: true });

@@ -39,10 +39,8 @@ public sealed class FoodBankTests
 
     private async Task CreateFoodBankAsync(ConsoleBrowser desk)
     {
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("Food bank");
-        await desk.SubmitDialogAsync();
-        await desk.ClickAsync("Entry rules");
+        await desk.CreateEventAsync("Food bank");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         await desk.ClickAsync("New ticket type");
         await desk.Dialog.GetByLabel("Name", new() { Exact = true }).FillAsync("Household card");
         await desk.Field("How often").SelectOptionAsync("Once a week");

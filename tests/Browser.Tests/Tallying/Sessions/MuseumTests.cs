@@ -23,9 +23,7 @@ public sealed class MuseumTests
             "--Mail:From=museum@example.org"
         );
         await using var desk = await ConsoleBrowser.OpenAsync(api.BaseAddress, "/console");
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("Museum");
-        await desk.SubmitDialogAsync();
+        await desk.CreateEventAsync("Museum");
 
         Assert.InRange(await desk.CountActionsAsync(() => PublishAsync(desk)), 10, 15);
 
@@ -93,7 +91,7 @@ public sealed class MuseumTests
 
     private static async Task CallOffAsync(ConsoleBrowser desk)
     {
-        await desk.ClickAsync("Sessions");
+        await desk.OpenTabAsync("Settings", "Sessions");
         var slot = desk.Row("14:30–15:00").First;
         await slot.GetByRole(AriaRole.Checkbox).CheckAsync();
         await desk.ClickAsync("Call off", desk.MainContent.Locator(".bulk"));
@@ -111,8 +109,7 @@ public sealed class MuseumTests
     private async Task PublishAsync(ConsoleBrowser desk)
     {
         var today = DateOnly.FromDateTime(_now.UtcDateTime);
-        await desk.ClickAsync("Sessions");
-        await desk.ClickAsync("Add sessions");
+        await desk.ChooseStepAsync("Add sessions");
         await desk.Field("First day").FillAsync($"{today:O}");
         await desk.Field("Start time").FillAsync("10:00");
         await desk.Field("End time").FillAsync("18:00");
@@ -125,7 +122,7 @@ public sealed class MuseumTests
         await desk.Page.AssertAccessibleAndResponsiveAsync("museum-repeat");
         await desk.SubmitDialogAsync();
 
-        await desk.ClickAsync("Sign-up page");
+        await desk.ChooseStepAsync("Publish a sign-up page");
         await desk.ClickAsync("Review and publish");
         await desk.SubmitDialogAsync();
         await Expect(desk.MainContent).ToContainTextAsync("The page is published, and sign-up is open.");

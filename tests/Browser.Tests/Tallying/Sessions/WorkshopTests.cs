@@ -55,10 +55,9 @@ public sealed class WorkshopTests : IAsyncLifetime
     [Fact]
     public async Task Family_WithoutJavaScript_BooksSeveralDatesAndHearsOfEveryChange()
     {
-        await _desk.ClickAsync("New event");
-        await _desk.Field("Name").FillAsync("Pottery");
-        await _desk.SubmitDialogAsync();
         Assert.InRange(await _desk.CountActionsAsync(PublishAsync), 10, 15);
+        await _desk.OpenTabAsync("Settings", "Sessions");
+        await Expect(_desk.Row("Wednesday")).ToHaveCountAsync(8);
 
         await SignUpAsync(Family, ["Léa Roy", "Tom Roy"], First, Second);
         await OpenMailAsync(Family, "your tickets");
@@ -96,24 +95,26 @@ public sealed class WorkshopTests : IAsyncLifetime
         await _parent.GotoAsync(ticketUrl!);
         await ExpectViewAsync("called-off-ticket", "This session has been called off");
 
-        await _desk.ClickAsync("Messages");
+        await _desk.OpenTabAsync("Tickets", "Messages");
         await Expect(_desk.Row(First)).ToContainTextAsync("2 of 2 sent");
         await _desk.Row(First).ScrollIntoViewIfNeededAsync();
     }
 
     private async Task PublishAsync()
     {
-        await _desk.ClickAsync("Sessions");
-        await _desk.ClickAsync("Add sessions");
+        await _desk.ClickAsync("New event");
+        await _desk.Field("Name").FillAsync("Pottery");
+        await _desk.Field("It repeats, or has time slots").CheckAsync();
+        await _desk.ClickAsync("Create");
+
+        await _desk.Field("Places per session").FillAsync("12");
         await _desk.Field("First day").FillAsync("2036-01-09");
         await _desk.Field("Start time").FillAsync("14:30");
         await _desk.Field("End time").FillAsync("16:00");
         await _desk.Field("Repeat").SelectOptionAsync("Every week");
         await _desk.Field("Last day").FillAsync("2036-02-27");
-        await _desk.Field("Places per session").FillAsync("12");
         await _desk.SubmitDialogAsync();
-        await Expect(_desk.Row("Wednesday")).ToHaveCountAsync(8);
-        await _desk.ClickAsync("Sign-up page");
+        await _desk.ChooseStepAsync("Publish a sign-up page");
         await Expect(_desk.Field("Email a reminder the day before")).ToBeCheckedAsync();
         await _desk.ClickAsync("Review and publish");
         await _desk.SubmitDialogAsync();

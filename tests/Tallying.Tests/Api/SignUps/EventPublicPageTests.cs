@@ -174,7 +174,6 @@ public sealed class EventPublicPageTests(ConsoleHost host, SharedApiFactory with
 
         page.ShouldHaveRow(_talk.GetEmail("Tom"));
         Assert.Equal("Tom", Assert.Single(await _talk.ListAsync()).Name);
-        Assert.Contains("Settings", page.GetTexts(".tabs .active"), StringComparer.Ordinal);
     }
 
     [Fact]
