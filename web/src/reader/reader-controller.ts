@@ -9,17 +9,16 @@ import { BookingSheet } from './booking-sheet';
 import { CameraView } from './camera-view';
 import { DirectionSwitch } from './direction-switch';
 import { OccupancyView } from './occupancy-view';
-import type { DoorsView } from './doors-view';
 import { EarlyNotice } from './early-notice';
 import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
 import { installationOffer } from './installation';
 import { listenToKeyboardScanner } from './keyboard-scanner';
 import { KioskMode } from './kiosk-mode';
+import type { DoorsView, ReviewList } from './lazy-views';
 import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
 import type { ServiceWorkerState } from './offline-readiness';
 import { RecentScansView } from './recent-scans-view';
-import { ReviewList } from './review-list';
 import { isAcceptedScan, isAcceptedWithIncompleteData, type ScanResult } from './scan-result';
 import { ScanResultView } from './scan-result-view';
 import { ScanQueue } from './scan-queue';
@@ -56,14 +55,14 @@ export class ReaderController {
   private readonly scanQueue: ScanQueue;
   private readonly statusBar: StatusBar;
   private readonly occupancyView: OccupancyView;
-  private readonly reviewList: ReviewList;
   private readonly searchPanel: SearchPanel;
   private readonly directionSwitch: DirectionSwitch;
   private readonly recentScans: RecentScansView;
   private readonly bookingSheet: BookingSheet;
   private readonly walkInForm: WalkInForm;
-  /** The view of the other doors. It is loaded lazily, so that it does not delay the first scan. */
+  // These views are loaded lazily, so that they do not delay the first scan.
   private doorsView: DoorsView | null = null;
+  private reviewList: ReviewList | null = null;
   private status: SessionStatus | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
@@ -81,7 +80,6 @@ export class ReaderController {
     this.statusBar = new StatusBar(session, getServiceWorkerState);
     this.directionSwitch = new DirectionSwitch(session);
     this.occupancyView = new OccupancyView(session, this.sheets);
-    this.reviewList = new ReviewList(session, this.sheets);
     this.recentScans = new RecentScansView(session, this.sheets, (event) => void this.undo(event));
     this.searchPanel = new SearchPanel(session, (certificate) =>
       this.scanQueue.enqueueCertificate(certificate),
@@ -119,7 +117,7 @@ export class ReaderController {
     this.cameraView.render();
     await this.refresh();
     this.session.start();
-    void this.loadDoorsView();
+    void this.loadLazyViews();
     await checkEviction();
     await this.cameraView.startIfAllowed();
   }
@@ -150,7 +148,7 @@ export class ReaderController {
         await this.dropRemovedNames();
       this.cameraView.setReadsBarcodes(Boolean(this.session.reader.barcodes));
       notices.hide('database');
-      this.reviewList.scheduleRefresh();
+      this.reviewList?.scheduleRefresh();
       this.searchPanel.isDownloadComplete = this.status.isComplete;
       // Scans can wait for the next redraw, but the operator may be reading details that have just changed.
       const hasSameTickets = cursor.certificatesAt === previous?.cursor.certificatesAt;
@@ -175,7 +173,7 @@ export class ReaderController {
   }
 
   renderAfterLanguageChange(): void {
-    for (const part of [this.cameraView, this.kioskMode, this.reviewList, this]) part.render();
+    for (const part of [this.cameraView, this.kioskMode, this.reviewList, this]) part?.render();
     this.reloadLists();
   }
 
@@ -249,9 +247,11 @@ export class ReaderController {
     else this.render();
   }
 
-  private async loadDoorsView(): Promise<void> {
+  private async loadLazyViews(): Promise<void> {
     try {
-      const { DoorsView } = await import('./doors-view');
+      const { DoorsView, ReviewList } = await import('./lazy-views');
+      this.reviewList ??= new ReviewList(this.session, this.sheets);
+      this.reviewList.scheduleRefresh();
       this.doorsView ??= new DoorsView(this.session, this.cameraView, this.sheets, () => this.render());
       await this.doorsView.peers.startOrRefreshLinks();
     } catch (error) {
@@ -262,7 +262,7 @@ export class ReaderController {
 
   private reconnectAndSync(): void {
     this.session.reconnectAndSync();
-    void this.loadDoorsView();
+    void this.loadLazyViews();
   }
 
   /** Handles a scanned certificate or pairing code. Pairing codes are ignored in kiosk mode. */

@@ -10,7 +10,6 @@ import {
 } from '../shared/database';
 import { ReconnectingHub } from '../shared/hub';
 import { hasScansToRelay } from '../shared/relay';
-import { listOtherReaders, type OtherReader, type ReviewItem } from '../shared/review';
 import {
   fetchCertificateByBarcode,
   fetchCertificateByShortCode,
@@ -34,12 +33,12 @@ import { loadOccupancy, saveCounters } from '../shared/tally/counters';
 import { isIncomplete, loadCursor } from '../shared/tally/cursors';
 import { loadEpochState } from '../shared/tally/epoch';
 import { removeObsoleteNames, saveConfigurationReply } from '../shared/tally/erasure';
+import { listNewestScans, listOtherReaders, type OtherReader } from '../shared/tally/other-readers';
 import { countPending, saveClockOffset } from '../shared/tally/outbox';
 import { countOpenQuestions } from '../shared/tally/questions';
 import { isOwn } from '../shared/tally/readers';
 import { listRecentScans, type RecentScan } from '../shared/tally/recent-scans';
 import { deleteOldData, deletePastSessions } from '../shared/tally/retention';
-import { listNewestScans, loadReviewItems } from '../shared/tally/review-items';
 import { applyPush } from '../shared/tally/scan-log';
 import { recordResolve, recordUndo } from '../shared/tally/scans';
 import { exceedsUndoLimit } from '../shared/tally/undo-limit';
@@ -203,10 +202,6 @@ export class ReaderSession {
   async hasUnfinishedScans(): Promise<boolean> {
     const db = await openDatabase();
     return (await countPending(db, this.reader.uuid)) + (await countOpenQuestions(db, this.reader.uuid)) > 0;
-  }
-
-  async listReviewItems(): Promise<ReviewItem[]> {
-    return loadReviewItems(await openDatabase(), this.reader);
   }
 
   async listRecentScans(limit: number): Promise<RecentScan[]> {

@@ -1,7 +1,8 @@
 import { formatNumber, getLanguage, L, N } from '../i18n';
-import type { StoredCertificate, TallyRecord } from '../shared/database';
+import { openDatabase, type StoredCertificate, type TallyRecord } from '../shared/database';
 import type { ReviewItem } from '../shared/review';
 import { isOwn } from '../shared/tally/readers';
+import { loadReviewItems } from '../shared/tally/review-items';
 import { button, byId, create, setText } from '../ui/dom';
 import { describeApiError } from './error-messages';
 import { playFeedback } from './feedback';
@@ -59,7 +60,7 @@ export class ReviewList {
     this.refreshTimer = null;
     const startedAt = performance.now();
     try {
-      this.items = await this.session.listReviewItems();
+      this.items = await loadReviewItems(await openDatabase(), this.session.reader);
     } catch {
       // Ignore a failed read. The code that writes to the database already reports storage failures.
       return;

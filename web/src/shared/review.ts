@@ -1,8 +1,7 @@
 import type { Refusal } from './admission/answers';
 import { fold } from './admission/fold';
 import type { StoredReader, TallyRecord } from './database';
-import type { ReaderLastSeen } from './reader-api';
-import { findLaterRefusal, isPassageRecord, isScan, toAdmissionEvents } from './tally/records';
+import { findLaterRefusal, isPassageRecord, toAdmissionEvents } from './tally/records';
 
 /**
  * A scan that needs manual review.
@@ -80,33 +79,4 @@ function listUploadProblems(record: TallyRecord): ReviewItem[] {
   if (record.refusal) return [{ kind: 'not-taken', certificate, record }];
   const reason = findLaterRefusal(record);
   return reason ? [{ kind: 'refused-later', certificate, record, reason }] : [];
-}
-
-/** Another reader of the campaign. Times are Unix seconds (API clock). */
-export interface OtherReader {
-  readonly reader: string;
-  readonly name: string;
-  /** When the API received the reader's newest scan that this device knows, or null if there is none. */
-  readonly scan: number | null;
-  /** When the reader last connected, synced or scanned. */
-  readonly at: number;
-}
-
-/** Lists the other readers that this device knows, starting with the one that has been silent the longest. */
-export function listOtherReaders(
-  records: readonly TallyRecord[],
-  contacts: readonly ReaderLastSeen[],
-  isOwn: (reader: string) => boolean,
-): OtherReader[] {
-  const readers = new Map<string, OtherReader>();
-  const scans = records.filter((record) => isScan(record) && !record.staff);
-  for (const { reader, reader_name: name, received, time } of scans) {
-    const at = received ?? time;
-    if (at > (readers.get(reader)?.at ?? -Infinity)) readers.set(reader, { reader, name, scan: at, at });
-  }
-  for (const { reader, name, contact } of contacts) {
-    const scan = readers.get(reader)?.scan ?? null;
-    readers.set(reader, { reader, name, scan, at: Math.max(contact, scan ?? 0) });
-  }
-  return [...readers.values()].filter(({ reader }) => !isOwn(reader)).sort((a, b) => a.at - b.at);
 }

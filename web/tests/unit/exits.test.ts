@@ -4,7 +4,7 @@ import { formatOccupancy } from '../../src/reader/occupancy-view';
 import { parseRules } from '../../src/shared/admission/parsing';
 import { openDatabase } from '../../src/shared/database';
 import { parseCounters } from '../../src/shared/reader-api';
-import { listOtherReaders } from '../../src/shared/review';
+import { listOtherReaders } from '../../src/shared/tally/other-readers';
 import { loadOccupancy, saveCounters } from '../../src/shared/tally/counters';
 import { recordLocalScan, recordUndo } from '../../src/shared/tally/scans';
 import { freshDatabase, north, record, scanOf, storedReader } from '../kit/readers';

@@ -3,12 +3,10 @@ import type { ActorsDb, StoredReader, TallyRecord } from '../database';
 import { listReviewItems, type ReviewItem } from '../review';
 import { processInSteps } from '../scan-priority';
 import { loadSnapshot } from '../snapshot/storage';
-import { isScan } from './records';
 import { mergeHistories } from './visits';
 
 /** Only this many of the newest marked events are reviewed. The console lists every conflict. */
 const maxMarkedEvents = 500;
-const maxNewestScans = 200;
 
 export async function loadReviewItems(db: ActorsDb, reader: StoredReader): Promise<ReviewItem[]> {
   const snapshot = await loadSnapshot(db, reader);
@@ -46,16 +44,4 @@ async function explainRejectedWalkIn(db: ActorsDb, item: ReviewItem): Promise<Re
   return code === undefined
     ? item
     : { kind: 'walk-in-rejected', certificate: item.certificate, record: item.record, code };
-}
-
-/** Returns the campaign's newest scans that have reached the API or came from a linked phone. */
-export async function listNewestScans(db: ActorsDb, { campaign }: StoredReader): Promise<TallyRecord[]> {
-  const records: TallyRecord[] = [];
-  const sent = IDBKeyRange.bound([1, -Infinity], [1, Infinity]);
-  let cursor = await db.transaction('pointage').store.index('settled').openCursor(sent, 'prev');
-  while (cursor && records.length < maxNewestScans) {
-    records.push(cursor.value);
-    cursor = await cursor.continue();
-  }
-  return records.filter((record) => isScan(record) && record.campaign === campaign.slug);
 }
