@@ -2,6 +2,7 @@ import { L } from '../i18n';
 import type { StoredCertificate } from '../shared/database';
 import { yieldToScans } from '../shared/scan-priority';
 import { getDataVersion } from '../shared/snapshot/storage';
+import { getLastFullSync } from '../shared/tally/cursors';
 import { writeHolder } from '../shared/ticket-holder';
 import { byId } from '../ui/dom';
 import { requestBackgroundSync } from '../ui/service-worker';
@@ -15,7 +16,7 @@ import { playFeedback } from './feedback';
 import { installationOffer } from './installation';
 import { listenToKeyboardScanner } from './keyboard-scanner';
 import { KioskMode } from './kiosk-mode';
-import type { DoorsView, ReviewList } from './lazy-views';
+import type { DoorsView, ReviewList, RollView } from './lazy-views';
 import { notices, showDatabaseErrorNotice, showDismissibleNotice } from './notices';
 import type { ServiceWorkerState } from './offline-readiness';
 import { RecentScansView } from './recent-scans-view';
@@ -63,6 +64,7 @@ export class ReaderController {
   // These views are loaded lazily, so that they do not delay the first scan.
   private doorsView: DoorsView | null = null;
   private reviewList: ReviewList | null = null;
+  private rollView: RollView | null = null;
   private status: SessionStatus | null = null;
   private isRefreshing = false;
   private isRefreshPending = false;
@@ -149,6 +151,7 @@ export class ReaderController {
       this.cameraView.setReadsBarcodes(Boolean(this.session.reader.barcodes));
       notices.hide('database');
       this.reviewList?.scheduleRefresh();
+      this.rollView?.markOutdated();
       this.searchPanel.isDownloadComplete = this.status.isComplete;
       // Scans can wait for the next redraw, but the operator may be reading details that have just changed.
       const hasSameTickets = cursor.certificatesAt === previous?.cursor.certificatesAt;
@@ -182,8 +185,16 @@ export class ReaderController {
     this.doorsView?.render(this.status?.cursor.lastSync ?? null);
     this.occupancyView.render(this.status?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
     this.statusBar.render(this.status, this.occupancyView.getSummary());
+    this.renderRoll();
     this.earlyNotice.render(this.session.reader, this.session.now);
     for (const part of [this.directionSwitch, this.recentScans, this.walkInForm]) part.render();
+  }
+
+  private renderRoll(): void {
+    this.rollView?.render({
+      syncedAt: this.status && getLastFullSync(this.session.reader, this.status.cursor),
+      doorsKnownAt: this.doorsView?.allDoorsUpToDateAt ?? null,
+    });
   }
 
   private setUpNavigation(): void {
@@ -215,11 +226,14 @@ export class ReaderController {
     if (this.screens.current === 'scan') this.cameraView.resume();
     else this.cameraView.pause();
     this.reloadLists();
+    this.rollView?.reset();
+    this.renderRoll();
   }
 
   /** Redraws whatever may show a name that has been removed from this device. */
   private async dropRemovedNames(): Promise<void> {
     this.session.search.reset();
+    this.rollView?.reset();
     await this.bookingSheet.refresh();
     if (this.screens.current !== 'search') this.searchPanel.clear();
     this.searchPanel.refresh();
@@ -233,10 +247,12 @@ export class ReaderController {
   private reloadLists(): void {
     this.reloadRecentScans();
     this.searchPanel.refresh();
+    this.rollView?.refresh();
   }
 
   private reloadRecentScans(): void {
-    if (this.screens.current === 'scan' && !this.resultView.isKioskMode) void this.recentScans.reload();
+    const isShown = this.screens.current === 'scan' || this.screens.current === 'roll';
+    if (isShown && !this.resultView.isKioskMode) void this.recentScans.reload();
   }
 
   private tick(): void {
@@ -249,10 +265,14 @@ export class ReaderController {
 
   private async loadLazyViews(): Promise<void> {
     try {
-      const { DoorsView, ReviewList } = await import('./lazy-views');
+      const { DoorsView, ReviewList, RollView } = await import('./lazy-views');
       this.reviewList ??= new ReviewList(this.session, this.sheets);
       this.reviewList.scheduleRefresh();
       this.doorsView ??= new DoorsView(this.session, this.cameraView, this.sheets, () => this.render());
+      this.rollView ??= new RollView(this.session, this.sheets, this.screens, (certificate, direction) =>
+        this.scanQueue.enqueueCertificate(certificate, direction),
+      );
+      this.renderRoll();
       await this.doorsView.peers.startOrRefreshLinks();
     } catch (error) {
       // The module could not be downloaded. The import is retried when the network returns.

@@ -1,9 +1,11 @@
 import { byId } from '../ui/dom';
 import type { Sheets } from './sheets';
 
-export type Screen = 'scan' | 'search' | 'walk-in';
+const panels = ['search', 'roll', 'walk-in'] as const;
 
-/** Shows the search or the walk-in form in place of the camera, and returns to the screen that opened it. */
+export type Screen = 'scan' | (typeof panels)[number];
+
+/** Shows the search, the roll or the walk-in form in place of the camera, and returns to the screen that opened it. */
 export class Screens {
   current: Screen = 'scan';
 
@@ -11,7 +13,7 @@ export class Screens {
     private readonly sheets: Sheets,
     private readonly onChange: (screen: Screen) => void,
   ) {
-    for (const screen of ['search', 'walk-in']) {
+    for (const screen of panels) {
       byId(`${screen}-back`).addEventListener('click', () => sheets.close(byId(`panel-${screen}`)));
     }
   }
@@ -29,8 +31,7 @@ export class Screens {
   private show(screen: Screen): void {
     this.current = screen;
     byId('screens').dataset.screen = screen;
-    byId('panel-search').hidden = screen !== 'search';
-    byId('panel-walk-in').hidden = screen !== 'walk-in';
+    for (const panel of panels) byId(`panel-${panel}`).hidden = screen !== panel;
     this.onChange(screen);
   }
 }

@@ -65,9 +65,11 @@ export const isUndoOf = (undo: AdmissionEvent, event: AdmissionEvent): boolean =
   undo.related === event.id &&
   (undo.reader === event.reader || undo.reader === staffReader);
 
-export function isInside({ last }: Visit, time: number): boolean {
-  return last?.type === 'seen' && time < (last.terms?.until ?? Infinity);
-}
+/** Returns the time from which the attendee is no longer inside. */
+export const getInsideUntil = ({ last }: Visit): number =>
+  last?.type === 'seen' ? (last.terms?.until ?? Infinity) : -Infinity;
+
+export const isInside = (visit: Visit, time: number): boolean => time < getInsideUntil(visit);
 
 /** Returns whether the policy of an entry forbids it after the passages in `visit`. */
 export function exceedsPolicy(visit: Visit, entry: AdmissionEvent): boolean {

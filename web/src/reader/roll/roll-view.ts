@@ -1,0 +1,238 @@
+import { formatNumber, L } from '../../i18n';
+import type { RollState } from '../../shared/admission/roll';
+import { openDatabase, type Direction, type StoredCertificate } from '../../shared/database';
+import { processInSteps, yieldToScans } from '../../shared/scan-priority';
+import { loadSnapshot } from '../../shared/snapshot/storage';
+import { findCertificate } from '../../shared/tally/certificates';
+import { previewEntries, type EntryPreview } from '../../shared/tally/scans';
+import { button, byId, create, setText } from '../../ui/dom';
+import { createAttendeeRow } from '../attendee-row';
+import { showDatabaseErrorNotice } from '../notices';
+import type { ReaderSession } from '../reader-session';
+import { getTypeName } from '../refusal-texts';
+import type { Screens } from '../screens';
+import type { Sheets } from '../sheets';
+import { updateRows } from '../ticket-rows';
+import { createTicketTypeLabel } from '../ticket-type-label';
+import { loadRoll, type Roll, type RollCounts, type RollQuery } from './roll-loader';
+import { describeAge, describePlace, type RollKnowledge } from './roll-texts';
+import './roll.css';
+
+const rowsPerPage = 60;
+const defaultQuery: RollQuery = { state: 'missing', type: null, limit: rowsPerPage };
+/** The pause between background loads, as a multiple of the last one's duration. It spares a busy door's battery. */
+const pauseToLoadRatio = 3;
+/** Sessions end and attendees are checked out without any change to the data. */
+const maxPauseMs = 15_000;
+const doubleTapMs = 500;
+
+/** Lists who is present and who is missing in the reader's zone. A tap on a name is an ordinary scan. */
+export class RollView {
+  private readonly panel = byId('panel-roll');
+  private readonly list = byId('roll-list');
+  private query = defaultQuery;
+  private roll: Roll | null = null;
+  private zone = '';
+  private hasAllData = false;
+  private loading: AbortController | null = null;
+  private isOutdated = false;
+  private isRefreshPending = false;
+  private loadedAt = 0;
+  private pauseMs = 0;
+  private lastTap = { certificate: '', at: 0 };
+
+  constructor(
+    private readonly session: ReaderSession,
+    private readonly sheets: Sheets,
+    screens: Screens,
+    private readonly scan: (certificate: StoredCertificate, direction: Direction) => void,
+  ) {
+    byId('open-roll').addEventListener('click', () => {
+      session.requestNewTickets();
+      sheets.closeAll();
+      this.query = defaultQuery;
+      screens.open('roll', byId('open-roll'));
+      byId('roll-title').focus();
+    });
+    for (const state of ['missing', 'present'] as const) {
+      byId(`roll-${state}`).addEventListener('click', () => this.select({ state }));
+    }
+    byId('roll-more').addEventListener('click', () => {
+      this.query = { ...this.query, limit: this.query.limit + rowsPerPage };
+      this.reload();
+    });
+  }
+
+  /** Called every second. It also starts the background loads. */
+  render(knowledge: RollKnowledge): void {
+    const { reader, now, connectivity } = this.session;
+    const isAvailable = reader.holdsNames && reader.tally;
+    byId('open-roll').hidden = !isAvailable;
+    if (!isAvailable) this.sheets.close(this.panel);
+    this.hasAllData = knowledge.syncedAt !== null;
+    if (this.panel.hidden) return;
+
+    const isOnline = connectivity.status === 'online';
+    setText(byId('roll-place'), describePlace(reader, now));
+    setText(byId('roll-age'), describeAge(knowledge, isOnline, now));
+    byId('roll-age').className = isOnline && this.hasAllData ? 'row-detail' : 'note';
+    const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
+    if (reader.zone !== this.zone) this.reset();
+    else if (isDue && !this.loading) this.reload();
+  }
+
+  markOutdated(): void {
+    this.isOutdated = true;
+  }
+
+  /** Removes the names from the page at once, and loads them again if the roll is open. */
+  reset(): void {
+    this.zone = this.session.reader.zone;
+    this.roll = null;
+    this.select({});
+  }
+
+  /** Shows the effect of the operator's action without waiting for the next background load. */
+  refresh(): void {
+    // A running load is not restarted, or it would never finish while tickets are being scanned.
+    if (this.loading) this.isRefreshPending = true;
+    else this.reload();
+  }
+
+  private reload(): void {
+    this.isRefreshPending = false;
+    this.loading?.abort();
+    this.loading = this.panel.hidden ? null : new AbortController();
+    if (this.loading) void this.load(this.loading.signal);
+  }
+
+  private select(change: Partial<RollQuery>): void {
+    this.query = { ...this.query, limit: rowsPerPage, ...change };
+    this.list.replaceChildren();
+    byId('roll-more').hidden = true;
+    setText(byId('roll-status'), L('Loading…'));
+    this.renderCounts();
+    this.reload();
+  }
+
+  private async load(signal: AbortSignal): Promise<void> {
+    const startedAt = performance.now();
+    const { query, hasAllData } = this;
+    this.isOutdated = false;
+    this.list.setAttribute('aria-busy', 'true');
+    try {
+      const roll = await loadRoll(await openDatabase(), this.session.reader, this.session.now, query, signal);
+      const rows = await this.createRows(roll.certificates, query.state, signal);
+      await yieldToScans();
+      signal.throwIfAborted();
+      this.roll = roll;
+      // A filter whose button has disappeared could not be switched off.
+      if (query.type !== null && !roll.countsByType.has(query.type)) return this.select({ type: null });
+      const counts = sumCounts(roll, query.type);
+      this.renderCounts();
+      updateRows(this.list, rows);
+      byId('roll-more').hidden = counts[query.state] <= query.limit;
+      setText(byId('roll-status'), hasAllData ? describeEmptyList(counts, query) : '');
+    } catch (error) {
+      if (signal.aborted) return;
+      console.error(error);
+      showDatabaseErrorNotice();
+    }
+    this.list.removeAttribute('aria-busy');
+    this.loading = null;
+    this.loadedAt = performance.now();
+    this.pauseMs = Math.min(maxPauseMs, (this.loadedAt - startedAt) * pauseToLoadRatio);
+    if (this.isRefreshPending) this.reload();
+  }
+
+  private renderCounts(): void {
+    const { roll, query } = this;
+    for (const state of ['missing', 'present'] as const) {
+      const count = roll ? formatNumber(sumCounts(roll, query.type)[state]) : '…';
+      const toggle = byId(`roll-${state}`);
+      setText(
+        toggle,
+        state === 'missing' ? L('Missing ({count})', { count }) : L('Present ({count})', { count }),
+      );
+      toggle.setAttribute('aria-pressed', String(state === query.state));
+    }
+    const getName = (type: string) => getTypeName(this.session.reader.rules, type);
+    const types = [...(roll?.countsByType ?? [])].sort(([a], [b]) => getName(a).localeCompare(getName(b)));
+    const hasChoice = types.length > 1 || query.type !== null;
+    updateRows(
+      byId('roll-types'),
+      hasChoice ? types.map(([type, counts]) => this.createTypeFilter(type, counts)) : [],
+    );
+  }
+
+  private createTypeFilter(type: string, counts: RollCounts): HTMLElement {
+    const isSelected = type === this.query.type;
+    const [label = L('No ticket type')] = createTicketTypeLabel(this.session.reader.rules, { type });
+    const filter = button('button button-quiet', '', () => this.select({ type: isSelected ? null : type }));
+    filter.append(label, ' ', create('b', '', formatNumber(counts[this.query.state])));
+    filter.setAttribute('aria-pressed', String(isSelected));
+    const item = create('li', '', filter);
+    item.dataset.key = type;
+    return item;
+  }
+
+  private async createRows(
+    ids: readonly string[],
+    state: RollState,
+    signal: AbortSignal,
+  ): Promise<HTMLElement[]> {
+    const { reader } = this.session;
+    const db = await openDatabase();
+    const snapshot = await loadSnapshot(db, reader);
+    const rows: HTMLElement[] = [];
+    await processInSteps(ids, async (batch) => {
+      signal.throwIfAborted();
+      const found = await Promise.all(batch.map((id) => findCertificate(db, snapshot, id)));
+      const certificates = found.filter((certificate) => certificate !== undefined);
+      const attendees = await previewEntries(db, reader, certificates);
+      await yieldToScans();
+      rows.push(...attendees.map((attendee) => this.createRow(attendee, state)));
+    });
+    return rows;
+  }
+
+  private createRow(attendee: EntryPreview, state: RollState): HTMLElement {
+    const { reader, now } = this.session;
+    const direction = state === 'missing' ? 'entry' : 'exit';
+    const context = { rules: reader.rules, zone: reader.zone, now };
+    const onChosen = () =>
+      void this.handleTap(attendee.certificate.certificate, direction).catch(showDatabaseErrorNotice);
+    const row = createAttendeeRow(attendee, direction, context, onChosen);
+    row.dataset.state = state;
+    if (reader.direction !== 'both' && reader.direction !== direction) row.querySelector('button')?.remove();
+    return row;
+  }
+
+  private async handleTap(certificate: string, direction: Direction): Promise<void> {
+    const at = performance.now();
+    if (certificate === this.lastTap.certificate && at - this.lastTap.at < doubleTapMs) return;
+    this.lastTap = { certificate, at };
+    // The row is about to disappear. The next row must not get the focus, or a stray Enter would check it in.
+    this.list.focus({ preventScroll: true });
+    // The ticket may have changed since its row was created, for example by a note.
+    const current = await this.session.findCertificate(certificate);
+    if (current) this.scan(current, direction);
+  }
+}
+
+function sumCounts({ countsByType }: Roll, selectedType: string | null): RollCounts {
+  const sum = { present: 0, missing: 0 };
+  for (const [type, { present, missing }] of countsByType) {
+    if (selectedType !== null && type !== selectedType) continue;
+    sum.present += present;
+    sum.missing += missing;
+  }
+  return sum;
+}
+
+function describeEmptyList(counts: RollCounts, { state, type }: RollQuery): string {
+  // With a filter, "No one is missing" could be taken for the whole group.
+  if (counts[state] > 0 || type !== null) return '';
+  if (counts.present + counts.missing === 0) return L('No one is expected here right now.');
+  return state === 'missing' ? L('No one is missing.') : L('No one is present.');
+}
