@@ -84,8 +84,9 @@ Scenario[] scenarios =
     new(
         "scanner",
         "the scanner page with 100,000 tickets and a CPU throttled four times: opening, reopening offline, search, "
-            + "scans during other work, 50 phones opening at once; exits with 1 if an answer is wrong",
-        _ => StadiumScanner.RunAsync()
+            + "scans during other work, 50 phones opening at once; exits with 1 if an answer is wrong "
+            + "(argument: roll, to measure only the roll)",
+        StadiumScanner.RunAsync
     ),
     new(
         "phones",

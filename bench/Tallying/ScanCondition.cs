@@ -5,6 +5,7 @@ internal enum ScanCondition
 {
     AtRest,
     Search,
+    Roll,
     Log,
     Snapshot,
 }

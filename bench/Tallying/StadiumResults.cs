@@ -22,6 +22,10 @@ internal sealed class StadiumResults
 
     public string ScanDuringSearch { get; set; } = Skipped;
 
+    public string RollOpening { get; set; } = Skipped;
+
+    public string ScanDuringRoll { get; set; } = Skipped;
+
     public string ScanDuringLog { get; set; } = Skipped;
 
     public string ScanDuringSnapshot { get; set; } = Skipped;

@@ -18,7 +18,9 @@ internal static class StadiumScanner
         ("ready for offline use, later phone", "5 s", results => results.LaterOpening),
         ("reopening offline, until an answer", "2 s", results => results.Reopening),
         ("a key in the search, until the results", "100 ms", results => results.Search),
+        ("opening the roll, until the names", "", results => results.RollOpening),
         ("a scan's answer at rest", "", results => results.ScanAtRest),
+        ("  while the roll first opens", "1.5 ×", results => results.ScanDuringRoll),
         ("  during a search", "1.5 ×", results => results.ScanDuringSearch),
         ("  during a catch-up of the log", "1.5 ×", results => results.ScanDuringLog),
         ("  during a snapshot download", "1.5 ×", results => results.ScanDuringSnapshot),
@@ -30,13 +32,14 @@ internal static class StadiumScanner
     /// <summary>Texts that match many tickets, or nearly match many, or match none.</summary>
     private static readonly string[] s_hardQueries = ["e", "ma ma", "a b c d", "mar zz", "xqzj", "de l"];
 
-    public static async Task RunAsync()
+    public static async Task RunAsync(string[] arguments)
     {
-        var current = await MeasureAsync(publishFolder: null);
+        var isRollOnly = arguments is ["roll"];
+        var current = await MeasureAsync(publishFolder: null, isRollOnly);
         PrintTable(current, baseline: null);
         if (Environment.GetEnvironmentVariable("ACTORS_BASELINE") is { } baselineFolder)
         {
-            PrintTable(current, await MeasureAsync(baselineFolder));
+            PrintTable(current, await MeasureAsync(baselineFolder, isRollOnly));
         }
 
         Environment.ExitCode = current.WrongAnswerCount == 0 ? 0 : 1;
@@ -52,7 +55,7 @@ internal static class StadiumScanner
         }
     }
 
-    private static async Task<StadiumResults> MeasureAsync(string? publishFolder)
+    private static async Task<StadiumResults> MeasureAsync(string? publishFolder, bool isRollOnly)
     {
         var startedAt = Stopwatch.GetTimestamp();
         await using var stadium = await StadiumCampaign.CreateAsync(publishFolder);
@@ -73,18 +76,23 @@ internal static class StadiumScanner
             results.LaterOpening = opening ?? StadiumResults.TimedOut;
             if (opening is not null)
             {
-                await MeasureReadyPhoneAsync(stadium, later, results);
+                await MeasureReadyPhoneAsync(stadium, later, results, isRollOnly);
             }
         }
 
-        await OpeningCrowd.MeasureAsync(stadium, results);
+        if (!isRollOnly)
+        {
+            await OpeningCrowd.MeasureAsync(stadium, results);
+        }
+
         return results;
     }
 
     private static async Task MeasureReadyPhoneAsync(
         StadiumCampaign stadium,
         ThrottledPhone phone,
-        StadiumResults results
+        StadiumResults results,
+        bool isRollOnly
     )
     {
         var reopening = await phone.ReopenOfflineAndScanAsync(await stadium.ReadQrTextAsync(stadium.UsedTicket));
@@ -99,6 +107,17 @@ internal static class StadiumScanner
         _ = await CollectScansAsync(ScanCondition.AtRest, count: 5);
         var atRest = LatencySamples.From(await CollectScansAsync(ScanCondition.AtRest, ScanSampleCount));
         results.ScanAtRest = $"p50 {atRest.Percentile(0.5):0} ms ({atRest.Count} scans)";
+
+        if (await phone.HasRollAsync())
+        {
+            results.ScanDuringRoll = Compare(await CollectScansAsync(ScanCondition.Roll, ScanSampleCount));
+            await MeasureRollAsync(phone, results);
+        }
+
+        if (isRollOnly)
+        {
+            return;
+        }
 
         await phone.TapAsync("open-search");
         await MeasureSearchAsync(stadium, phone, results);
@@ -157,6 +176,22 @@ internal static class StadiumScanner
             var median = LatencySamples.From(times).Percentile(0.5);
             return $"{median / atRest.Percentile(0.5):0.0} ×: p50 {median:0} ms ({times.Count} scans)";
         }
+    }
+
+    private static async Task MeasureRollAsync(ThrottledPhone phone, StadiumResults results)
+    {
+        // The page parses its tickets only when the roll first opens.
+        await phone.ReloadAsync();
+        var first = await phone.OpenRollAsync();
+        results.CheckAnswer(
+            "the size of the roll",
+            $"{StadiumCampaign.TicketCount}",
+            $"{await phone.CountRollAsync()}"
+        );
+        await phone.TapAsync("roll-back");
+        var again = await phone.OpenRollAsync();
+        await phone.TapAsync("roll-back");
+        results.RollOpening = $"{first / 1_000:0.0} s, then {again / 1_000:0.0} s";
     }
 
     private static async Task MeasureSearchAsync(StadiumCampaign stadium, ThrottledPhone phone, StadiumResults results)

@@ -32,6 +32,7 @@ internal static class StadiumScripts
             document.querySelector('#app[data-ready=true], #app:not([data-ready]) .status[data-stale=false]');
           const isSyncing = () => byId('sync').getAttribute('aria-busy') === 'true';
           const isDownloading = () => !byId('download-progress').hidden;
+          const hasRoll = () => byId('roll-list').children.length > 0;
 
           const press = (key) => {
             const stroke = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true });
@@ -94,6 +95,8 @@ internal static class StadiumScripts
               const due = sleep(delay);
               // Every name with a word that starts with "ma" is a candidate for this text, and none matches.
               if (condition === 'Search') search('ma qq');
+              if (condition === 'Roll' && byId('panel-roll').hidden) byId('open-roll').click();
+              if (condition === 'Roll' && hasRoll()) return 'null';
               await due;
               return finishScan(dueAt);
             },
@@ -109,6 +112,13 @@ internal static class StadiumScripts
                 times.push((await waitUntilPainted()) - startedAt);
               }
               return times;
+            },
+
+            async openRoll() {
+              const startedAt = performance.now();
+              byId('open-roll').click();
+              await waitUntil(hasRoll);
+              return (await waitUntilPainted()) - startedAt;
             },
 
             async startSnapshot() {

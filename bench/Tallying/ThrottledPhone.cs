@@ -89,6 +89,27 @@ internal sealed class ThrottledPhone : IAsyncDisposable
 
     public Task<string> ReadSearchResultsAsync() => Page.Locator("#search-results").InnerTextAsync();
 
+    /// <summary>The page of a baseline may have no roll.</summary>
+    public async Task<bool> HasRollAsync() => await Page.Locator("#open-roll").CountAsync() > 0;
+
+    /// <summary>Returns the milliseconds until the roll's names are painted.</summary>
+    public Task<double> OpenRollAsync() => EvaluateAsync<double>("() => stadium.openRoll()");
+
+    /// <summary>Returns the sum of the present and the missing attendees.</summary>
+    public async Task<int> CountRollAsync()
+    {
+        var labels = await Page.Locator("#roll-missing, #roll-present").AllInnerTextsAsync();
+        return labels.Sum(label =>
+            int.Parse(string.Concat(label.Where(char.IsAsciiDigit)), CultureInfo.InvariantCulture)
+        );
+    }
+
+    public async Task ReloadAsync()
+    {
+        await Page.ReloadAsync();
+        await WaitUntilIdleAsync();
+    }
+
     public Task TapAsync(string id) => Page.Locator($"#{id}").ClickAsync();
 
     public Task WaitUntilIdleAsync() => EvaluateAsync<double>("() => stadium.waitUntilIdle()");
@@ -97,8 +118,7 @@ internal sealed class ThrottledPhone : IAsyncDisposable
     public async Task StartSnapshotAsync()
     {
         // A page downloads at most one snapshot per minute, unless it is reloaded.
-        await Page.ReloadAsync();
-        await WaitUntilIdleAsync();
+        await ReloadAsync();
         await EvaluateAsync<double>("() => stadium.startSnapshot()");
     }
 
