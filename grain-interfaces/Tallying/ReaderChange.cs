@@ -16,7 +16,8 @@ public sealed record ReaderChange(
     bool? FollowsCampaign = null,
     string[]? ReadableMetadata = null,
     bool? OfflineRoster = null,
-    NameSearch? NameSearch = null
+    NameSearch? NameSearch = null,
+    string[]? Zones = null
 );
 
 /// <summary>The new start or end of a validity period.</summary>

@@ -20,7 +20,7 @@ namespace Actors.Tallying;
 /// When the reader was created. Its scans cannot be backdated to before this time. Set by the grain.
 /// </param>
 /// <param name="Zone">
-/// The ID of the reader's zone. Null means the main zone for a new reader, and no change when a reader is saved again.
+/// The ID of the default zone. Null means the main zone for a new reader, and no change when a reader is saved again.
 /// </param>
 /// <param name="Supervisor">
 /// Whether the reader may override refusals. Null means false for a new reader, and no change when it is saved again.
@@ -31,6 +31,9 @@ namespace Actors.Tallying;
 /// grain removes the right from a reader that does not record scans.
 /// </param>
 /// <param name="ValidityChangedAt">When the validity last changed, or null if it has not. Set by the grain.</param>
+/// <param name="Zones">
+/// All zones of a reader that has several. When a reader is saved again, null keeps them if they include its default.
+/// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(
     string Campaign,
@@ -51,9 +54,13 @@ public sealed record ReaderInfo(
     PastZone[]? PastZones = null,
     bool? WalkIns = null,
     NameSearch NameSearch = NameSearch.OnlyWithRoster,
-    DateTimeOffset? ValidityChangedAt = null
+    DateTimeOffset? ValidityChangedAt = null,
+    string[]? Zones = null
 )
 {
     [JsonIgnore]
     public string ZoneId => Zone ?? Tallying.Zone.MainId;
+
+    [JsonIgnore]
+    public IReadOnlyList<string> ZoneIds => Zones ?? [ZoneId];
 }

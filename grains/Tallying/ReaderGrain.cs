@@ -68,14 +68,12 @@ internal sealed partial class ReaderGrain(
 
         var now = TimeCorrection.TruncateToMicroseconds(time.GetUtcNow());
         var walkIns = reader.WalkIns ?? _reader?.WalkIns;
-        reader = reader with
+        reader = ReaderZones.Merge(_reader?.AsOf(now), reader, now) with
         {
             PastDirections = DirectionRules.GetPastDirectionsAfterSave(_reader?.AsOf(now), reader.Direction, now),
             CreatedAt = _reader is null ? ReaderRules.GetCreationTime(reader, now) : _reader.CreatedAt,
-            Zone = reader.Zone ?? _reader?.Zone,
             Supervisor = reader.Supervisor ?? _reader?.Supervisor,
             WalkIns = reader.Tally ? walkIns : null,
-            PastZones = ReaderZones.GetPastZonesAfterSave(_reader?.AsOf(now), reader.Zone, now),
             ValidityChangedAt = ReaderRules.GetValidityChangedAt(_reader, reader, now),
         };
         await this.StoreAsync(state, reader);

@@ -1,6 +1,6 @@
 namespace Actors.Tallying;
 
-/// <summary>An area of an event with its own entry rules and counts. Each reader belongs to one zone.</summary>
+/// <summary>An area of an event with its own entry rules and counts.</summary>
 /// <param name="Id">A slug that is unique in the campaign.</param>
 /// <param name="Name">The name that people see, or null to show the ID or, for the main zone, a translated name.</param>
 /// <param name="Max">The number of entries for <see cref="EntryPolicy.Limited"/>. Otherwise null.</param>

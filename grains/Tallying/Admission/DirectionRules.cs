@@ -5,12 +5,13 @@ public static class DirectionRules
 {
     private const int MaxPastDirections = 32;
 
-    /// <summary>Returns the direction of a new reader. It checks out only if its zone's rules depend on that.</summary>
-    public static ReaderDirection GetDefault(EntryRules rules, string zoneId)
+    /// <summary>Returns the direction of a new reader. It checks out only if a zone's rules depend on that.</summary>
+    public static ReaderDirection GetDefault(EntryRules rules, params string[] zoneIds)
     {
-        var needsCheckOut =
+        var needsCheckOut = zoneIds.Any(zoneId =>
             rules.GetZone(zoneId) is { Policy: EntryPolicy.AfterExit } or { Capacity: not null }
-            || (zoneId == Zone.MainId && rules.Types.Any(type => type.Policy == EntryPolicy.AfterExit));
+            || (zoneId == Zone.MainId && rules.Types.Any(type => type.Policy == EntryPolicy.AfterExit))
+        );
         return needsCheckOut ? ReaderDirection.Both : ReaderDirection.Entry;
     }
 

@@ -113,6 +113,7 @@ public sealed class EventOverviewTests
             Entries: 0,
             LastScan: null,
             Zone.MainId,
+            Zones: [Zone.MainId],
             Supervisor: false,
             WalkIns: false,
             Tally: true,

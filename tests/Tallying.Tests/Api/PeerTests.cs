@@ -202,6 +202,7 @@ public sealed class PeerTests(SharedApiFactory api)
         await phone.RelayAsync([pass], [phone.Sign(scan)]);
 
         Assert.Equal("lounge", (string?)ParsePayload(pass)["zone"]);
+        Assert.Equal(["lounge"], ParsePayload(pass)["zones"]!.AsArray().GetValues<string>());
         Assert.False((bool)ParsePayload(pass)["supervisor"]!);
         var logged = Assert.Single(await door.ListAsync());
         Assert.Equal("lounge", (string?)logged["zone"]);

@@ -25,6 +25,31 @@ public sealed class ReaderManagementTests(SharedApiFactory api)
     }
 
     [Fact]
+    public async Task Create_ForSomeStopsOfATrip_RecordsEachScanInItsZoneIfThatIsAllowed()
+    {
+        using var campaign = await api.NewCampaignAsync();
+        var preset = $"/api/campaigns/{campaign.Slug}/presets/head-counts?stops=School&stops=Museum&stops=Park";
+        using var applied = await campaign.StaffClient.PostAsync(preset.ToUri(), content: null, Cancellation);
+        applied.EnsureSuccessStatusCode();
+        var door = new TestDoor(campaign, Guid.NewGuid().ToString());
+        await CreateAsync(campaign, $$"""{"name":"Bus","secret":"{{door.Reader}}","zones":["museum","main"]}""");
+        var ticket = await campaign.NewCertificateAsync();
+
+        Assert.Equal("admitted main", await AskAsync("main"));
+        Assert.Equal("admitted museum", await AskAsync(zone: null));
+        Assert.Equal("duplicate museum", await AskAsync("park"));
+        var reader = (await door.GetAsync("configuration"))["reader"]!;
+        Assert.Equal(["museum", "main"], reader["zones"]!.AsArray().GetValues<string>());
+        Assert.True((bool)reader["holdsNames"]!);
+
+        async Task<string> AskAsync(string? zone)
+        {
+            var outcome = await door.SendAsync(new DoorEvent(ticket, "ask") { Zone = zone });
+            return $"{outcome["answer"]} {outcome["zone"]}";
+        }
+    }
+
+    [Fact]
     public async Task Change_SomeSettings_KeepsTheOthers()
     {
         using var campaign = await api.NewCampaignAsync();
@@ -75,6 +100,9 @@ public sealed class ReaderManagementTests(SharedApiFactory api)
     [Theory]
     [InlineData("""{"name":" "}""", "name")]
     [InlineData("""{"zone":"nowhere"}""", "zone")]
+    [InlineData("""{"zones":[]}""", "zones")]
+    [InlineData("""{"zones":["main","nowhere"]}""", "zones")]
+    [InlineData("""{"zones":[null]}""", "zones")]
     [InlineData("""{"tally":false,"walkIns":true}""", "walkIns")]
     [InlineData("""{"validityStart":"soon"}""", "validityStart")]
     [InlineData("""{"validityEnd":"2019-01-01"}""", "validityEnd")]

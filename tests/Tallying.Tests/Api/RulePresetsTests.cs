@@ -10,6 +10,21 @@ public sealed class RulePresetsTests
     };
 
     [Fact]
+    public void HeadCounts_AppliedAgainWithAnotherStop_KeepsTheZonesOfTheOthers()
+    {
+        var rules = EntryRulesEditor.Apply(
+            s_weekend,
+            HeadCountPreset.CreateChange(s_weekend, ["School", "Zoo", "School"])
+        );
+
+        var again = HeadCountPreset.CreateChange(rules, ["Station", "School", "Zoo", "School"]).Zones!;
+
+        Assert.Equal(["School", "Zoo", "School (2)"], rules.Zones.Select(zone => zone.Name));
+        Assert.Equal("station", again[0].Id);
+        Assert.Equal(rules.Zones, again.Skip(1));
+    }
+
+    [Fact]
     public void SeveralDays_WhenTheClocksChange_CoversEachDayFromFourToFour()
     {
         var rules = Apply(s_weekend, RulePresets.SeveralDays);

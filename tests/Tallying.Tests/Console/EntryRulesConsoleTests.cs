@@ -44,6 +44,27 @@ public sealed class EntryRulesConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Scanner_ForSeveralZones_NeedsOneAndGetsThoseThatAreTicked()
+    {
+        await host.PutAsync("/api/campaigns/roaming", new { name = "Party" });
+        await host.PutAsync("/api/campaigns/roaming/zones/bar", new { name = "Bar" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/roaming/readers");
+        await page.ClickAsync("Add scanner");
+        await page.FillAsync("Name", "Steward");
+        await page.SelectAsync("Zone", "Several zones");
+        await page.SetCheckboxAsync("Main entrance", isChecked: false);
+        await page.SetCheckboxAsync("Bar", isChecked: false);
+        await page.SubmitExpectingErrorAsync("Choose at least one zone.");
+
+        await page.SetCheckboxAsync("Bar");
+        await page.SetCheckboxAsync("Main entrance");
+        await page.SubmitAsync();
+
+        var reader = Assert.Single(await host.ListItemsAsync("/api/campaigns/roaming/readers"))!;
+        Assert.Equal(["main", "bar"], reader["zones"]!.AsArray().GetValues<string>());
+    }
+
+    [Fact]
     public async Task Zone_ClosedAndReopened_GetsItsOpeningTimesBack()
     {
         await host.PutAsync("/api/campaigns/rooftop", new { name = "Party" });

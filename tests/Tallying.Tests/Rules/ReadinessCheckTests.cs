@@ -7,7 +7,7 @@ public sealed class ReadinessCheckTests
     private static readonly ReaderFacts s_door = new(
         Guid.Empty,
         "Door",
-        Zone.MainId,
+        [Zone.MainId],
         ReaderDirection.Both,
         Tally: true,
         ValidityStart: null,
@@ -148,7 +148,7 @@ public sealed class ReadinessCheckTests
         _rooms.Add(new("vip", Policy: EntryPolicy.Unlimited, Types: ["vip"]));
         _rooms.Add(new("gala", Policy: EntryPolicy.Once, Types: ["first", "pass"], Windows: [Day(18)]));
         _rooms.Add(new("bar", Policy: EntryPolicy.Unlimited, Capacity: 30, RefuseWhenFull: true));
-        _readers.AddRange(_rooms.Select(room => s_door with { Zone = room.Id, Direction = ReaderDirection.Entry }));
+        _readers.AddRange(_rooms.Select(room => s_door with { Zones = [room.Id], Direction = ReaderDirection.Entry }));
 
         Assert.Equal(
             ["zone_admits_no_ticket.vip", "zone_never_open.gala 100", "capacity_needs_check_out.bar"],

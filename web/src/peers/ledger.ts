@@ -24,6 +24,7 @@ import { listUnissuedCertificates } from '../shared/tally/walk-ins';
 import { addPeerRecords } from './peer-records';
 import {
   createSharedScan,
+  listZones,
   maxScanTextLength,
   parseSharedScan,
   toPeerRecord,
@@ -36,7 +37,7 @@ import { createKeyPair, importPublicKey, signMessage, verifyMessage } from './si
 export interface PhoneLog {
   pass: PeerPass;
   signedPass: Signed;
-  /** The zone of the previous pass, if the phone's reader was moved. */
+  /** The zones of an earlier pass, if the phone's reader has lost one. */
   formerZone?: FormerZone | undefined;
   readonly key: CryptoKey;
   /** The sequence number of the newest scan stored here. */
@@ -170,8 +171,10 @@ export class Ledger {
     const remainingFraction = currentPass
       ? (currentPass.expires - newPass.issued) / (newPass.expires - newPass.issued)
       : 0;
-    const settings = ['name', 'direction', 'zone', 'supervisor'] as const;
-    const hasChanged = settings.some((setting) => currentPass?.[setting] !== newPass[setting]);
+    const settings = ['name', 'direction', 'zone', 'zones', 'supervisor'] as const;
+    const hasChanged = settings.some(
+      (setting) => String(currentPass?.[setting]) !== String(newPass[setting]),
+    );
     if (remainingFraction < passRenewalFraction || remainingFraction > 1 || hasChanged)
       await this.acceptPass(pass);
     await this.acceptRevocations(revocations);
@@ -192,8 +195,8 @@ export class Ledger {
       if (known && known.pass.issued >= pass.issued) return known;
       if (pass.expires < this.context.now - keptSeconds || (!known && !this.isWithinPhoneLimits(pass)))
         return null;
-      if (known && known.pass.zone !== pass.zone)
-        known.formerZone = { zone: known.pass.zone, until: pass.issued };
+      if (known && listZones(known.pass).some((zone) => !listZones(pass).includes(zone)))
+        known.formerZone = { zone: known.pass.zone, zones: known.pass.zones, until: pass.issued };
       const passes = { pass, signedPass: verified.signed };
       const log = known
         ? Object.assign(known, passes)
@@ -227,10 +230,10 @@ export class Ledger {
       if (!ownLog) return false;
       const db = await this.getDatabase();
       const { reader } = this.context;
-      // Peers ignore a scan in a zone that the pass does not name. After the reader was moved, scans in the new
-      // zone therefore wait for the new pass.
-      const { zone } = reader;
-      const awaitsNewPass = (record: TallyRecord) => record.zone === zone && zone !== ownLog.pass.zone;
+      // Peers ignore a scan in a zone that the pass does not name. Scans in a zone that the reader has just been
+      // given therefore wait for the new pass.
+      const newZones = listZones(reader).filter((zone) => !listZones(ownLog.pass).includes(zone));
+      const awaitsNewPass = (record: TallyRecord) => newZones.some((zone) => zone === record.zone);
       const unshared = await db.getAllFromIndex('pointage', 'unshared', reader.uuid);
       const unissued = await listUnissuedCertificates(db);
       const ready = unshared

@@ -19,11 +19,16 @@ export interface PeerPass {
   readonly expires: number;
   readonly direction: StoredReader['direction'];
   readonly zone: string;
+  /** All zones of the reader. A pass of version 2.0 has only `zone`. */
+  readonly zones?: readonly string[] | undefined;
   /** Whether the reader may override refusals. */
   readonly supervisor: boolean;
   /** When the reader was created. A scan with an earlier timestamp gets this time instead. */
   readonly notBefore?: number | null;
 }
+
+export const listZones = ({ zone, zones }: Pick<PeerPass, 'zone' | 'zones'>): readonly string[] =>
+  zones ?? [zone];
 
 /** The place of a scan in the sequence of its phone. */
 interface ScanPosition {
@@ -144,8 +149,8 @@ function isValidAnswer(type: string, answer: Answer | undefined): boolean {
 }
 
 function findAllowedZone(scan: SharedScan, { pass, formerZone }: Sender, time: number): string | undefined {
-  const zones = [pass.zone];
-  if (formerZone && time < formerZone.until) zones.push(formerZone.zone);
+  const zones = [...listZones(pass)];
+  if (formerZone && time < formerZone.until) zones.push(...listZones(formerZone));
   return zones.find((zone) => zone === scan.zone);
 }
 

@@ -8,6 +8,7 @@ const noticeLevels = {
   refused: 'error',
   full: 'error',
   'badge-failed': 'error',
+  zone: 'warning',
   'walk-in': 'warning',
   'badge-sent': 'info',
   undone: 'info',

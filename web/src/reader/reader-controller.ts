@@ -30,6 +30,7 @@ import { Sheets } from './sheets';
 import { StatusBar } from './status-bar';
 import { checkEviction, warnIfAtRisk } from './storage';
 import { WalkInForm } from './walk-in-form';
+import { ZoneSwitch } from './zone-switch';
 
 const renderIntervalMs = 1_000;
 const undoNoticeMs = 4_000;
@@ -58,6 +59,7 @@ export class ReaderController {
   private readonly occupancyView: OccupancyView;
   private readonly searchPanel: SearchPanel;
   private readonly directionSwitch: DirectionSwitch;
+  private readonly zoneSwitch: ZoneSwitch;
   private readonly recentScans: RecentScansView;
   private readonly bookingSheet: BookingSheet;
   private readonly walkInForm: WalkInForm;
@@ -81,6 +83,15 @@ export class ReaderController {
     );
     this.statusBar = new StatusBar(session, getServiceWorkerState);
     this.directionSwitch = new DirectionSwitch(session);
+    this.zoneSwitch = new ZoneSwitch(
+      session,
+      this.sheets,
+      () => this.scanQueue.finished,
+      () => {
+        this.render();
+        this.reloadLists();
+      },
+    );
     this.occupancyView = new OccupancyView(session, this.sheets);
     this.recentScans = new RecentScansView(session, this.sheets, (event) => void this.undo(event));
     this.searchPanel = new SearchPanel(session, (certificate) =>
@@ -182,6 +193,7 @@ export class ReaderController {
 
   /** Renders the status views. Called every second. */
   render(): void {
+    this.zoneSwitch.render(this.resultView.isKioskMode);
     this.doorsView?.render(this.status?.cursor.lastSync ?? null);
     this.occupancyView.render(this.status?.occupancy ?? null, this.doorsView?.allDoorsUpToDateAt ?? null);
     this.statusBar.render(this.status, this.occupancyView.getSummary());

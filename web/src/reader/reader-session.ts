@@ -56,6 +56,7 @@ import { isInMemory } from './storage';
 import { SyncLoop } from './sync-loop';
 import { Synchroniser } from './synchroniser';
 import { throttle } from './throttle';
+import { chooseZone, restoreZone } from './zone-choice';
 
 export type SessionStatus = Awaited<ReturnType<ReaderSession['loadStatus']>>;
 
@@ -112,6 +113,7 @@ export class ReaderSession {
     private readonly onChange: () => void,
     onDownloadProgress: () => void = onChange,
   ) {
+    this.reader = restoreZone(reader);
     this.connectivity = new ConnectivityTracker(onChange);
     // Web Locks are unavailable when storage is blocked.
     this.synchroniser = new Synchroniser(!isInMemory, onDownloadProgress);
@@ -158,6 +160,11 @@ export class ReaderSession {
 
   get isApiDown(): boolean {
     return this.connectivity.isKnownToBeDown;
+  }
+
+  switchZone(zone: string): void {
+    this.reader = chooseZone(this.reader, zone);
+    this.onChange();
   }
 
   /** Loads the snapshot into memory, so that the first scan does not have to wait for it. */
@@ -332,7 +339,7 @@ export class ReaderSession {
     });
     if (reply.kind !== 'ok') this.needsConfigurationRefresh = true;
     if (reply.kind === 'ok') {
-      this.reader = reply.value;
+      this.reader = chooseZone(reply.value, this.reader.zone);
       this.readerRejection = null;
       this.ignoredJumps = [];
       if (this.reader.snapshotKind !== snapshotKind) this.syncLoop.requestSync();

@@ -4,7 +4,13 @@ import { readHolder } from '../shared/ticket-holder';
 import { button, byId, create } from '../ui/dom';
 import { BadgeReprinter, canReprintBadge } from './badge-reprinter';
 import type { ReaderSession } from './reader-session';
-import { explainDuplicate, explainRefusal, formatShortTime, type RefusalContext } from './refusal-texts';
+import {
+  explainDuplicate,
+  explainRefusal,
+  formatShortTime,
+  getZoneName,
+  type RefusalContext,
+} from './refusal-texts';
 import type { Sheets } from './sheets';
 import { createIcon, createRowText, updateRows, type RowStatus } from './ticket-rows';
 import { createTicketTypeLabel } from './ticket-type-label';
@@ -81,6 +87,7 @@ export class RecentScansView {
     const name = getName(scan);
     const [type] = tone === 'success' ? createTicketTypeLabel(context.rules, certificate) : [];
     const details = type ? [text, ' · ', type] : [text];
+    if (zone !== reader.zone) details.unshift(getZoneName(reader.rules, zone), ' · ');
     const hasBadge = reader.printsBadges && canReprintBadge(scan);
     const row = create(
       'li',

@@ -30,6 +30,8 @@ const questionRenewalIntervalMs = (questionLifetimeSeconds * 1000) / 4;
  * or the walk-in form.
  */
 export class ScanQueue {
+  /** Resolves when the queued scans have their results. */
+  finished = Promise.resolve();
   private readonly queuedScans: ScanInput[] = [];
   private scanInProgress: ScanInput | null = null;
   private isRunning = false;
@@ -66,7 +68,7 @@ export class ScanQueue {
   /** Continues the displayed scan, ahead of any queued scans. */
   continueScan(attempt: ScanAttempt): void {
     this.queuedScans.unshift({ kind: 'attempt', attempt });
-    if (!this.isRunning) void this.processQueue();
+    if (!this.isRunning) this.finished = this.processQueue();
   }
 
   /** If the screen shows an unconfirmed scan and the API's answer has now arrived, shows that answer. */
@@ -91,7 +93,7 @@ export class ScanQueue {
     if (this.view.result?.tone === 'note') return;
     if (this.queuedScans.length < maxQueuedScans) this.queuedScans.push(input);
     this.reportWaitingScans();
-    if (!this.isRunning) void this.processQueue();
+    if (!this.isRunning) this.finished = this.processQueue();
   }
 
   private async processQueue(): Promise<void> {

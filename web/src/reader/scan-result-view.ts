@@ -11,6 +11,7 @@ import {
   explainRefusal,
   formatEventEnd,
   formatEventTime,
+  getZoneName,
   isReplacedByTicketType,
   type RefusalContext,
 } from './refusal-texts';
@@ -125,6 +126,7 @@ export class ScanResultView {
     setIcon(byId('answer-use'), isUnreliable ? 'unconfirmed' : tone);
     const linked = this.getLinkedDoorNames();
     setText(byId('answer-word'), getTitle(result, context, isLocal && linked.length === 0));
+    setText(byId('answer-zone'), reader.zones ? getZoneName(reader.rules, zone) : '');
     setText(byId('answer-mark'), isLocal ? describeOfflineCheck(linked) : '');
     const needsStaff = this.isKioskMode && tone === 'refused' && result.reason === 'declined';
     const reasons = needsStaff ? [L('Please see a member of staff')] : getReasonLines(result, context);

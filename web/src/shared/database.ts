@@ -127,9 +127,10 @@ export interface PeerScanBatch {
   readonly scans: readonly PeerScan[];
 }
 
-/** The zone in which a phone scanned until its reader was moved. */
+/** The zones in which a phone scanned until its reader lost one of them. */
 export interface FormerZone {
   readonly zone: string;
+  readonly zones?: readonly string[] | undefined;
   readonly until: number;
 }
 
@@ -155,7 +156,10 @@ export interface StoredReader {
   readonly tally: boolean;
   /** With `both`, the operator selects the direction. */
   readonly direction: Direction | 'both';
+  /** The zone of the next scan. The API sends the default, which `ReaderSession` replaces with the chosen one. */
   readonly zone: string;
+  /** The zones between which the operator switches, if there are several. */
+  readonly zones?: readonly string[];
   /** Whether the reader may override refusals. */
   readonly supervisor: boolean;
   readonly rules: Rules;

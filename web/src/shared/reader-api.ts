@@ -409,6 +409,7 @@ function parseReaderConfiguration(body: unknown, deviceNow: number): StoredReade
     tally: reader.tally === true,
     direction: direction === 'exit' || direction === 'both' ? direction : 'entry',
     zone: asString(reader.zone) || mainZone,
+    ...(Array.isArray(reader.zones) && { zones: asStringList(reader.zones) }),
     supervisor: reader.supervisor === true,
     rules: parseRules(body.rules),
     earlyUntil: parseUnixSeconds(campaign.earlyUntil) ?? undefined,

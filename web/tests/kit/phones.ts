@@ -24,6 +24,7 @@ export class PassOffice {
       reader: reader.id,
       name: reader.name,
       zone: reader.zone,
+      zones: reader.zones,
       supervisor: reader.supervisor,
       key: ledger.publicKey,
       issued: now,

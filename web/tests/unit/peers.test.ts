@@ -393,6 +393,24 @@ describe('zones', () => {
     expect(await zonesAt(c)).toEqual(['main', 'vip']);
   });
 
+  it('counts the scans in every zone of a pass, and those made before it lost a zone', async () => {
+    const phone = await TestPhone.open('V', office, { zones: ['main', 'vip', 'bar'], rules });
+    await logOf(phone, c);
+    phone.reader = { ...phone.reader, zone: 'vip' };
+    await phone.scan();
+    passTime(1);
+    phone.reader = { ...phone.reader, zone: 'main', zones: ['main', 'bar'] };
+    await phone.ledger.acceptPollResponse(await office.news(phone));
+    passTime(1);
+    await c.ledger.acceptScans(await logOf(phone, c), 1, [
+      ...(await scansOf(phone)),
+      await scanBy(phone, { number: 2, zone: 'vip' }),
+      await scanBy(phone, { number: 3, zone: 'stage' }),
+      await scanBy(phone, { number: 4, zone: 'bar' }),
+    ]);
+    expect(await zonesAt(c)).toEqual(['bar', 'vip']);
+  });
+
   it('counts the scans of a moved reader in the zone in which each was made', async () => {
     await logOf(a, c);
     await a.scan();

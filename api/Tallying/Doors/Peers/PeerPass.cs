@@ -14,8 +14,9 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="NotBefore">
 /// When the reader was created, if known. If a scan claims an earlier time, other phones use this time instead.
 /// </param>
-/// <param name="Zone">The ID of the reader's zone. Other phones accept its scans only for this zone.</param>
+/// <param name="Zone">The ID of the reader's default zone.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
+/// <param name="Zones">The zones in which other phones accept its scans. Null in a pass of version 2.0.</param>
 internal sealed record PeerPass(
     string Kind,
     Guid Phone,
@@ -27,7 +28,8 @@ internal sealed record PeerPass(
     string Direction,
     decimal? NotBefore,
     string Zone,
-    bool Supervisor
+    bool Supervisor,
+    IReadOnlyList<string>? Zones = null
 )
 {
     public const string PassKind = "pass";

@@ -69,7 +69,8 @@ internal sealed class PeerService(
             WireNames.Format(reader.Direction),
             reader.CreatedAt is { } created ? Times.ToUnixSeconds(created) : null,
             reader.ZoneId,
-            reader.Supervisor is true
+            reader.Supervisor is true,
+            reader.ZoneIds
         );
         return new(
             SignedPayload.Create(pass, key),

@@ -3,7 +3,9 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>The request to change a reader. Properties that are omitted or null are left unchanged.</summary>
 /// <param name="Gate">The gate under which the reader's scans are totalled, or an empty string for none.</param>
 /// <param name="Direction"><c>entry</c>, <c>exit</c> or <c>both</c>.</param>
-/// <param name="Zone">The ID of an existing zone.</param>
+/// <param name="Zone">
+/// The ID of the default zone. If the reader does not have it yet, it becomes its only zone.
+/// </param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
 /// <param name="WalkIns">Whether the reader may add walk-ins.</param>
 /// <param name="Tally">Whether the reader records scans. Otherwise it only verifies, and cannot add walk-ins.</param>
@@ -18,6 +20,9 @@ namespace Actors.Api.Tallying.Doors;
 /// <c>offlineRoster</c> sets it to false.
 /// </param>
 /// <param name="NameSearch"><c>none</c>, <c>online</c>, or <c>offline</c>, which also downloads all names.</param>
+/// <param name="Zones">
+/// The IDs of all zones in which the reader may scan. If they omit the default zone, the first takes its place.
+/// </param>
 public sealed record ChangeReaderRequest(
     [property:
         StringLength(TextRules.MaxNameLength),
@@ -39,5 +44,6 @@ public sealed record ChangeReaderRequest(
     string[]? ReadableMetadata = null,
     bool? OfflineRoster = null,
     bool? FollowsCampaign = null,
-    [property: RegularExpression("none|online|offline")] string? NameSearch = null
+    [property: RegularExpression("none|online|offline")] string? NameSearch = null,
+    string[]? Zones = null
 );

@@ -6,7 +6,9 @@ namespace Actors.Api.Tallying.Doors;
 /// <c>entry</c>, <c>exit</c> or <c>both</c>. Default: <c>both</c> if the zone allows re-entry after a check-out or has
 /// a capacity, and otherwise <c>entry</c>.
 /// </param>
-/// <param name="Zone">The ID of an existing zone. Default: <c>main</c>.</param>
+/// <param name="Zone">
+/// The ID of the zone for scans that name none. Default: the first of <c>zones</c>, or else <c>main</c>.
+/// </param>
 /// <param name="Supervisor">Whether the reader may override refusals. Default: false.</param>
 /// <param name="WalkIns">Whether the reader may add walk-ins. Default: false.</param>
 /// <param name="Tally">Whether the reader records scans (the default). Otherwise it only verifies certificates.</param>
@@ -25,6 +27,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <c>none</c>, <c>online</c>, or <c>offline</c>, which also downloads all names. By default, a reader that records
 /// scans and has the campaign's permissions can search at least online, unless the campaign forbids names.
 /// </param>
+/// <param name="Zones">The IDs of all zones in which the reader may scan. Default: only <c>zone</c>.</param>
 public sealed record CreateReaderRequest(
     [property:
         Required,
@@ -47,7 +50,8 @@ public sealed record CreateReaderRequest(
     string[]? ReadableMetadata = null,
     bool? OfflineRoster = null,
     string? Secret = null,
-    [property: RegularExpression("none|online|offline")] string? NameSearch = null
+    [property: RegularExpression("none|online|offline")] string? NameSearch = null,
+    string[]? Zones = null
 )
 {
     /// <summary>Returns how the new reader differs from one with default settings.</summary>
@@ -64,6 +68,7 @@ public sealed record CreateReaderRequest(
             ValidityEnd,
             ReadableMetadata,
             OfflineRoster,
-            NameSearch: NameSearch
+            NameSearch: NameSearch,
+            Zones: Zones
         );
 }

@@ -6,7 +6,7 @@ internal static class ReaderChangeParser
     public const int MaxReadableKeys = 64;
     public const int MaxKeyOrGateLength = 100;
 
-    /// <param name="request">The request. The caller has checked that its zone exists.</param>
+    /// <param name="request">The request. The caller has checked that its zones exist.</param>
     /// <param name="current">The reader before the change, with its effective permissions.</param>
     /// <exception cref="ProblemException">A field is invalid, or contradicts another setting.</exception>
     public static ReaderChange Parse(ChangeReaderRequest request, ReaderInfo current, TimeZoneInfo timeZone)
@@ -34,7 +34,8 @@ internal static class ReaderChangeParser
             request.Supervisor,
             request.WalkIns,
             request.Tally,
-            NameSearch: ParseNameSearch(request)
+            NameSearch: ParseNameSearch(request),
+            Zones: request.Zones?.Distinct().ToArray()
         );
         change = WithValidity(change, request, current, timeZone);
         return WithPermissions(change, request, current);

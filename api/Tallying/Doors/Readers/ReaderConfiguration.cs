@@ -59,7 +59,8 @@ internal sealed class ReaderConfiguration(
                 WalkIns: reader.WalkIns is true,
                 PrintsBadges: printsBadges,
                 SearchesOnline: ReaderRules.GetNameSearch(reader, campaign.Doors) == NameSearch.Online,
-                ShownDetails: details.IsEmpty ? null : details.Keys
+                ShownDetails: details.IsEmpty ? null : details.Keys,
+                Zones: reader.Zones
             ),
             new ConfiguredCampaign(campaign.Slug, campaign.Name, Times.Format(EarlyEntry.GetCutoff(currentRules))),
             JwkSet.From(campaign.Keys).Keys,

@@ -25,6 +25,7 @@ internal sealed record ReaderConfigurationResponse(
 /// <param name="Id">The public ID by which staff and other readers know it.</param>
 /// <param name="SearchesOnline">Whether the reader may search through the API although it holds no names.</param>
 /// <param name="ShownDetails">The metadata keys that come with names, if any. Delete the values of other keys.</param>
+/// <param name="Zones">The zones that a scan may name, if there are several. <c>zone</c> is the default.</param>
 internal sealed record ConfiguredReader(
     Guid Uuid,
     Guid Id,
@@ -41,7 +42,8 @@ internal sealed record ConfiguredReader(
     bool WalkIns,
     bool PrintsBadges,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool SearchesOnline = false,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? ShownDetails = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? ShownDetails = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Zones = null
 );
 
 /// <summary>The reader's campaign.</summary>

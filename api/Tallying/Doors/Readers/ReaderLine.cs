@@ -9,7 +9,8 @@ namespace Actors.Api.Tallying.Doors;
 /// <param name="Unsent">How many scans the phone had yet to upload when it was last online, or null if unknown.</param>
 /// <param name="Entries">The number of this reader's scans that checked an attendee in.</param>
 /// <param name="Scans">The number of this reader's entry scans, including duplicates and rejected ones.</param>
-/// <param name="Zone">The ID of the reader's zone.</param>
+/// <param name="Zone">The ID of the reader's default zone.</param>
+/// <param name="Zones">The IDs of all zones in which the reader may scan.</param>
 /// <param name="Supervisor">Whether the reader may override refusals.</param>
 /// <param name="WalkIns">Whether the reader may add walk-ins.</param>
 /// <param name="Tally">Whether the reader records scans. Otherwise it only verifies certificates.</param>
@@ -33,6 +34,7 @@ public sealed record ReaderLine(
     long Entries,
     DateTimeOffset? LastScan,
     string Zone,
+    IReadOnlyList<string> Zones,
     bool Supervisor,
     bool WalkIns,
     bool Tally,

@@ -177,9 +177,11 @@ public sealed class ReaderService(
         }
 
         var change = await ParseChangeAsync(access, request.ToChange(), defaults);
+        change = change with { Zone = change.Zone ?? change.Zones?[0] };
         if (request.Direction is null)
         {
-            var direction = DirectionRules.GetDefault(await rules.GetCurrentAsync(slug), change.Zone ?? Zone.MainId);
+            var zones = change.Zones ?? [change.Zone ?? Zone.MainId];
+            var direction = DirectionRules.GetDefault(await rules.GetCurrentAsync(slug), zones);
             change = change with { Direction = direction };
         }
 
@@ -208,6 +210,7 @@ public sealed class ReaderService(
             );
         }
 
+        await grains.ValidateReaderZonesAsync(current.Campaign, request.Zones, zone);
         var timeZone = await rules.GetTimeZoneAsync(current.Campaign);
         return ReaderChangeParser.Parse(request with { Zone = zone }, current, timeZone);
     }
@@ -338,6 +341,7 @@ public sealed class ReaderService(
             count?.First ?? 0,
             count?.LastReceivedAt,
             reader.ZoneId,
+            reader.ZoneIds,
             reader.Supervisor is true,
             reader.WalkIns is true,
             reader.Tally,

@@ -3,7 +3,7 @@ namespace Actors.Api.Tallying.Doors;
 /// <summary>The client that receives a list of scan events. It determines which events are listed, and how.</summary>
 /// <param name="Reader">The reader's UUID, or an empty GUID for a push that several readers share.</param>
 /// <param name="OnlyZone">
-/// The reader's zone, if the client does not know about zones. Such a client would take an entry to any other zone for
+/// Its default zone, if the client does not know about zones. Such a client would take an entry to any other zone for
 /// an entry to its own. Null for a client of protocol 2.
 /// </param>
 /// <param name="UsesNumericCursor">See <see cref="SyncRequest.UsesNumericCursor"/>.</param>

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Api.Tallying.Events;
 
@@ -80,7 +81,11 @@ internal static class EntryRulesEndpoints
             .RequireCampaignScope(TallyScopes.Admin)
             .WithName("applyRulePreset")
             .WithSummary("Applies a preset atomically, and returns all zones and ticket types.")
-            .WithDescription("`entries` is the number of entries for the preset `multi-entry`. Default: 10.")
+            .WithDescription(
+                "`entries` is the number of entries for the preset `multi-entry`. Default: 10. "
+                    + "For `head-counts`, repeat `stops` with each name. That preset then also sets the campaign's "
+                    + "`offlineRoster`, which puts the attendees' names on the phones."
+            )
             .ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -204,11 +209,12 @@ internal static class EntryRulesEndpoints
         EntryRulesService service,
         string slug,
         [AsParameters] PageQuery query,
-        int? entries
+        int? entries,
+        [FromQuery] string[]? stops
     )
     {
         var rules = await service.GetRulesAsync(caller, slug);
-        return new RulePresets(rules, entries, GetResponseLanguage(http)).Describe().Page(query);
+        return new RulePresets(rules, entries, GetResponseLanguage(http), stops).Describe().Page(query);
     }
 
     private static async Task<EntryRulesResponse> ApplyPresetAsync(
@@ -217,10 +223,18 @@ internal static class EntryRulesEndpoints
         EntryRulesService service,
         string slug,
         string presetId,
-        int? entries
+        int? entries,
+        [FromQuery] string[]? stops
     )
     {
-        var rules = await service.ApplyPresetAsync(caller, slug, presetId, entries, GetResponseLanguage(http));
+        var rules = await service.ApplyPresetAsync(
+            caller,
+            slug,
+            presetId,
+            entries,
+            GetResponseLanguage(http),
+            stops ?? []
+        );
         return new EntryRulesResponse(
             [.. rules.Zones.Select(zone => ToBody(http, rules, zone))],
             [.. rules.Types.Select(type => ToBody(http, rules, type))]

@@ -116,21 +116,32 @@ internal sealed class EntryRulesService(
             return await ChangeAsync(access, new EntryRulesChange(Types: [.. types]));
         });
 
-    /// <summary>Applies a preset as one change.</summary>
+    /// <summary>Applies a preset's rules as one change. Head counts then also let readers store the names.</summary>
     /// <param name="entries">The number of entries of a multi-entry pass, or null for the default.</param>
     /// <param name="language">The language in which new zones and ticket types are named.</param>
     /// <param name="days">The days of the ticket types, or null to take them from their names.</param>
+    /// <param name="stops">The names of the stops for head counts.</param>
     public Task<EntryRules> ApplyPresetAsync(
         Caller caller,
         string slug,
         string presetId,
         int? entries,
         Language language,
+        IReadOnlyList<string> stops,
         IReadOnlyList<TypeDaysRow>? days = null
     ) => actions.RunAsync(caller, slug, Needs.Admin | Needs.Stored | Needs.LateCheck, presetId, async access =>
         {
-            var rules = await ReadAsync(access.Campaign);
-            return await ChangeAsync(access, new RulePresets(rules, entries, language).CreateChange(presetId, days));
+            var presets = new RulePresets(await ReadAsync(access.Campaign), entries, language, stops);
+            if (presetId != RulePresets.HeadCounts)
+            {
+                return await ChangeAsync(access, presets.CreateChange(presetId, days));
+            }
+
+            HeadCountPreset.ThrowIfInvalid(stops);
+            var saved = await ChangeAsync(access, presets.CreateChange(presetId));
+            var doors = new DoorSettings(Gates: null, ReadableMetadata: null, OfflineRoster: true);
+            await grains.GetCampaignGrain(slug).ConfigureAsync(doors);
+            return saved;
         });
 
     /// <exception cref="ProblemException">The zone does not exist.</exception>

@@ -2,7 +2,7 @@ namespace Actors.Api.Tallying.Events;
 
 /// <summary>A set of entry rules for a common kind of event, and what it would change in a campaign.</summary>
 /// <param name="Id">
-/// <c>single-entrance</c>, <c>several-days</c>, <c>zones</c>, <c>passes</c> or <c>multi-entry</c>.
+/// <c>single-entrance</c>, <c>several-days</c>, <c>zones</c>, <c>passes</c>, <c>multi-entry</c> or <c>head-counts</c>.
 /// </param>
 /// <param name="Changes">The zones and ticket types that the preset would create or change.</param>
 /// <param name="Problem">Why the preset cannot be applied to the campaign, or null if it can.</param>

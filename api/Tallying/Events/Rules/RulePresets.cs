@@ -7,13 +7,20 @@ namespace Actors.Api.Tallying.Events;
 /// <param name="rules">The campaign's current rules.</param>
 /// <param name="entries">The number of entries of a multi-entry pass, or null for the default.</param>
 /// <param name="language">The language of descriptions, and of the names of new zones and ticket types.</param>
-internal sealed class RulePresets(EntryRules rules, int? entries, Language language)
+/// <param name="stops">The names of the stops for head counts, in order.</param>
+internal sealed class RulePresets(
+    EntryRules rules,
+    int? entries,
+    Language language,
+    IReadOnlyList<string>? stops = null
+)
 {
     public const string SingleEntrance = "single-entrance";
     public const string SeveralDays = "several-days";
     public const string Zones = "zones";
     public const string MultiEntry = "multi-entry";
     public const string Passes = "passes";
+    public const string HeadCounts = "head-counts";
     public const int DefaultEntries = 10;
 
     private const int WorkshopCapacity = 30;
@@ -55,6 +62,11 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
                 language.L("Fixed number of entries"),
                 language.L("Every ticket gets in the same number of times. For a course.")
             ),
+            Describe(
+                HeadCounts,
+                language.L("Head counts"),
+                language.L("Shows who is missing at each stop, and stores the names on the phones. For a school trip.")
+            ),
         ];
 
     /// <exception cref="ProblemException">The preset does not exist, or cannot be applied to this campaign.</exception>
@@ -66,6 +78,7 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             Zones => CreateZones(),
             Passes => new PassPreset(rules, Entries, language).CreateChange(),
             MultiEntry => new(Zones: [CreateMultiEntry()]),
+            HeadCounts => HeadCountPreset.CreateChange(rules, stops ?? []),
             _ => throw new ProblemException(EntryRulesProblems.PresetUnknown),
         };
 
@@ -117,9 +130,12 @@ internal sealed class RulePresets(EntryRules rules, int? entries, Language langu
             rules.FindType(type.Id) is { } current ? before.DescribeTypeInFull(current) : null,
             after.DescribeTypeInFull(type)
         ));
-        var changes = zoneChanges.Concat(typeChanges).Where(item => item.Before != item.After);
+        var changes = zoneChanges.Concat(typeChanges).Where(item => item.Before != item.After || IsRenamed(item));
         return new PresetView(id, name, description, [.. changes], Problem: null);
     }
+
+    private bool IsRenamed(PresetChange change) =>
+        change.Kind == "zone" && change.Name != AdmissionTexts.GetZoneName(language, rules, change.Id);
 
     private bool HasSeveralDays() => new TypeDays(rules).Days.Length > 1;
 

@@ -16,7 +16,7 @@ internal sealed class DoorReadiness(ReaderService readers) : IReadinessSource
         new(
             line.Id,
             line.Name,
-            line.Zone,
+            line.Zones,
             WireNames.ParseDirection(line.Direction) ?? ReaderDirection.Entry,
             line.Tally,
             line.ValidityStart,

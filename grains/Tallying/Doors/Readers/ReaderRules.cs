@@ -60,12 +60,14 @@ public static class ReaderRules
     public static ReaderInfo Apply(ReaderInfo reader, ReaderChange change)
     {
         var gate = change.Gate ?? reader.Gate;
+        var defaultZone = change.Zones is { } zones && !zones.Contains(reader.ZoneId) ? zones[0] : reader.Zone;
         return reader with
         {
             Name = change.Name ?? reader.Name,
             Gate = string.IsNullOrWhiteSpace(gate) ? null : gate,
             Direction = change.Direction ?? reader.Direction,
-            Zone = change.Zone ?? reader.Zone,
+            Zone = change.Zone ?? defaultZone,
+            Zones = change.Zones ?? reader.Zones,
             Supervisor = change.Supervisor ?? reader.Supervisor,
             WalkIns = change.WalkIns ?? reader.WalkIns,
             Tally = change.Tally ?? reader.Tally,

@@ -1,6 +1,6 @@
 namespace Actors.Tallying.Doors;
 
-/// <summary>Finds the zone of a scan, allowing for readers that were moved while their phone was offline.</summary>
+/// <summary>Finds the zone of a scan, allowing for changes to a reader's zones while its phone was offline.</summary>
 internal static class ReaderZones
 {
     private const int MaxPastZones = 32;
@@ -9,6 +9,7 @@ internal static class ReaderZones
     private static readonly TimeSpan s_reloadDelay = TimeSpan.FromMinutes(2);
 
     /// <summary>Returns the zone in which a scan counts.</summary>
+    /// <remarks>A scan that names a zone that the reader may not use is kept, in the default zone.</remarks>
     /// <param name="time">The corrected time of the scan.</param>
     /// <param name="lastSync">The time of the reader's last complete sync, or null.</param>
     public static string GetScanZone(
@@ -18,30 +19,57 @@ internal static class ReaderZones
         DateTimeOffset? lastSync
     )
     {
-        if (reader.PastZones is not { } pastZones || report.Answer == ScanAnswer.Ask || report.Zone == reader.ZoneId)
+        if (Includes(reader.ZoneId, reader.Zones, report.Zone))
         {
-            return reader.ZoneId;
+            return report.Zone!;
         }
 
-        // The door applied the rules of the zone that its phone knew. Accept that zone, unless the phone has had the
-        // chance to learn of the move. Otherwise a reader could keep writing to every zone that it ever had.
-        var known = pastZones.LastOrDefault(past =>
-            past.Zone == report.Zone && !(past.Until + s_reloadDelay < lastSync)
-        );
-        var atScanTime = pastZones.FirstOrDefault(past => time < past.Until);
-        return (known ?? atScanTime)?.Zone ?? reader.ZoneId;
+        return reader.PastZones is { } pastZones && report.Answer != ScanAnswer.Ask
+            ? FindPastZone(pastZones, report.Zone, time, lastSync) ?? reader.ZoneId
+            : reader.ZoneId;
     }
 
-    /// <summary>Returns the reader's past zones. If the zone changes, the stored one is added to the list.</summary>
+    /// <summary>Completes the zones of a reader that is being saved, and remembers those that they replace.</summary>
     /// <param name="stored">The reader before the save, or null for a new one.</param>
-    /// <param name="zone">The new zone, or null if it stays the same.</param>
-    public static PastZone[]? GetPastZonesAfterSave(ReaderInfo? stored, string? zone, DateTimeOffset now)
+    public static ReaderInfo Merge(ReaderInfo? stored, ReaderInfo reader, DateTimeOffset now)
     {
-        if (stored is null || zone is null || zone == stored.ZoneId)
+        var zone = reader.Zone ?? stored?.Zone;
+        var zones = reader.Zones ?? stored?.Zones;
+        var hasSeveral = zones is { Length: > 1 } && zones.Contains(zone ?? Zone.MainId);
+        var next = reader with { Zone = zone, Zones = hasSeveral ? zones : null, PastZones = stored?.PastZones };
+        if (stored is null || (stored.ZoneId == next.ZoneId && stored.ZoneIds.All(next.ZoneIds.Contains)))
         {
-            return stored?.PastZones;
+            return next;
         }
 
-        return [.. (stored.PastZones ?? []).TakeLast(MaxPastZones - 1), new PastZone(stored.ZoneId, now)];
+        var earlier = (stored.PastZones ?? []).TakeLast(MaxPastZones - 1);
+        return next with { PastZones = [.. earlier, new PastZone(stored.ZoneId, now, stored.Zones)] };
     }
+
+    /// <summary>Takes from a restored reader the zones that it lost after the backup. It keeps at least one.</summary>
+    public static ReaderInfo Restrict(ReaderInfo reader, ReaderInfo later, DateTimeOffset now)
+    {
+        string[] kept = [.. reader.ZoneIds.Intersect(later.ZoneIds).DefaultIfEmpty(reader.ZoneId)];
+        return kept.Length == reader.ZoneIds.Count
+            ? reader
+            : Merge(reader, ReaderRules.Apply(reader, new ReaderChange(Zones: kept)), now);
+    }
+
+    private static string? FindPastZone(
+        PastZone[] pastZones,
+        string? reported,
+        DateTimeOffset time,
+        DateTimeOffset? lastSync
+    )
+    {
+        // The door applied the rules of the zone that its phone knew. Accept that zone, unless the phone has had the
+        // chance to learn of the change. Otherwise a reader could keep writing to every zone that it ever had.
+        var mayStillHaveIt = pastZones.Any(past =>
+            Includes(past.Zone, past.Zones, reported) && !(past.Until + s_reloadDelay < lastSync)
+        );
+        return mayStillHaveIt ? reported : pastZones.FirstOrDefault(past => time < past.Until)?.Zone;
+    }
+
+    private static bool Includes(string defaultZone, string[]? zones, string? zone) =>
+        zone == defaultZone || (zones is not null && zone is not null && zones.Contains(zone));
 }

@@ -109,7 +109,8 @@ internal sealed class SyncProcessor(
         if (!dispatcher.Responses.TryGetValue((report.EventId, report.CertificateId), out var response))
         {
             instruments.CountScan(summary: null);
-            var known = gossip.FindFirstScan(report.CertificateId, reader.ZoneId);
+            var zone = reader.ZoneIds.Contains(report.Zone) ? report.Zone! : reader.ZoneId;
+            var known = gossip.FindFirstScan(report.CertificateId, zone);
             return new ScanResult(
                 report.EventId,
                 Summary: null,

@@ -56,6 +56,7 @@ internal static class ReaderWithdrawals
                 Supervisor = later.Supervisor is true ? reader.Supervisor : Withdraw(reader.Supervisor),
                 WalkIns = later.WalkIns is true ? reader.WalkIns : Withdraw(reader.WalkIns),
             };
+            next = ReaderZones.Restrict(next, later, comparison.Now);
             next = RestrictData(
                 next,
                 ReaderRules.ApplyCampaignPermissions(reader, campaign?.Restored?.Doors),

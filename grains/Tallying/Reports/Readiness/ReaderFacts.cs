@@ -6,7 +6,7 @@ namespace Actors.Tallying.Reports;
 public sealed record ReaderFacts(
     Guid Id,
     string Name,
-    string Zone,
+    IReadOnlyList<string> Zones,
     ReaderDirection Direction,
     bool Tally,
     DateTimeOffset? ValidityStart,

@@ -12,7 +12,7 @@ internal sealed class ReaderReadiness(
     private readonly EventCalendar _calendar = forecast.Calendar;
     private readonly List<ReaderFacts> _readers =
     [
-        .. readers.Where(reader => reader.Zone == zone.Id && reader.Validity.Until > forecast.Now),
+        .. readers.Where(reader => reader.Zones.Contains(zone.Id) && reader.Validity.Until > forecast.Now),
     ];
     private readonly TimeWindow[] _openingTimes =
     [
@@ -35,7 +35,7 @@ internal sealed class ReaderReadiness(
 
     /// <summary>At a short event, a room whose opening times are over has simply finished.</summary>
     private ReadinessFinding? CheckClosed() =>
-        Entrances.Any() && (zone.Windows is [] || _calendar.IsOngoing)
+        Entrances.Any(reader => reader.Zones.Count == 1) && (zone.Windows is [] || _calendar.IsOngoing)
             ? new(
                 "zone_closed",
                 language.L("The scanners of “{zone}” refuse every ticket.", _name),

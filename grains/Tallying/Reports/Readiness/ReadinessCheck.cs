@@ -12,6 +12,9 @@ public static class ReadinessCheck
         [
             .. new TicketReadiness(forecast, language).Check(),
             .. forecast.Rules.Zones.SelectMany(zone => new ZoneReadiness(forecast, zone, language).Check()),
-            .. forecast.Rules.Zones.SelectMany(zone => new ReaderReadiness(forecast, zone, readers, language).Check()),
+            // A reader with several zones would be reported in each of them.
+            .. forecast
+                .Rules.Zones.SelectMany(zone => new ReaderReadiness(forecast, zone, readers, language).Check())
+                .DistinctBy(finding => finding.Message),
         ];
 }
