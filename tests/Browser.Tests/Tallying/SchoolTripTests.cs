@@ -18,7 +18,7 @@ public sealed class SchoolTripTests
         {
             await ImportPupilsAsync(desk);
             await SetUpStopsAsync(desk);
-            await desk.ClickAsync("Scanners");
+            await desk.OpenTabAsync("Scanners");
             await AddTeacherAsync(desk, "Bus 1", marie);
             await desk.ClickAsync("Close");
             await AddTeacherAsync(desk, "Bus 2", paul);
@@ -115,10 +115,8 @@ public sealed class SchoolTripTests
     {
         var path = Repository.PathOf("tests/samples/import/school-trip.csv");
         var list = await File.ReadAllBytesAsync(path, TestContext.Current.CancellationToken);
-        await desk.ClickAsync("New event");
-        await desk.Field("Name").FillAsync("School trip");
-        await desk.SubmitDialogAsync();
-        await desk.ClickAsync("Import");
+        await desk.CreateEventAsync("School trip");
+        await desk.ChooseStepAsync("Import attendees");
         await desk.ChooseFileAsync("school-trip.csv", list);
         await Expect(desk.DetailValue("New")).ToHaveTextAsync("54");
         await desk.ClickAsync("Import", desk.MainContent.Locator("form"));
@@ -127,7 +125,7 @@ public sealed class SchoolTripTests
 
     private static async Task SetUpStopsAsync(ConsoleBrowser desk)
     {
-        await desk.ClickAsync("Entry rules");
+        await desk.OpenTabAsync("Settings", "Entry rules");
         var preset = desk.MainContent.Locator(".presets .card", new() { HasText = "Head counts" });
         await desk.ClickAsync("Preview", preset);
         await desk.Field("Stops").FillAsync("School\nMuseum\nPicnic\nReturn");
