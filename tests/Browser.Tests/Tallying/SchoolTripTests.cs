@@ -30,6 +30,7 @@ public sealed class SchoolTripTests
         await CallRollAsync(paul, "School", from: 27, to: 0);
 
         await api.StopAsync();
+        await Expect(marie.Page.Locator("#status-text")).ToContainTextAsync("Offline");
         await SwitchAsync(marie, "Museum");
         await CallRollAsync(marie, "Museum", from: Pupils, to: 2);
         await marie.Page.ReloadAsync();
