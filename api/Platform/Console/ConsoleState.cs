@@ -4,6 +4,7 @@ using Actors.Silo.Telemetry;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
+using Microsoft.JSInterop;
 
 namespace Actors.Api.StaffConsole;
 
@@ -14,6 +15,7 @@ namespace Actors.Api.StaffConsole;
 public sealed partial class ConsoleState(
     AuthenticationStateProvider authentication,
     NavigationManager navigation,
+    IJSRuntime browser,
     SessionService sessions,
     AuditTrail audit,
     SecretMasker masker,
@@ -62,6 +64,7 @@ public sealed partial class ConsoleState(
     private DateTimeOffset _activityRecordedAt;
     private (string Path, TimeZoneInfo Zone)? _timeZoneScope;
     private PageContext? _page;
+    private AddressFilters? _filters;
 
     /// <summary>
     /// Called when <see cref="Notice"/> or a component's load error changes, so that the layout can render again.
@@ -81,6 +84,8 @@ public sealed partial class ConsoleState(
     public bool UsesUsFormats { get; set; }
 
     public string Path => GetPage().Path;
+
+    public AddressFilters Filters => _filters ??= new(new Uri(navigation.Uri), ReplaceQuery);
 
     /// <summary>The language area of the current page.</summary>
     public string PageArea => GetPage().Area;
@@ -113,7 +118,13 @@ public sealed partial class ConsoleState(
         // in on this browser in the meantime, or the user's roles may have changed.
         authentication.AuthenticationStateChanged += state => _ = ReloadIfSessionChangedAsync(state);
         _user = (await authentication.GetAuthenticationStateAsync()).User;
-        navigation.LocationChanged += (_, _) => RecordActivity();
+
+        // The router subscribes later, so the filters are up to date when it renders the next page.
+        navigation.LocationChanged += (_, change) =>
+        {
+            RecordActivity();
+            Filters.Follow(new Uri(change.Location));
+        };
     }
 
     /// <summary>Restarts the session's idle timeout. Called for UI events and navigation, never for polling.</summary>
@@ -265,6 +276,10 @@ public sealed partial class ConsoleState(
         _page = new PageContext(address, _user, path, GetArea(path), caller);
         return _page;
     }
+
+    /// <summary>It does not navigate, because that would bring back a user who has just followed a link.</summary>
+    private void ReplaceQuery(string path, string query) =>
+        _ = browser.InvokeVoidAsync("staffConsole.replaceQuery", path, query).AsTask();
 
     private async Task ReloadIfSessionChangedAsync(Task<AuthenticationState> state)
     {

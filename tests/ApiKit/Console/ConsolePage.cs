@@ -32,6 +32,10 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
     public string Path => _state.Path;
 
+    /// <summary>The address that the last change of a filter wrote to the browser.</summary>
+    public string FilteredAddress =>
+        string.Concat(_context.JSInterop.Invocations["staffConsole.replaceQuery"][^1].Arguments);
+
     private NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
 
     private IElement OpenDialogOrMain =>
@@ -269,7 +273,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(api.GetRequiredService<IAuthorizationPolicyProvider>());
         services.AddSingleton<IErrorBoundaryLogger>(this);
         services.AddSingleton(_ =>
-            ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _pollingClock)
+            ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _context.JSInterop.JSRuntime, _pollingClock)
         );
         AddInjectedLists(services, api);
         foreach (var module in ModuleDefaults.All)
@@ -300,11 +304,11 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
 
     private async Task RunAndWaitForRenderAsync(Func<Task> action)
     {
-        var path = Path;
+        var revision = _state.Filters.Revision;
         await _rootComponent.InvokeAsync(action);
         // Refresh only if the action navigated to another page. Refreshing after every action would hide bugs in which
         // an action leaves stale data on the screen.
-        if (Path != path)
+        if (_state.Filters.Revision != revision)
         {
             await RefreshAsync();
         }

@@ -27,6 +27,11 @@ export function reloadAt(url: string): void {
   location.replace(url);
 }
 
+/** Puts a page's filters in the address, unless the user has already left that page. */
+export function replaceQuery(path: string, query: string): void {
+  if (location.pathname === path) history.replaceState(history.state, '', path + query);
+}
+
 /** Opens `url` in a new tab. Returns false if the browser blocks it, which `noopener` would hide. */
 export function openTab(url: string): boolean {
   const tab = window.open(url);
