@@ -24,7 +24,7 @@ public sealed class AddressFilters(Uri address, Action<string, string> replaceQu
     private string _path = address.AbsolutePath;
     private (string Key, string Text)? _privateText;
 
-    /// <summary>Changes when a link or Back leads to another page or other filters, which need new components.</summary>
+    /// <summary>Changes when a link or Back leads to another page or other filters.</summary>
     public int Revision { get; private set; }
 
     /// <summary>Reads the filters of the address to which the browser has navigated.</summary>
@@ -93,7 +93,7 @@ public sealed class AddressFilters(Uri address, Action<string, string> replaceQu
     private AddressFilter<T> Create<T>(string name, T fallback, Func<string, T> parse, Func<T, string> format)
     {
         _usedNames.Add(name);
-        return new(Read, Write);
+        return new(Read, Write, () => replaceQuery(_path, QueryString.Create(_query).ToUriComponent()));
 
         T Read()
         {
@@ -116,8 +116,6 @@ public sealed class AddressFilters(Uri address, Action<string, string> replaceQu
             {
                 _query[name] = format(value);
             }
-
-            replaceQuery(_path, QueryString.Create(_query).ToUriComponent());
         }
     }
 }

@@ -36,7 +36,7 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
     public string FilteredAddress =>
         string.Concat(_context.JSInterop.Invocations["staffConsole.replaceQuery"][^1].Arguments);
 
-    private NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
+    public NavigationManager Navigation => _context.Services.GetRequiredService<NavigationManager>();
 
     private IElement OpenDialogOrMain =>
         _rootComponent.FindAll("dialog") is [.., var dialog] ? dialog : _rootComponent.Find("main");

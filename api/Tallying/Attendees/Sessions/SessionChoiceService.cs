@@ -13,6 +13,13 @@ internal sealed class SessionChoiceService(
 
     private const int MaxPerDay = 500;
 
+    /// <summary>Checks a session that an address names. It may have been deleted since.</summary>
+    public async Task<bool> ExistsAsync(Caller caller, string slug, Guid id, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        return await sessions.FindAsync(slug, id, cancellationToken) is not null;
+    }
+
     /// <summary>Returns all sessions if they are few, else those of a day or the next ones.</summary>
     /// <param name="chosenId">A session to include in any case.</param>
     public async Task<SessionChoices> ListAsync(
