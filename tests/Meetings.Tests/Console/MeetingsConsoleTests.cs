@@ -11,6 +11,19 @@ public sealed class MeetingsConsoleTests(ConsoleHost host)
         host.Factory.Services.GetRequiredService<RecordingDeletionQueue>();
 
     [Fact]
+    public async Task RecordingsCard_WhileRecordingIsOff_IsHidden()
+    {
+        await using var page = await host.OpenPageAsync("/console/meetings");
+        await page.ClickAsync("New meeting");
+        await page.FillAsync("Subject", "Off the record");
+
+        await page.SubmitAsync();
+
+        Assert.Equal("No", page.GetDefinitionValue("Allow recording"));
+        Assert.DoesNotContain("Recordings", page.GetTexts("h2"));
+    }
+
+    [Fact]
     public async Task WaitingGuest_OnAnyPage_IsAnnouncedWithAJoinButtonUntilTheyLeave()
     {
         var cancellation = TestContext.Current.CancellationToken;

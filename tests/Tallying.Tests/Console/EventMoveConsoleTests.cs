@@ -47,8 +47,8 @@ public sealed class EventMoveConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/campaigns/rained-off/reports");
         await page.RefreshUntilAsync(() => page.GetTexts(FormerDay) is [_, "1", ..]);
 
-        // Expected, arrived and no-shows: in total, then for the only ticket type.
-        Assert.Equal(["–", "1", "–", "–", "1", "–"], page.GetTexts(FormerDay));
+        // Expected, arrived and no-shows.
+        Assert.Equal(["–", "1", "–"], page.GetTexts(FormerDay));
     }
 
     [Fact]

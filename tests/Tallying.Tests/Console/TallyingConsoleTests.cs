@@ -119,7 +119,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await using var page = await host.OpenPageAsync("/console/campaigns/by-zone");
         await page.RefreshUntilAsync(() => page.ShowsText("Lounge 0 / 30"));
         await page.ClickAsync("Reports");
-        await page.RefreshUntilAsync(() => page.ShowsText("Attendance by zone, day and ticket type"));
+        await page.RefreshUntilAsync(() => page.ShowsText("Attendance by zone and day"));
         Assert.Equal(["Main entrance", "1", "0", "Lounge", "0", "0"], page.GetTexts("#zones td"));
 
         await page.ClickAsync("Attendees");

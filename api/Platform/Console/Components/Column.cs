@@ -10,13 +10,35 @@ namespace Actors.Api.StaffConsole.Components;
 /// </summary>
 public sealed class Column<TRow> : TemplateColumn<TRow>
 {
+    private bool _isShown;
+
     /// <summary>
     /// The value of <see cref="ListQuery.Sort"/> that sorts by this column, or null if the column is not sortable.
     /// </summary>
     [Parameter]
     public string? Sort { get; set; }
 
+    /// <summary>
+    /// If set, the column is hidden until the table shows a row that has a value. It then stays, so that the table does
+    /// not change its shape with each search.
+    /// </summary>
+    [Parameter]
+    public Func<TRow, bool>? HasValue { get; set; }
+
+    [CascadingParameter]
+    private DataTable<TRow> Table { get; set; } = null!;
+
     protected override bool IsSortableByDefault() => Sort is not null;
+
+    /// <summary>A column joins its grid by rendering.</summary>
+    protected override void BuildRenderTree(RenderTreeBuilder __builder)
+    {
+        _isShown = _isShown || HasValue is null || Table.VisibleRows.Any(HasValue);
+        if (_isShown)
+        {
+            base.BuildRenderTree(__builder);
+        }
+    }
 
     /// <summary>
     /// Renders a cell with the column title in its <c>data-title</c> attribute. Narrow screens show each row as a card,
