@@ -113,6 +113,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<ChangedCampaigns>()
             .AddSingleton<BarcodeStore>()
             .AddSingleton<ReadinessStore>()
+            .AddSingleton<DismissalStore>()
             .AddSingleton<CampaignStore>()
             .AddSingleton<CampaignOverviewStore>()
             .AddSingleton<AttendanceStore>()

@@ -8,6 +8,11 @@ public static class TallyProblems
         404,
         Translatable("This event does not exist.")
     );
+    public static readonly Problem FindingChanged = new(
+        "finding_changed",
+        409,
+        Translatable("This warning has changed or no longer applies. Check it again.")
+    );
     public static readonly Problem NoRecipients = new(
         "no_recipients",
         409,

@@ -227,6 +227,16 @@ internal static class TallyingAuditPhrases
             "DismissSpeedWarning",
             "DELETE /api/campaigns/*/readers/*/speed-warning"
         ),
+        new(
+            Translatable("Dismissed a readiness warning"),
+            "DismissFinding",
+            "PUT /api/campaigns/*/readiness/*/dismissal"
+        ),
+        new(
+            Translatable("Restored a readiness warning"),
+            "RestoreFinding",
+            "DELETE /api/campaigns/*/readiness/*/dismissal"
+        ),
         new(Translatable("Downloaded attendees to a scanner"), "GET /pointage/certificates", "GET /pointage/snapshot"),
         new(
             Translatable("Looked up a ticket on a scanner"),

@@ -273,7 +273,13 @@ internal sealed class ConsolePage : IErrorBoundaryLogger, IAsyncDisposable
         services.AddSingleton(api.GetRequiredService<IAuthorizationPolicyProvider>());
         services.AddSingleton<IErrorBoundaryLogger>(this);
         services.AddSingleton(_ =>
-            ActivatorUtilities.CreateInstance<ConsoleState>(api, authentication, Navigation, _context.JSInterop.JSRuntime, _pollingClock)
+            ActivatorUtilities.CreateInstance<ConsoleState>(
+                api,
+                authentication,
+                Navigation,
+                _context.JSInterop.JSRuntime,
+                _pollingClock
+            )
         );
         AddInjectedLists(services, api);
         foreach (var module in ModuleDefaults.All)

@@ -26,6 +26,39 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task FiltersAndDismissedWarnings_SurviveBackAndAReload()
+    {
+        await _campaign.AddCertificateAsync("Ada Lovelace", Cancellation);
+        await using var desk = await OpenCampaignPageAsync("/people");
+        await Expect(desk.Row("Ada Lovelace")).ToBeVisibleAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-attendees-plain");
+        var list = desk.Page.Url.Split('?')[0];
+        var checkedIn = desk.MainContent.Locator(".segments button", new() { HasText = "Checked in" });
+        await checkedIn.ClickAsync();
+        await Expect(desk.Page).ToHaveURLAsync($"{list}?status=inside");
+        await Expect(checkedIn).ToBeFocusedAsync();
+
+        await desk.ClickAsync("Live");
+        var finding = desk.MainContent.Locator(".readiness li").First;
+        await Expect(finding).ToBeVisibleAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-warning");
+        await desk.ClickAsync("Dismiss warning", finding);
+        var dismissed = desk.MainContent.GetByText("1 dismissed warning");
+        await Expect(dismissed).ToBeFocusedAsync();
+
+        await desk.Page.GoBackAsync();
+        await Expect(checkedIn).ToHaveAttributeAsync("aria-pressed", "true");
+        await desk.Page.ReloadAsync();
+        await Expect(desk.MainContent).ToContainTextAsync("No attendees match these filters.");
+        await desk.ClickAsync("Attendees");
+        await Expect(desk.Row("Ada Lovelace")).ToBeVisibleAsync();
+
+        await desk.ClickAsync("Live");
+        await dismissed.ClickAsync();
+        await desk.Page.AssertAccessibleAndResponsiveAsync("console-warning-dismissed");
+    }
+
+    [Fact]
     public async Task Campaign_WithCapacityGatesAndVisibleFields_AppliesThemToItsReaders()
     {
         await using var desk = await ConsoleBrowser.OpenAsync(_api.BaseAddress, "/console/campaigns");

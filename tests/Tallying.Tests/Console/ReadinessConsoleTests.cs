@@ -4,6 +4,68 @@ namespace Actors.Tallying.Tests.StaffConsole;
 public sealed class ReadinessConsoleTests(ConsoleHost host)
 {
     [Fact]
+    public async Task Finding_Dismissed_IsHiddenInEveryLanguageUntilItIsShownAgain()
+    {
+        const string Message = "1 scanner has never been opened: Marie.";
+        await SampleCampaign.CreateAsync(host, "accepted");
+        await host.PutAsync("/api/campaigns/accepted/zones/main", new { policy = "once" });
+        await using var french = await host.OpenPageAsync("/console/campaigns/accepted/rules", "fr");
+
+        await french.ClickAsync("Ignorer l’alerte");
+
+        await using var page = await host.OpenPageAsync("/console/campaigns/accepted");
+        Assert.Empty(page.GetTexts(".readiness"));
+        Assert.Equal([Message], page.GetTexts(".dismissed-findings strong"));
+        Assert.False(page.ShowsText("found no problem"));
+        await page.ClickAsync("Show again");
+        Assert.Contains(Message, page.GetTexts(".readiness strong"));
+        await using var audit = await host.OpenPageAsync("/console/audit");
+        await audit.FillAsync("Search", "readers_never_opened");
+        audit.ShouldHaveRow("Dismissed a readiness warning");
+        audit.ShouldHaveRow("Restored a readiness warning");
+    }
+
+    [Fact]
+    public async Task Dismissal_WhenTheFactsChange_EndsAndCannotBeRepeated()
+    {
+        const string Campaign = "/api/campaigns/lapsed";
+        const string Finding = "validity_outside_event";
+        var route = new Uri($"{Campaign}/readiness/{Finding}/dismissal", UriKind.Relative);
+        var cancellation = TestContext.Current.CancellationToken;
+        var second = Guid.NewGuid();
+        await host.PutAsync(Campaign, new { name = "Lapsed", startDate = "2037-01-05" });
+        await SaveTicketAsync(Guid.NewGuid(), "2036-01-05");
+        var seen = new { fingerprint = (string?)(await FindAsync())["fingerprint"] };
+
+        Assert.Equal(HttpStatusCode.NoContent, await DismissAsync());
+        Assert.True((bool?)(await FindAsync())["dismissed"]);
+        Assert.Single(await host.ListItemsAsync($"{Campaign}/certificates?finding={Finding}"));
+
+        await SaveTicketAsync(second, "2036-01-05");
+        Assert.False((bool?)(await FindAsync())["dismissed"]);
+        Assert.Equal(HttpStatusCode.Conflict, await DismissAsync());
+
+        // The former facts return, but their dismissal does not.
+        await SaveTicketAsync(second, "2037-01-05");
+        Assert.False((bool?)(await FindAsync())["dismissed"]);
+        Assert.Equal(HttpStatusCode.NoContent, await DismissAsync());
+        using var restored = await host.AdminClient.DeleteAsync(route, cancellation);
+        Assert.False((bool?)(await FindAsync())["dismissed"]);
+
+        Task SaveTicketAsync(Guid id, string validityEnd) =>
+            host.PutAsync($"{Campaign}/certificates/{id}", new { data = new { name = "Bob" }, validityEnd });
+
+        async Task<JsonNode> FindAsync() =>
+            Assert.Single(await host.ListItemsAsync($"{Campaign}/readiness"), item => (string?)item["id"] == Finding);
+
+        async Task<HttpStatusCode> DismissAsync()
+        {
+            using var response = await host.AdminClient.PutAsJsonAsync(route, seen, cancellation);
+            return response.StatusCode;
+        }
+    }
+
+    [Fact]
     public async Task Findings_OfACarelessFestival_AreEachResolvedByTheirRemedy()
     {
         const string Campaign = "/api/campaigns/careless";

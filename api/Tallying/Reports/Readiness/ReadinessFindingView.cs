@@ -8,6 +8,8 @@ namespace Actors.Api.Tallying.Reports;
 /// <param name="Zone">The ID of the zone concerned, or null.</param>
 /// <param name="Remedy">What to do.</param>
 /// <param name="RemedyUrl">The console page on which to do it.</param>
+/// <param name="Dismissed">Whether staff have accepted the finding with its current facts.</param>
+/// <param name="Fingerprint">An opaque value that changes with the facts. A dismissal needs it.</param>
 public sealed record ReadinessFindingView(
     string Id,
     string Code,
@@ -15,5 +17,7 @@ public sealed record ReadinessFindingView(
     int? Tickets,
     string? Zone,
     string Remedy,
-    string RemedyUrl
+    string RemedyUrl,
+    bool Dismissed,
+    string Fingerprint
 );

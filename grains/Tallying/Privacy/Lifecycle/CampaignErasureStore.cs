@@ -33,6 +33,7 @@ internal sealed class CampaignErasureStore(Tables tables, TimeProvider time)
         new("tally_bulk_action", "id", IsKeyUnique: true),
         new("tally_bulk_batch", "number", IsKeyUnique: true),
         new("tally_speed_warning", "reader_id"),
+        new("tally_dismissed_finding", "finding_id"),
     ];
 
     /// <summary>The tables that only a deletion empties.</summary>

@@ -15,6 +15,7 @@ internal sealed class TallyingPersonalData : ModulePersonalData
             new("tally_sign_up", Deleted, "Name, address and answers of a sign-up"),
             new("tally_lost_ticket", NotPlanted, "Name and address of a ticket, only after a restore"),
             new("tally_session", NotPersonal, "The times and places of sessions"),
+            new("tally_dismissed_finding", NotPersonal, "The codes and hashes of accepted readiness findings"),
             new("tally_sign_up_page", NotPersonal, "The settings of sign-up"),
             new("tally_event", Blanked, "Scans, with the names of scanners and gates"),
             new("tally_entry", Blanked, "Check-ins, with the name of the gate"),

@@ -121,6 +121,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.write               POST   /api/campaigns/{slug}/messages/{id}/stop
             tally.read                GET    /api/campaigns/{slug}/metadata-names
             tally.read                GET    /api/campaigns/{slug}/readiness
+            tally.write               PUT    /api/campaigns/{slug}/readiness/{findingId}/dismissal
+            tally.write               DELETE /api/campaigns/{slug}/readiness/{findingId}/dismissal
             tally.read                GET    /api/campaigns/{slug}/presets
             tally.admin               POST   /api/campaigns/{slug}/presets/{presetId}
             tally.read                GET    /api/campaigns/{slug}/readers
@@ -311,6 +313,6 @@ internal sealed class TallyingFacts : ModuleFacts
             tally_event tally_import tally_import_batch tally_import_journal tally_letter tally_lost_ticket
             tally_mailbox_quota tally_message tally_open_conflict tally_outbox tally_reader tally_reader_list
             tally_recovery tally_replacement tally_shop tally_shop_problem tally_shop_scan tally_shop_ticket
-            tally_speed_warning tally_stay tally_walk_in
+            tally_speed_warning tally_stay tally_walk_in tally_dismissed_finding
             """;
 }

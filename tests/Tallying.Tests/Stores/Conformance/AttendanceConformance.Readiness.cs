@@ -33,6 +33,23 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
+    public async Task Dismissal_ReplacedForNewFacts_SurvivesTheDeletionOfTheOldOne()
+    {
+        var dismissals = Storage.GetService<DismissalStore>();
+        var old = new Dismissal("type_missing", "en.1");
+        var current = old with { Fingerprint = "en.2" };
+        await dismissals.SaveAsync("expo", old, Cancellation);
+        await dismissals.SaveAsync("expo", current, Cancellation);
+        await dismissals.SaveAsync("gala", current, Cancellation);
+
+        await dismissals.DeleteAsync("expo", old, Cancellation);
+        await dismissals.DeleteAsync("gala", current, Cancellation);
+
+        Assert.Equal([current], await dismissals.ListAsync("expo", Cancellation));
+        Assert.Empty(await dismissals.ListAsync("gala", Cancellation));
+    }
+
+    [Fact]
     public async Task ReadinessSelections_ListTheTicketsThatTheyCount()
     {
         var readiness = Storage.GetService<ReadinessStore>();

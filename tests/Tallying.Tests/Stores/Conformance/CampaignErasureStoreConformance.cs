@@ -18,6 +18,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
         "tally_walk_in",
         "tally_outbox",
         "tally_session",
+        "tally_dismissed_finding",
     ];
 
     private CampaignErasureStore Store => Storage.GetService<CampaignErasureStore>();
@@ -171,6 +172,7 @@ public abstract class CampaignErasureStoreConformance<THarness> : StorageConform
     {
         var session = new EventSession(Guid.NewGuid(), DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddHours(1));
         await Storage.GetService<EventSessionStore>().AddAsync(campaign, [session], Cancellation);
+        await Storage.GetService<DismissalStore>().SaveAsync(campaign, new("type_missing", "en.1"), Cancellation);
         var id = Guid.NewGuid();
         var reader = new ReaderInfo(campaign, "Marie", [], Tally: true, OfflineRoster: false, null, null);
         await Storage.GetService<WalkInStore>().ClaimAsync(id, reader, wantsMail: false, new(), Cancellation);
