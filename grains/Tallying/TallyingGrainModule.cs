@@ -120,6 +120,7 @@ public sealed class TallyingGrainModule : IGrainModule
             .AddSingleton<VisitStore>()
             .AddSingleton<AttestationReader>()
             .AddSingleton<SessionAttendanceStore>()
+            .AddSingleton<RollStore>()
             .AddSingleton<ConflictStore>()
             .AddSingleton<AttendanceBacklog>()
             .AddSingleton<AttendanceIndex>()

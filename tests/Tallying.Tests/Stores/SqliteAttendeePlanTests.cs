@@ -46,6 +46,25 @@ public sealed class SqliteAttendeePlanTests : StorageConformance<SqliteHarness>
         Assert.All(plan, step => Assert.DoesNotMatch(@"^SCAN a\b|\(campaign=\?\)", step.Detail));
     }
 
+    [Fact]
+    public async Task Roll_OfASeries_DoesNotReadPastSessions()
+    {
+        var rules = EntryRules.CreateDefault("UTC");
+        rules = rules with { Event = rules.Event with { HasSessions = true } };
+        var roll = new RollSql(Tables, "expo", new(rules, rules.Zones[0], Storage.Clock.GetUtcNow(), Session: null));
+
+        var plan = await Tables.ListAsync<SqlitePlanRow>(
+            $"EXPLAIN QUERY PLAN SELECT a.name FROM tally_attendee a WHERE {roll.Where} ORDER BY a.surname_key",
+            roll.Attendees.Parameters,
+            Cancellation
+        );
+
+        var steps = string.Join('\n', plan.Select(step => step.Detail));
+        Assert.Matches(@"SEARCH a .+\(certificate=\?\)", steps);
+        Assert.Contains("signed_until>?", steps, StringComparison.Ordinal);
+        Assert.Contains("time>?", steps, StringComparison.Ordinal);
+    }
+
     private AttendeeFilterSql CreateFilter(string status)
     {
         var scans = new SampleScans(Storage);

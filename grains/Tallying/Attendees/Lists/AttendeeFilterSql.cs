@@ -238,7 +238,8 @@ internal sealed class AttendeeFilterSql
             """;
     }
 
-    private string CreateWindowCondition(Tables tables, string name, List<Zone> zones, Func<Zone, TimeWindow> getPeriod)
+    /// <summary>Creates the condition that one of the zones accepts the ticket at some time in its period.</summary>
+    public string CreateWindowCondition(Tables tables, string name, List<Zone> zones, Func<Zone, TimeWindow> getPeriod)
     {
         var rules = _filter.Rules;
         var namedTypes = rules

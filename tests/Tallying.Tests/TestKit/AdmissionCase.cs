@@ -1,4 +1,4 @@
-namespace Actors.Tallying.Tests.Rules;
+namespace Actors.TestKit;
 
 /// <summary>One case of <c>tests/admission/cases.json</c>, converted to the product's types.</summary>
 internal sealed class AdmissionCase
@@ -91,7 +91,7 @@ internal sealed class AdmissionCase
         );
     }
 
-    private static EntryRules ReadRules(JsonNode json) =>
+    public static EntryRules ReadRules(JsonNode json) =>
         new(
             // A version without a start applies only if it is the first, and no other version applies.
             ReadTime(json["from"]) ?? DateTimeOffset.MaxValue,

@@ -1,0 +1,25 @@
+namespace Actors.Tallying.Attendees;
+
+/// <summary>Selects the roll of one zone: the attendees who are present, and those who are missing (ADR 128).</summary>
+/// <param name="Session">The session whose tickets are due, in addition to the tickets without a session.</param>
+public sealed record RollFilter(EntryRules Rules, Zone Zone, DateTimeOffset Now, EventSession? Session)
+{
+    /// <summary>As a <see cref="Type"/>, selects the tickets without one. It is not a valid ID.</summary>
+    public const string NoType = "(none)";
+
+    /// <summary>One of <see cref="RollStates"/>, or null for both.</summary>
+    public string? State { get; init; }
+
+    /// <summary>The ID of a ticket type, or null for all tickets.</summary>
+    public string? Type { get; init; }
+
+    /// <summary>
+    /// The day or session of a list that is prepared in advance, or null for the current roll. Such a list has only
+    /// the tickets that are due then.
+    /// </summary>
+    public TimeWindow? ChosenPeriod { get; init; }
+
+    /// <summary>A ticket is due if it is valid at some time in this period.</summary>
+    internal TimeWindow Period =>
+        ChosenPeriod ?? new TimeWindow(Now, ZoneDays.GetPeriod(Rules, Zone, ZoneDays.GetDay(Rules, Zone, Now)).Until);
+}

@@ -1,0 +1,105 @@
+namespace Actors.Tallying.Tests.Stores;
+
+public abstract partial class AttendanceConformance<THarness>
+{
+    private RollStore Rolls => Storage.GetService<RollStore>();
+
+    /// <remarks>The cases are campaigns of one database, so this also shows that no roll includes another's.</remarks>
+    [Fact]
+    public async Task Roll_ForEachCaseOfTheScanners_HasTheSameNamesInListsCountsAndPrint()
+    {
+        var table = await File.ReadAllTextAsync(Repository.PathOf("tests/admission/roll-cases.json"), Cancellation);
+        var cases = JsonNode.Parse(table)!["cases"]!.AsArray();
+        Assert.NotEmpty(cases);
+        foreach (var (index, json) in cases.Index())
+        {
+            var campaign = $"case-{index}";
+            var rules = await new RollCaseWriter(Storage, campaign).WriteAsync(json!, Cancellation);
+            Assert.True(await Index.TryCatchUpAsync(campaign, Cancellation));
+            foreach (var expected in json!["rolls"]!.AsArray())
+            {
+                TestContext.Current.TestOutputHelper?.WriteLine($"{json["name"]}: {expected!["at"]}");
+                var zone = rules.GetZone((string)expected!["zone"]!);
+                var roll = await Rolls.SelectCurrentAsync(
+                    campaign,
+                    rules,
+                    zone,
+                    (DateTimeOffset)expected["at"]!,
+                    Cancellation
+                );
+                var present = expected["present"]!.AsArray().GetValues<string>().ToList();
+                var missing = expected["missing"]!.AsArray().GetValues<string>().ToList();
+
+                var counts = await Rolls.CountAsync(campaign, roll, Cancellation);
+                var printed = await Rolls.ReadForPrintingAsync(campaign, roll, [], limit: 50, Cancellation);
+
+                Assert.Equal(present, await ListRollAsync(campaign, roll with { State = RollStates.Present }));
+                Assert.Equal(missing, await ListRollAsync(campaign, roll with { State = RollStates.Missing }));
+                Assert.Equal((present.Count, missing.Count), ((int)counts.Present, (int)counts.Missing));
+                Assert.Equal(present, printed!.Where(line => line.IsPresent).Select(line => line.Name.Full));
+                Assert.Equal(missing, printed!.Where(line => !line.IsPresent).Select(line => line.Name.Full));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Roll_ByTicketType_ListsWhatItCounts()
+    {
+        var roll = await CreateConferenceRollAsync();
+
+        var counts = await Rolls.CountAsync("expo", roll, Cancellation);
+
+        Assert.Equal([new("friday", 0, 1), new("vip", 1, 0), new(null, 1, 0)], counts.Types);
+        Assert.Equal(["Vera"], await ListRollAsync("expo", roll with { Type = "vip" }));
+        Assert.Equal(["Ada"], await ListRollAsync("expo", roll with { Type = RollFilter.NoType }));
+    }
+
+    [Fact]
+    public async Task Roll_ForAnotherDay_OmitsThoseWhoAreOnlyPresentNow()
+    {
+        var roll = await CreateConferenceRollAsync();
+        var dan = await Rolls.ListAsync("expo", roll, new ListQuery("Dan"), Cancellation);
+        await Scans.EnterAsync(Assert.Single(dan.Items).Id, AtParis(Friday, 9));
+        await UpdateIndexAsync(Index);
+
+        var saturday = roll with { ChosenPeriod = ZoneDays.GetPeriod(roll.Rules, roll.Zone, Saturday) };
+
+        Assert.Equal(["Ada", "Sam", "Vera"], await ListRollAsync("expo", saturday));
+    }
+
+    [Fact]
+    public async Task Roll_WithLastWeeksTicketLetIn_CountsItAsPresent()
+    {
+        Scans.Rules = Scans.Rules with { Event = Scans.Rules.Event with { HasSessions = true } };
+        var lastWeek = await AddSessionAsync(Scans.Time.AddDays(-7));
+        await AddTicketAsync(lastWeek);
+        await Scans.EnterAsync(await AddTicketAsync(lastWeek));
+        await UpdateIndexAsync(Index);
+
+        var roll = new RollFilter(Scans.Rules, Scans.Rules.Zones[0], Scans.Time, Session: null);
+        var counts = await Rolls.CountAsync("expo", roll, Cancellation);
+
+        Assert.Equal((1, 0), (counts.Present, counts.Missing));
+    }
+
+    [Fact]
+    public async Task PrintedRoll_AtItsLimit_IsCompleteOrRefused()
+    {
+        var roll = await CreateConferenceRollAsync();
+
+        var lines = await Rolls.ReadForPrintingAsync("expo", roll, ["unknown", "name"], limit: 3, Cancellation);
+
+        Assert.Equal(["", "Ada", "", "Dan", "", "Vera"], lines!.SelectMany(line => line.Details));
+        Assert.Null(await Rolls.ReadForPrintingAsync("expo", roll, [], limit: 2, Cancellation));
+    }
+
+    private async Task<RollFilter> CreateConferenceRollAsync()
+    {
+        await CreateConferenceAsync();
+        await UpdateIndexAsync(Index);
+        return new RollFilter(Scans.Rules, Scans.Rules.Zones[0], AtParis(Friday, 19), Session: null);
+    }
+
+    private async Task<List<string>> ListRollAsync(string campaign, RollFilter roll) =>
+        [.. (await Rolls.ListAsync(campaign, roll, new ListQuery(), Cancellation)).Items.Select(line => line.Name)];
+}
