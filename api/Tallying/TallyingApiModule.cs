@@ -83,6 +83,7 @@ public sealed class TallyingApiModule : IApiModule
         services.AddSingleton<VisitService>();
         services.AddSingleton<ScheduleService>();
         services.AddSingleton<AttendanceExportService>();
+        services.AddSingleton<RollService>();
         services.AddSingleton<AttendeeService>();
         services.AddSingleton<AttendeeSearchService>();
         services.AddSingleton<AttendeeListReader>();
@@ -171,6 +172,7 @@ public sealed class TallyingApiModule : IApiModule
         app.MapAdmissionCheck();
         app.MapReadiness();
         app.MapAttendance();
+        app.MapRolls();
         app.MapVisits();
         app.MapStaffActions();
         app.MapAttendeeErasure();

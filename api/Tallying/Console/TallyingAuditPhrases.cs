@@ -97,6 +97,8 @@ internal static class TallyingAuditPhrases
             "GET /api/campaigns/*/attendance.csv",
             "GET /api/campaigns/*/attendance.xlsx"
         ),
+        new(Translatable("Viewed an attendance list"), "ListRoll", "GET /api/campaigns/*/zones/*/roll"),
+        new(Translatable("Exported an attendance list"), "ExportRoll", "GET /api/campaigns/*/zones/*/roll.pdf"),
         new(Translatable("Previewed an import"), "Preview", "POST /api/campaigns/*/import/refused.xlsx"),
         new(
             Translatable("Imported attendees"),

@@ -102,7 +102,7 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         Assert.Equal("""{"reference":"T-1"}""", shown!["data"]!.ToJsonString());
         await _campaign.ScanAsync(reader, ada, Cancellation);
         await desk.ClickAsync("Live");
-        await Expect(desk.DetailValue("Inside now")).ToHaveTextAsync("1 of 800");
+        await Expect(desk.DetailValue("Present now")).ToHaveTextAsync("1 of 800");
         await desk.ClickAsync("Reports");
         await Expect(desk.Row("South").Locator("td")).ToHaveTextAsync(["South", "1", "0"]);
     }

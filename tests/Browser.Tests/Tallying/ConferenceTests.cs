@@ -178,8 +178,9 @@ public sealed class ConferenceTests
     {
         // The page opens on day 2.
         await Expect(desk.DetailValue("Arrived today")).ToContainTextAsync("4 of ");
-        await Expect(desk.MainContent.Locator(".card:has(h2:text-is('Zones')) .bars .end"))
-            .ToHaveTextAsync(["3", "0", "1 / 2"]);
+        await Expect(desk.MainContent.Locator(".roll li:first-child a:first-child"))
+            .ToHaveTextAsync(["3 present", "0 present", "1 present"]);
+        await Expect(desk.MainContent.Locator(".roll .tag")).ToHaveTextAsync("1 place left");
         await Expect(desk.MainContent.GetByText("No open conflicts")).ToBeVisibleAsync();
         await CheckAppearanceAsync(desk, "conference-live");
         await desk.ClickAsync("All days");

@@ -36,6 +36,15 @@ public sealed class Printout(byte[] pdf)
         return JsonSerializer.Deserialize<string[]>(await RunAsync(picture, "node", "-e", DecodeQrCodesScript))!;
     }
 
+    /// <summary>Saves the PDF in the folder named by ACTORS_PICTURES, if that variable is set.</summary>
+    public async Task SaveAsync(string name)
+    {
+        if (Environment.GetEnvironmentVariable("ACTORS_PICTURES") is { } folder)
+        {
+            await File.WriteAllBytesAsync(Path.Combine(Directory.CreateDirectory(folder).FullName, $"{name}.pdf"), pdf);
+        }
+    }
+
     /// <summary>Renders the first page as a PNG image.</summary>
     public Task<byte[]> RenderAsync(int dotsPerInch) =>
         RunAsync(pdf, "pdftoppm", "-png", "-r", $"{dotsPerInch}", "-singlefile", "-");

@@ -100,7 +100,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
             await using var page = await host.OpenPageAsync("/console/campaigns/behind");
 
             await page.RefreshUntilAsync(() =>
-                page.ShowsText("Checked in · Marie") && page.GetDefinitionValue("Inside now") == "1"
+                page.ShowsText("Checked in · Marie") && page.GetDefinitionValue("Present now") == "1"
             );
             Assert.Equal("–", page.GetDefinitionValue("Arrived"));
         }

@@ -73,22 +73,6 @@ internal sealed class AttendanceService(
             cancellationToken
         );
 
-    /// <summary>Returns the attendance of each ticket type, largest first.</summary>
-    public Task<IReadOnlyList<TicketTypeCount>> CountByTypeAsync(
-        Caller caller,
-        string slug,
-        AttendeeQuery filters,
-        CancellationToken cancellationToken
-    ) =>
-        lists.ReadFilteredAsync<IReadOnlyList<TicketTypeCount>>(
-            caller,
-            slug,
-            filters,
-            counts => PollLifetimes.GetLifetime(counts.Sum(count => count.Expected), s_largeListCountLifetime),
-            (filter, cancel) => overviews.CountByTypeAsync(slug, filter, cancel),
-            cancellationToken
-        );
-
     /// <summary>Returns the latest scans, newest first. It works even while the attendee list is behind.</summary>
     public async Task<IReadOnlyList<LatestScan>> ListLatestScansAsync(
         Caller caller,

@@ -35,7 +35,7 @@ internal sealed record AttendeeQuery(
     /// <param name="defaultStatus">The status to use if the request has none.</param>
     /// <exception cref="ProblemException">A value is invalid.</exception>
     public AttendeeFilter ToFilter(EntryRules rules, DateTimeOffset now, string defaultStatus = AttendeeStatuses.All) =>
-        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType())
+        new(rules, now, ParseStatus() ?? defaultStatus, ParseZone(rules), ParseDay(Day, "day"), ParseType(Type))
         {
             SessionId = SessionId,
         };
@@ -88,15 +88,15 @@ internal sealed record AttendeeQuery(
             );
     }
 
-    private string? ParseType()
+    public static string? ParseType(string? type)
     {
-        if (string.IsNullOrEmpty(Type))
+        if (string.IsNullOrEmpty(type))
         {
             return null;
         }
 
-        return TextRules.IsSlug(Type)
-            ? Type
+        return TextRules.IsSlug(type)
+            ? type
             : throw ProblemException.ForField(
                 "type",
                 Translatable("'type' must be 1 to 64 characters from a-z, 0-9, - and _.")

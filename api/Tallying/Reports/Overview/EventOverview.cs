@@ -11,6 +11,7 @@ public sealed record EventOverview(
     string Slug,
     string Name,
     EventDetails Details,
+    EntryRules Rules,
     bool IsRunning,
     long Attendees,
     long CheckedIn,

@@ -6,9 +6,6 @@ public sealed class CampaignOverviewStore(Tables tables)
     /// <summary>The feed looks at this many log rows, so that a long run of revocations cannot slow it down.</summary>
     private const int FeedWindow = 1_000;
 
-    /// <summary>Ticket types need not be declared, so the rules do not limit their number.</summary>
-    private const int MaxTypeCounts = 100;
-
     private static readonly string s_isScanSql =
         $"type IN ({(int)TallyEventType.Seen}, {(int)TallyEventType.Exit}, {(int)TallyEventType.Refused})";
 
@@ -83,25 +80,6 @@ public sealed class CampaignOverviewStore(Tables tables)
             cancellationToken
         );
         return rows[0];
-    }
-
-    /// <summary>Returns the attendance of each ticket type, largest first. The filter's status is ignored.</summary>
-    public async Task<IReadOnlyList<TicketTypeCount>> CountByTypeAsync(
-        string campaign,
-        AttendeeFilter filter,
-        CancellationToken cancellationToken
-    )
-    {
-        var sql = new AttendeeFilterSql(tables, campaign, filter);
-        return await tables.ListAsync<TicketTypeCount>(
-            $"""
-            SELECT ticket_type AS type, count(*) AS expected, count(*) FILTER (WHERE {sql.HasEntered}) AS checked_in
-            FROM tally_attendee a WHERE {sql.CampaignAndType} AND {sql.IsExpected}
-            GROUP BY ticket_type ORDER BY 2 DESC, 1 LIMIT {MaxTypeCounts}
-            """,
-            sql.Parameters,
-            cancellationToken
-        );
     }
 
     /// <summary>Returns the scans that were uploaded last, newest first.</summary>

@@ -148,6 +148,8 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.admin               PUT    /api/campaigns/{slug}/zones/{zone}
             tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/close
             tally.admin               POST   /api/campaigns/{slug}/zones/{zone}/reopen
+            tally.read                GET    /api/campaigns/{slug}/zones/{zone}/roll
+            tally.read                GET    /api/campaigns/{slug}/zones/{zone}/roll.pdf
             anyone                    GET    /campaign/{slug}
             tally.read@any            GET    /console/campaigns
             tally.read                GET    /console/campaigns/{slug}

@@ -20,11 +20,9 @@ public abstract partial class AttendanceConformance<THarness>
         var filter = Everybody with { Now = AtParis(Saturday, 2), Day = date };
 
         var live = await Store.GetAttendanceAsync("expo", filter, Cancellation);
-        var types = await Overviews.CountByTypeAsync("expo", filter, Cancellation);
         var statuses = await Store.CountByStatusAsync("expo", filter, Cancellation);
 
         Assert.Equal((expected, arrived, noShows), (live.People, live.Came, live.NoShows));
-        Assert.Equal((expected, arrived), (types.Sum(type => type.Expected), types.Sum(type => type.CheckedIn)));
         Assert.Equal((arrived, live.NotArrived), (statuses.Came, statuses.Expected));
         Assert.Equal(arrived, await CountExportedAsync(filter with { Status = "came" }));
         Assert.Equal(live.NotArrived, await CountExportedAsync(filter with { Status = "expected" }));

@@ -59,21 +59,16 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
-    public async Task TotalsAndTypeCounts_CountEachAttendeeOnce()
+    public async Task Totals_CountEachAttendeeOnce()
     {
         var attendees = await SaveCertificatesAsync(3);
         await Scans.EnterAsync(attendees[0]);
         await Scans.EnterAsync(attendees[0]);
         Assert.True(await Index.TryCatchUpAsync("expo", Cancellation));
-        var nextWeek = Everybody with { Day = DateOnly.FromDateTime(Scans.Time.UtcDateTime).AddDays(7) };
 
         var totals = await Overviews.GetTotalsAsync("expo", Cancellation);
-        var overall = await Overviews.CountByTypeAsync("expo", Everybody, Cancellation);
-        var later = await Overviews.CountByTypeAsync("expo", nextWeek, Cancellation);
 
         Assert.Equal(new CampaignTotals(Attendees: 3, CheckedIn: 1, OpenConflicts: 1, FailedEmails: 0), totals);
-        Assert.Equal(new TicketTypeCount(Type: null, Expected: 3, CheckedIn: 1), Assert.Single(overall));
-        Assert.Equal(new TicketTypeCount(Type: null, Expected: 3, CheckedIn: 0), Assert.Single(later));
     }
 
     [Fact]

@@ -1,0 +1,147 @@
+using Actors.Api.Pdf;
+
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>Counts, lists and prints the attendees who are present in a zone, and those who are missing.</summary>
+internal sealed class RollService(
+    RollStore store,
+    EventSessionStore sessions,
+    AttendeeListReader lists,
+    EntryRulesLookup rulesLookup,
+    AttendanceExportLimiter exportLimiter,
+    ActionLimiter actionLimiter,
+    FontLibrary fonts,
+    CampaignActions actions,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan s_largeCountsLifetime = TimeSpan.FromSeconds(30);
+
+    public Task<RollCounts> CountAsync(
+        Caller caller,
+        string slug,
+        RollQuery roll,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadCachedAsync<RollCounts>(
+            caller,
+            slug,
+            roll,
+            counts => PollLifetimes.GetLifetime(counts.Total, s_largeCountsLifetime),
+            async cancel => await store.CountAsync(slug, await CreateFilterAsync(slug, roll, cancel), cancel),
+            cancellationToken
+        );
+
+    /// <summary>Counts the current roll of each zone, by the zone's ID.</summary>
+    /// <remarks>The zones share a lifetime, because even a small zone's count reads all of the attendees.</remarks>
+    public Task<Dictionary<string, RollCounts>> CountByZoneAsync(
+        Caller caller,
+        string slug,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadCachedAsync<Dictionary<string, RollCounts>>(
+            caller,
+            slug,
+            nameof(CountByZoneAsync),
+            zones => PollLifetimes.GetLifetime(zones.Values.Sum(counts => counts.Total), s_largeCountsLifetime),
+            async cancel =>
+            {
+                var main = await CreateFilterAsync(slug, new RollQuery(Zone.MainId), cancel);
+                var zones = new Dictionary<string, RollCounts>(StringComparer.Ordinal);
+                foreach (var zone in main.Rules.Zones)
+                {
+                    zones[zone.Id] = await store.CountAsync(slug, main with { Zone = zone }, cancel);
+                }
+
+                return zones;
+            },
+            cancellationToken
+        );
+
+    public async Task<ListPage<AttendeeLine>> ListRollAsync(
+        Caller caller,
+        string slug,
+        RollQuery roll,
+        ListQuery query,
+        CancellationToken cancellationToken
+    )
+    {
+        var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var filter = await CreateFilterAsync(slug, roll, cancellationToken);
+        await access.RecordReadAsync();
+        return await lists.ReadCachedAsync(
+            caller,
+            slug,
+            (roll, query),
+            getLifetime: null,
+            cancel => store.ListAsync(slug, filter, query, cancel),
+            cancellationToken
+        );
+    }
+
+    /// <summary>Renders a roll as a PDF. It is audited and limited like the other exports of attendees.</summary>
+    /// <param name="detailKeys">The keys of the metadata or data that get a column.</param>
+    public Task<byte[]> ExportRollAsync(
+        Caller caller,
+        string slug,
+        RollQuery roll,
+        IReadOnlyList<string> detailKeys,
+        Language language,
+        CancellationToken cancellationToken
+    ) => actions.RunAsync(caller, slug, Needs.Read | Needs.Exists | Needs.AnyState, async access =>
+        {
+            if (detailKeys.Count > PrintedRoll.MaxDetails)
+            {
+                throw ProblemException.ForField("details", PrintedRoll.TooManyDetails);
+            }
+
+            await actionLimiter.CountExportAsync(caller, cancellationToken);
+            using var lease = await exportLimiter.AcquireAsync(caller, cancellationToken);
+            var filter = await CreateFilterAsync(slug, roll, cancellationToken);
+            await lists.WaitUntilCurrentAsync(slug, cancellationToken);
+            var lines = await store.ReadForPrintingAsync(
+                slug,
+                filter,
+                detailKeys,
+                PrintedRoll.MaxLines,
+                cancellationToken
+            ) ?? throw new ProblemException(Problem.Invalid, PrintedRoll.TooManyLines);
+            using var pdf = new RollPdf(
+                fonts,
+                new PrintedRoll(access.Campaign.Name, filter, detailKeys, lines, language)
+            );
+            return pdf.Write(cancellationToken);
+        });
+
+    private async Task<RollFilter> CreateFilterAsync(string slug, RollQuery roll, CancellationToken cancellationToken)
+    {
+        var rules = await rulesLookup.GetCurrentAsync(slug);
+        var zone = rules.FindZone(roll.Zone) ?? throw new ProblemException(EntryRulesProblems.ZoneUnknown);
+        var filter = await store.SelectCurrentAsync(slug, rules, zone, time.GetUtcNow(), cancellationToken);
+        filter = filter with { State = roll.ParseState(), Type = roll.ParseType() };
+        if (roll.SessionId is not null)
+        {
+            var session = await sessions.FindAsync(slug, roll.SessionId, cancellationToken)
+                ?? throw new ProblemException(TallyProblems.SessionUnknown);
+            return filter with { Session = session, ChosenPeriod = new TimeWindow(session.Start, session.End) };
+        }
+
+        if (AttendeeQuery.ParseDay(roll.Day, "day") is not { } day)
+        {
+            return filter;
+        }
+
+        if (rules.Event.HasSessions)
+        {
+            throw ProblemException.ForField(
+                "day",
+                Translatable("This event has sessions. Use 'sessionId' instead of 'day'.")
+            );
+        }
+
+        return filter with
+        {
+            ChosenPeriod = ZoneDays.GetPeriod(rules, zone, day),
+        };
+    }
+}

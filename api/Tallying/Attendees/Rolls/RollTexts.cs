@@ -1,0 +1,18 @@
+namespace Actors.Api.Tallying.Attendees;
+
+/// <summary>The wording that the console and the printed roll share.</summary>
+internal static class RollTexts
+{
+    public static string FormatPresent(Language language, long count) =>
+        language.N("{count} present", "{count} present", count);
+
+    public static string FormatMissing(Language language, long count) =>
+        language.N("{count} missing", "{count} missing", count);
+
+    public static string GetTypeName(Language language, EntryRules rules, string? type) =>
+        type is null or RollFilter.NoType ? language.L("No ticket type") : AdmissionTexts.GetTypeName(rules, type);
+
+    /// <summary>Returns the name of a zone, or null if the event has no other zone to tell it from.</summary>
+    public static string? FindZoneName(Language language, EntryRules rules, string zoneId) =>
+        rules.Zones.Length > 1 ? AdmissionTexts.GetZoneName(language, rules, zoneId) : null;
+}

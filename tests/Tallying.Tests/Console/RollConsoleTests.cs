@@ -1,0 +1,50 @@
+namespace Actors.Tallying.Tests.StaffConsole;
+
+[Collection(nameof(ConsoleHost))]
+public sealed class RollConsoleTests(ConsoleHost host)
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Live_AttendeeMissingAtTheSecondStop_LeadsToTheNameAndChecksInThere()
+    {
+        var campaign = await SampleCampaign.CreateAsync(host, "roll-trip");
+        await host.PutAsync("/api/campaigns/roll-trip/zones/museum", new { name = "Museum" });
+        await campaign.ScanAsync();
+
+        await using var live = await host.OpenPageAsync("/console/campaigns/roll-trip");
+        await live.RefreshUntilAsync(() => live.ShowsText("1 present") && live.ShowsText("1 missing"));
+        Assert.Equal(["1 present", "0 missing", "0 present", "1 missing"], live.GetTexts(".roll .bars a"));
+        var (_, href) = Assert.Single(live.GetLinks(".roll:last-child .bars a:last-child"));
+        await using var roll = await host.OpenPageAsync(href);
+        await roll.ClickAsync("Ada Lovelace");
+        await roll.RefreshAsync();
+        await roll.ClickAsync("Check in");
+
+        await roll.RefreshUntilAsync(() => roll.ShowsText("No one is missing."));
+        var present = await GetAsync("/api/campaigns/roll-trip/zones/museum/roll?state=present");
+        Assert.Contains("Ada Lovelace", present, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Print_BeforeASession_OffersItsListAndIsAudited()
+    {
+        const string Path = "/api/campaigns/roll-ahead";
+        await host.PutAsync(Path, new { name = "Workshop" });
+        await host.PostAsync($"{Path}/sessions", new { start = "2130-01-04T14:00", end = "2130-01-04T16:00" });
+        var sessionId = (string?)JsonNode.Parse(await GetAsync($"{Path}/sessions"))!["items"]![0]!["id"];
+        await host.PutAsync($"{Path}/certificates/{Guid.NewGuid()}", new { data = new { name = "Bob" }, sessionId });
+        await using var page = await host.OpenPageAsync("/console/campaigns/roll-ahead/roll");
+        await page.WaitUntilAsync(() => page.ShowsText("No one is expected here right now."));
+
+        await page.ClickAsync("Print list");
+
+        await page.WaitUntilAsync(() => page.ShowsText("The list has 1 name"));
+        var (_, href) = Assert.Single(page.GetLinks("dialog a"));
+        Assert.Contains($"sessionId={sessionId}", href, StringComparison.Ordinal);
+        Assert.StartsWith("%PDF", await GetAsync(href), StringComparison.Ordinal);
+        Assert.Contains("roll.pdf", await GetAsync("/api/audit?search=roll-ahead"), StringComparison.Ordinal);
+    }
+
+    private Task<string> GetAsync(string path) => host.AdminClient.GetStringAsync(path.ToUri(), Cancellation);
+}
