@@ -123,6 +123,19 @@ public sealed class CampaignClient(HttpClient admin, string campaign) : IDisposa
         return (id, await ReadQrTextAsync(id, cancellationToken));
     }
 
+    /// <summary>Returns the UUID of a holder's only certificate, even if other certificates mention the name.</summary>
+    public async Task<string> FindIdByNameAsync(string holder, CancellationToken cancellationToken)
+    {
+        var page = await _client.GetFromJsonAsync<JsonElement>(
+            $"/api/campaigns/{campaign}/certificates?search={Uri.EscapeDataString(holder)}",
+            cancellationToken
+        );
+        var found = page.GetProperty("items")
+            .EnumerateArray()
+            .Single(item => item.GetProperty("name").ValueEquals(holder));
+        return found.GetProperty("id").GetString()!;
+    }
+
     /// <summary>Saves a certificate with a new end of validity, and returns the text of its new QR code.</summary>
     public async Task<string> SetValidityEndAsync(
         string certificate,
