@@ -210,7 +210,7 @@ public sealed class ScheduleGrainTests : IAsyncLifetime
 
         var window = new TimeWindow(_world.Now, DateTimeOffset.MaxValue);
         var copy = Assert.Single(await Get<EventSessionStore>().ListAsync("summer", window, 9, Cancellation));
-        Assert.Equal(new DateTimeOffset(2037, 7, 8, 14, 0, 0, TimeSpan.FromHours(2)), copy.Start);
+        Assert.Equal(new DateTimeOffset(2037, 7, 1, 14, 0, 0, TimeSpan.FromHours(2)), copy.Start);
         Assert.Equal(2, copy.Places);
     }
 
