@@ -15,7 +15,7 @@ public sealed record CampaignSchedule(
     /// <summary>How long a campaign counts as running after a scan, unless that was a rehearsal.</summary>
     public static TimeSpan ActivityWindow { get; } = TimeSpan.FromHours(4);
 
-    /// <summary>Returns the start of today for a series that began earlier and is still running, or else null.</summary>
+    /// <summary>Returns the start of today for a running series that began earlier, or else null.</summary>
     /// <remarks>Overviews count from then, because a series can run for years.</remarks>
     public DateTimeOffset? FindTotalsStart(DateTimeOffset now)
     {
