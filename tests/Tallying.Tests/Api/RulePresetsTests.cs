@@ -22,6 +22,7 @@ public sealed class RulePresetsTests
         Assert.Equal(["School", "Zoo", "School (2)"], rules.Zones.Select(zone => zone.Name));
         Assert.Equal("station", again[0].Id);
         Assert.Equal(rules.Zones, again.Skip(1));
+        Assert.Equal("park", Assert.Single(HeadCountPreset.CreateChange(rules, ["Park"]).Zones!).Id);
     }
 
     [Fact]

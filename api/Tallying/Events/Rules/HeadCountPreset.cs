@@ -7,6 +7,10 @@ internal static class HeadCountPreset
     public static bool HasOnlyStops(EntryRules rules) =>
         rules.Zones.All(zone => zone is { Policy: EntryPolicy.Once, Types: null });
 
+    /// <summary>A main zone that is already a stop keeps its name, or its scans would count for another stop.</summary>
+    public static bool ReplacesMainZone(EntryRules rules) =>
+        rules.Zones[0] is not { Name: not null, Policy: EntryPolicy.Once };
+
     /// <exception cref="ProblemException">There are no stops or too many, or a name is invalid.</exception>
     public static void ThrowIfInvalid(IReadOnlyList<string> stops)
     {
@@ -23,12 +27,12 @@ internal static class HeadCountPreset
         }
     }
 
-    /// <summary>Gives each stop the zone of its name, or a new one. The main zone becomes the first stop.</summary>
+    /// <summary>Gives each stop the zone of its name, or a new one. The first may take the main zone.</summary>
     public static EntryRulesChange CreateChange(EntryRules rules, IReadOnlyList<string> stops)
     {
         var names = GetDistinctNames(stops.Where(stop => !string.IsNullOrWhiteSpace(stop)));
         var known = rules.Zones.ToDictionary(zone => zone.Id, zone => zone.Name);
-        var isMainFree = !names.Exists(name => HasName(rules.Zones[0], name));
+        var isMainFree = ReplacesMainZone(rules) && !names.Exists(name => HasName(rules.Zones[0], name));
         var zones = new List<Zone>();
         foreach (var name in names)
         {
