@@ -19,7 +19,7 @@ export class DoorsView {
   readonly peers: PeerManager;
   readonly pairing: PairingPanel;
   private readonly dialog = byId<HTMLDialogElement>('doors-dialog');
-  private doors: readonly Door[] = [];
+  doors: readonly Door[] = [];
   private lastSyncAt: number | null = null;
   private lastRenderedJson = '';
 

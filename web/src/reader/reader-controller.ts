@@ -205,7 +205,7 @@ export class ReaderController {
   private renderRoll(): void {
     this.rollView?.render({
       syncedAt: this.status && getLastFullSync(this.session.reader, this.status.cursor),
-      doorsKnownAt: this.doorsView?.allDoorsUpToDateAt ?? null,
+      doors: this.doorsView?.doors ?? [],
     });
   }
 

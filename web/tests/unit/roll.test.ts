@@ -161,13 +161,29 @@ describe('the roll without a network', () => {
     const roll = await loadRoll(here.db, here.reader, here.now, allMissing, loading.signal);
     expect(roll.countsByType.get('')).toEqual({ present: 1, missing: 0 });
   });
+});
+
+describe('the age of the roll', () => {
+  const now = 4_000;
+  const linked = { reader: 'b', name: 'Bus 2', route: 'linked', upToDateAt: now } as const;
+  const silent = { reader: 'c', name: 'Bus 3', route: 'silent', upToDateAt: now - 3_600 } as const;
+  const lacksSilent = 'Scans may be missing from: Bus 3 (last contact 1 hour ago).';
 
   it.each([
-    [null, null, 'This scanner has not downloaded all tickets and scans yet.'],
-    [400, null, 'List synced 10 minutes ago. Later scans on other phones are not included.'],
-    [400, 880, 'List synced 10 minutes ago. Scans from all other phones received 2 minutes ago.'],
-  ])('says how old it is (synced at %s, other doors at %s)', (syncedAt, doorsKnownAt, text) => {
-    expect(describeAge({ syncedAt, doorsKnownAt }, false, 1_000)).toBe(text);
+    ['online', true, [linked], ''],
+    ['offline alone', false, [], 'Later scans on other phones are not included.'],
+    ['offline with a linked phone', false, [linked], 'Scans on connected phones are included.'],
+    ['offline with a door that fell silent before the sync', false, [linked, silent], lacksSilent],
+    ['online with a silent door', true, [silent], lacksSilent],
+  ])('is given %s', (_, isOnline, doors, remark) => {
+    expect(describeAge({ syncedAt: now - 600, doors }, isOnline, now)).toEqual({
+      text: `List synced 10 minutes ago. ${remark}`.trim(),
+      isWarning: remark !== '',
+    });
+  });
+
+  it('is not given before the download is complete', () => {
+    expect(describeAge({ syncedAt: null, doors: [] }, true, now).text).toContain('has not downloaded all');
   });
 });
 

@@ -1,29 +1,41 @@
 import { L } from '../../i18n';
+import type { Door } from '../../peers/doors';
 import { findCurrentSession } from '../../shared/admission/rules';
 import type { StoredReader } from '../../shared/database';
 import { describeSessionStart, getZoneName } from '../refusal-texts';
 import { formatAgo } from '../time-format';
 
+const maxNamedDoors = 3;
+
 /** What this phone knows of the other doors. Times are Unix seconds. */
 export interface RollKnowledge {
   /** When it last had all tickets and scans of the API, or null while it lacks some. */
   readonly syncedAt: number | null;
-  /** It has the scans of all other doors up to this time. Null if no phone is linked. */
-  readonly doorsKnownAt: number | null;
+  readonly doors: readonly Door[];
 }
 
+/** Says how old the roll is, and whose scans it may lack. */
 export function describeAge(
-  { syncedAt, doorsKnownAt }: RollKnowledge,
+  { syncedAt, doors }: RollKnowledge,
   isOnline: boolean,
   now: number,
-): string {
-  if (syncedAt === null) return L('This scanner has not downloaded all tickets and scans yet.');
-  const synced = L('List synced {ago}.', { ago: formatAgo(now - syncedAt) });
-  if (isOnline) return synced;
-  if (doorsKnownAt === null) return `${synced} ${L('Later scans on other phones are not included.')}`;
-  // The time of the door that this phone knows least about, so that a silent door is not hidden by a linked one.
-  const ago = formatAgo(now - Math.max(syncedAt, doorsKnownAt));
-  return `${synced} ${L('Scans from all other phones received {ago}.', { ago })}`;
+): { readonly text: string; readonly isWarning: boolean } {
+  if (syncedAt === null)
+    return { text: L('This scanner has not downloaded all tickets and scans yet.'), isWarning: true };
+  const sentences = [L('List synced {ago}.', { ago: formatAgo(now - syncedAt) })];
+  // A sync does not bring the scans of a door that is offline itself.
+  const cutOff = doors.filter(({ route }) => route === 'silent' || route === 'broken');
+  if (cutOff.length > 0) sentences.push(describeCutOffDoors(cutOff, now));
+  else if (!isOnline && doors.length > 0) sentences.push(L('Scans on connected phones are included.'));
+  else if (!isOnline) sentences.push(L('Later scans on other phones are not included.'));
+  return { text: sentences.join(' '), isWarning: !isOnline || cutOff.length > 0 };
+}
+
+function describeCutOffDoors(doors: readonly Door[], now: number): string {
+  const names = doors.slice(0, maxNamedDoors).map(({ name }) => name || L('another scanner'));
+  if (doors.length > maxNamedDoors) names.push('…');
+  const ago = formatAgo(now - Math.min(...doors.map(({ upToDateAt }) => upToDateAt)));
+  return L('Scans may be missing from: {names} (last contact {ago}).', { names: names.join(', '), ago });
 }
 
 /** Names the zone and the session, if the event has several. */

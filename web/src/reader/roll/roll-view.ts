@@ -72,10 +72,10 @@ export class RollView {
     this.hasAllData = knowledge.syncedAt !== null;
     if (this.panel.hidden) return;
 
-    const isOnline = connectivity.status === 'online';
+    const age = describeAge(knowledge, connectivity.status === 'online', now);
     setText(byId('roll-place'), describePlace(reader, now));
-    setText(byId('roll-age'), describeAge(knowledge, isOnline, now));
-    byId('roll-age').className = isOnline && this.hasAllData ? 'row-detail' : 'note';
+    setText(byId('roll-age'), age.text);
+    byId('roll-age').className = age.isWarning ? 'note' : 'row-detail';
     const isDue = performance.now() - this.loadedAt >= (this.isOutdated ? this.pauseMs : maxPauseMs);
     if (reader.zone !== this.zone) this.reset();
     else if (isDue && !this.loading) this.reload();
@@ -169,7 +169,7 @@ export class RollView {
     const isSelected = type === this.query.type;
     const [label = L('No ticket type')] = createTicketTypeLabel(this.session.reader.rules, { type });
     const filter = button('button button-quiet', '', () => this.select({ type: isSelected ? null : type }));
-    filter.append(label, ' ', create('b', '', formatNumber(counts[this.query.state])));
+    filter.append(label, ' ', create('b', '', `(${formatNumber(counts[this.query.state])})`));
     filter.setAttribute('aria-pressed', String(isSelected));
     const item = create('li', '', filter);
     item.dataset.key = type;
