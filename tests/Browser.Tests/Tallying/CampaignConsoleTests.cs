@@ -56,6 +56,8 @@ public sealed class CampaignConsoleTests : IAsyncLifetime
         await desk.ClickAsync("Live");
         await dismissed.ClickAsync();
         await desk.Page.AssertAccessibleAndResponsiveAsync("console-warning-dismissed");
+        await desk.ClickAsync("Show again");
+        await Expect(desk.MainContent.Locator(".readiness ul")).ToBeFocusedAsync();
     }
 
     [Fact]

@@ -67,6 +67,33 @@ public sealed class ReadinessCheckTests
     }
 
     [Fact]
+    public void Fingerprint_WithTheSameTexts_DiffersForAnotherOutageOrOtherTickets()
+    {
+        var finding = new ReadinessFinding("code", "Message", "Reason", new("Remedy", Remedy.TicketsPage));
+        ReadinessFinding[] findings =
+        [
+            finding with
+            {
+                Since = DateTimeOffset.UnixEpoch,
+            },
+            finding with
+            {
+                Since = DateTimeOffset.UnixEpoch.AddDays(1),
+            },
+            finding with
+            {
+                Tickets = new(1) { Ids = [Guid.NewGuid()] },
+            },
+            finding with
+            {
+                Tickets = new(1) { Ids = [Guid.NewGuid()] },
+            },
+        ];
+
+        Assert.Distinct(findings.Select(each => FindingFingerprint.Create(each, Language.English)));
+    }
+
+    [Fact]
     public void Run_WrongDatesWithoutAMove_OffersToCorrectThem()
     {
         _types[0] = new("first", Windows: [Day(15), Day(16)]);

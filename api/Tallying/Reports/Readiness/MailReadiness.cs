@@ -31,8 +31,8 @@ internal sealed class MailReadiness(
             store.SelectUndeliveredAsync(campaign.Slug, forecast.Now, cancel)
         );
         var findings = Describe(outdated, unsent, failed, language).Where(finding => finding.Tickets is { Count: > 0 });
-        var isStalled = counts.Queued > 0 && await throttle.FindPauseAsync(cancellationToken) is not null;
-        return isStalled ? [DescribeStall(language), .. findings] : [.. findings];
+        var pause = counts.Queued > 0 ? await throttle.FindPauseAsync(cancellationToken) : null;
+        return pause is null ? [.. findings] : [DescribeStall(language) with { Since = pause.Since }, .. findings];
 
         Task<TicketSelection> SelectAsync(
             string kind,

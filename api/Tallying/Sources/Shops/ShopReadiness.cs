@@ -17,11 +17,15 @@ internal sealed class ShopReadiness(IGrainFactory grains, ShopOverviewStore stor
 
         var skipped = await store.CountSkippedOrdersAsync(campaign.Slug, cancellationToken);
         var remedy = new Remedy(language.L("View the connection"), "shop");
+        var fault = ShopErrors.FindFault(status)?.Translate(language);
         return
         [
             .. Describe(status, skipped, language)
                 .Concat(ShopWarnings.CompareDates(theirs: null, status.List, forecast.Rules.Event, language))
-                .Select(notice => new ReadinessFinding(notice.Code, notice.Message, notice.Remedy, remedy)),
+                .Select(notice => new ReadinessFinding(notice.Code, notice.Message, notice.Remedy, remedy)
+                {
+                    Since = notice == fault ? status.SyncedAt : null,
+                }),
         ];
     }
 

@@ -14,6 +14,7 @@ public static class FindingFingerprint
         {
             finding.Message,
             finding.Reason,
+            finding.Since,
             Ids = finding.Tickets?.Ids?.Order(),
             Classes = classes?.Order(StringComparer.Ordinal),
         };

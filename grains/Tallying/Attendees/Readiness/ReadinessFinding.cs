@@ -12,6 +12,9 @@ public sealed record ReadinessFinding(string Code, string Message, string Reason
     /// <summary>The tickets concerned, or null.</summary>
     public TicketSelection? Tickets { get; init; }
 
+    /// <summary>Tells one outage from the next, whose texts are the same. It is null for other findings.</summary>
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>Identifies the finding in its campaign.</summary>
     public string Id => Zone is null ? Code : $"{Code}.{Zone}";
 }
