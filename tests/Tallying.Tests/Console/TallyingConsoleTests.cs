@@ -117,7 +117,7 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
         await host.PutAsync("/api/campaigns/by-zone/zones/lounge", new { name = "Lounge", capacity = 30 });
         await campaign.ScanAsync();
         await using var page = await host.OpenPageAsync("/console/campaigns/by-zone");
-        await page.RefreshUntilAsync(() => page.ShowsText("Lounge 0 / 30"));
+        await page.RefreshUntilAsync(() => page.ShowsText("Lounge 30 places left") && page.ShowsText("0 present"));
         await page.ClickAsync("Reports");
         await page.RefreshUntilAsync(() => page.ShowsText("Attendance by zone and day"));
         Assert.Equal(["Main entrance", "1", "0", "Lounge", "0", "0"], page.GetTexts("#zones td"));

@@ -164,6 +164,7 @@ internal sealed class TallyingFacts : ModuleFacts
             tally.read                GET    /console/campaigns/{slug}/sign-up
             tally.read                GET    /console/campaigns/{slug}/readers
             tally.read                GET    /console/campaigns/{slug}/reports
+            tally.read                GET    /console/campaigns/{slug}/roll
             tally.read                GET    /console/campaigns/{slug}/rules
             tally.read                GET    /console/campaigns/{slug}/sessions
             tally.admin               GET    /console/campaigns/{slug}/settings

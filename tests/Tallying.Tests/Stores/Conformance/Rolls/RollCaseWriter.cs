@@ -22,6 +22,12 @@ internal sealed class RollCaseWriter(IStorageHarness storage, string campaign)
         }
 
         var rules = AdmissionCase.ReadRules(json["rules"]!);
+        if (rules.FindZone(Zone.MainId) is null)
+        {
+            // The table leaves out a main zone that has the default rules.
+            rules = rules with { Zones = [new Zone(Zone.MainId), .. rules.Zones] };
+        }
+
         _scans.Rules = rules with { Event = rules.Event with { HasSessions = _sessions.Count > 0 } };
         foreach (var ticket in GetItems(json["tickets"]))
         {
