@@ -69,6 +69,22 @@ internal sealed class AttendeeListReader(
         );
     }
 
+    /// <summary>Runs a query that can read every attendee, however small its result is.</summary>
+    public async Task<T> ReadWholeEventAsync<T>(
+        Caller caller,
+        string slug,
+        object key,
+        TimeSpan largeEventLifetime,
+        Func<CancellationToken, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
+        var isLarge = await IsLargeAsync(caller, slug, cancellationToken);
+        var lifetime = isLarge ? largeEventLifetime : PollCache.DefaultLifetime;
+        return await ReadCachedAsync(caller, slug, key, _ => lifetime, read, cancellationToken);
+    }
+
     public async Task<T> ReadCachedAsync<T>(
         Caller caller,
         string slug,
@@ -100,6 +116,14 @@ internal sealed class AttendeeListReader(
     public Task WaitUntilCurrentAsync(string slug, CancellationToken cancellationToken) =>
         WaitForCurrentListsAsync(slug, options.Value.AttendeeListTimeout, cancellationToken);
 
+    private Task<bool> IsLargeAsync(Caller caller, string slug, CancellationToken cancellationToken) =>
+        cache.ReadAsync(
+            caller,
+            (slug, nameof(store.HasMoreThanAsync)),
+            cancel => store.HasMoreThanAsync(slug, PollLifetimes.LargeEventSize, cancel),
+            cancellationToken
+        );
+
     /// <summary>
     /// Makes one attempt to bring the lists up to date. If it fails, the page says that the list is being updated.
     /// </summary>
@@ -109,12 +133,7 @@ internal sealed class AttendeeListReader(
     /// </remarks>
     private async Task CatchUpForConsoleAsync(Caller caller, string slug, CancellationToken cancellationToken)
     {
-        var isLarge = await cache.ReadAsync(
-            caller,
-            (slug, nameof(store.HasMoreThanAsync)),
-            cancel => store.HasMoreThanAsync(slug, PollLifetimes.LargeEventSize, cancel),
-            cancellationToken
-        );
+        var isLarge = await IsLargeAsync(caller, slug, cancellationToken);
         await (
             isLarge
                 ? cache.ReadAsync(

@@ -15,7 +15,8 @@ internal sealed class RollService(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan s_largeCountsLifetime = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_largeRollLifetime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_largeZoneCountsLifetime = TimeSpan.FromSeconds(30);
 
     public Task<RollCounts> CountAsync(
         Caller caller,
@@ -23,27 +24,26 @@ internal sealed class RollService(
         RollQuery roll,
         CancellationToken cancellationToken
     ) =>
-        lists.ReadCachedAsync<RollCounts>(
+        lists.ReadWholeEventAsync(
             caller,
             slug,
             roll,
-            counts => PollLifetimes.GetLifetime(counts.Total, s_largeCountsLifetime),
+            s_largeRollLifetime,
             async cancel => await store.CountAsync(slug, await CreateFilterAsync(slug, roll, cancel), cancel),
             cancellationToken
         );
 
     /// <summary>Counts the current roll of each zone, by the zone's ID.</summary>
-    /// <remarks>The zones share a lifetime, because even a small zone's count reads all of the attendees.</remarks>
     public Task<Dictionary<string, RollCounts>> CountByZoneAsync(
         Caller caller,
         string slug,
         CancellationToken cancellationToken
     ) =>
-        lists.ReadCachedAsync<Dictionary<string, RollCounts>>(
+        lists.ReadWholeEventAsync(
             caller,
             slug,
             nameof(CountByZoneAsync),
-            zones => PollLifetimes.GetLifetime(zones.Values.Sum(counts => counts.Total), s_largeCountsLifetime),
+            s_largeZoneCountsLifetime,
             async cancel =>
             {
                 var main = await CreateFilterAsync(slug, new RollQuery(Zone.MainId), cancel);
@@ -69,11 +69,11 @@ internal sealed class RollService(
         var access = await actions.AuthorizeAsync(caller, slug, Needs.Read | Needs.Exists);
         var filter = await CreateFilterAsync(slug, roll, cancellationToken);
         await access.RecordReadAsync();
-        return await lists.ReadCachedAsync(
+        return await lists.ReadWholeEventAsync(
             caller,
             slug,
             (roll, query),
-            getLifetime: null,
+            s_largeRollLifetime,
             cancel => store.ListAsync(slug, filter, query, cancel),
             cancellationToken
         );
