@@ -32,7 +32,7 @@ public sealed class FirstVisitTests
         await Expect(desk.MainContent.Locator(".samples li")).ToHaveCountAsync(5);
         await desk.Page.AssertAccessibleAndResponsiveAsync($"samples-{language}");
         await desk.ClickAsync(words.L("Watch the event"));
-        var inside = desk.DetailValue(words.L("Present now"));
+        var inside = desk.MainContent.Locator($".stats dt:has-text('{words.L("Present now")}') + dd");
         await Expect(inside).ToContainTextAsync("2");
         await Expect(inside).Not.ToHaveTextAsync(await inside.InnerTextAsync(), new() { UseInnerText = true });
 

@@ -15,6 +15,7 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await using var live = await host.OpenPageAsync("/console/campaigns/roll-trip");
         await live.RefreshUntilAsync(() => live.ShowsText("1 present") && live.ShowsText("1 missing"));
         Assert.Equal(["1 present", "0 missing", "0 present", "1 missing"], live.GetTexts(".roll .bars a"));
+        Assert.Equal("1", live.GetDefinitionValue("Present now (Main entrance)"));
         var (_, href) = Assert.Single(live.GetLinks(".roll:last-child .bars a:last-child"));
         await using var roll = await host.OpenPageAsync(href);
         await roll.ClickAsync("Ada Lovelace");
@@ -36,6 +37,10 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await host.PutAsync($"{Path}/certificates/{Guid.NewGuid()}", new { data = new { name = "Bob" }, sessionId });
         await using var page = await host.OpenPageAsync("/console/campaigns/roll-ahead/roll");
         await page.WaitUntilAsync(() => page.ShowsText("No one is expected here right now."));
+
+        await using var missing = await host.OpenPageAsync("/console/campaigns/roll-ahead/roll?state=missing");
+        await missing.WaitUntilAsync(() => missing.ShowsText("Missing 0"));
+        missing.ShouldShow("No one is expected here right now.");
 
         await page.ClickAsync("Print list");
 

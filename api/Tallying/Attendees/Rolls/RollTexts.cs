@@ -9,6 +9,13 @@ internal static class RollTexts
     public static string FormatMissing(Language language, long count) =>
         language.N("{count} missing", "{count} missing", count);
 
+    /// <summary>Labels the main zone's occupancy, so that it is not taken for that of all zones.</summary>
+    public static string GetOccupancyLabel(Language language, EntryRules rules)
+    {
+        var label = language.L("Present now");
+        return FindZoneName(language, rules, Zone.MainId) is { } zone ? $"{label} ({zone})" : label;
+    }
+
     public static string GetTypeName(Language language, EntryRules rules, string? type) =>
         type is null or RollFilter.NoType ? language.L("No ticket type") : AdmissionTexts.GetTypeName(rules, type);
 
