@@ -38,6 +38,8 @@ public sealed class ReaderManagementTests(SharedApiFactory api)
         Assert.Equal("admitted main", await AskAsync("main"));
         Assert.Equal("admitted museum", await AskAsync(zone: null));
         Assert.Equal("duplicate museum", await AskAsync("park"));
+        await door.SendAsync(new DoorEvent(ticket, "ask", "exit") { Zone = "main" });
+        Assert.Equal("admitted main", await AskAsync("main"));
         var reader = (await door.GetAsync("configuration"))["reader"]!;
         Assert.Equal(["museum", "main"], reader["zones"]!.AsArray().GetValues<string>());
         Assert.True((bool)reader["holdsNames"]!);

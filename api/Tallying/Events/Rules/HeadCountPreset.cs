@@ -3,13 +3,14 @@ namespace Actors.Api.Tallying.Events;
 /// <summary>The zones for counting a group at each stop of a trip.</summary>
 internal static class HeadCountPreset
 {
-    /// <summary>Returns whether every zone admits every ticket once, as the preset's zones do.</summary>
+    /// <summary>Returns whether every zone has a name and admits every ticket, as the preset's zones do.</summary>
     public static bool HasOnlyStops(EntryRules rules) =>
-        rules.Zones.All(zone => zone is { Policy: EntryPolicy.Once, Types: null });
+        rules.Zones.All(zone =>
+            zone is { Name: not null, Policy: EntryPolicy.AfterExit, Types: null, RefuseWhenFull: false }
+        );
 
-    /// <summary>A main zone that is already a stop keeps its name, or its scans would count for another stop.</summary>
-    public static bool ReplacesMainZone(EntryRules rules) =>
-        rules.Zones[0] is not { Name: not null, Policy: EntryPolicy.Once };
+    /// <summary>A main zone that has a name keeps it, or its scans would count for another stop.</summary>
+    public static bool ReplacesMainZone(EntryRules rules) => rules.Zones[0].Name is null;
 
     /// <exception cref="ProblemException">There are no stops or too many, or a name is invalid.</exception>
     public static void ThrowIfInvalid(IReadOnlyList<string> stops)
@@ -43,7 +44,8 @@ internal static class HeadCountPreset
                 zone with
                 {
                     Name = name,
-                    Policy = EntryPolicy.Once,
+                    // A person who was checked out must be able to be counted again.
+                    Policy = EntryPolicy.AfterExit,
                     Max = null,
                     WeekStarts = null,
                     Types = null,

@@ -39,7 +39,7 @@ internal sealed class ReaderReadiness(
             ? new(
                 "zone_closed",
                 language.L("The scanners of “{zone}” refuse every ticket.", _name),
-                language.L("The zone is closed. If you no longer need it, close its scanners too."),
+                language.L("The zone is closed. If you no longer need it, close the scanners that have no other zone."),
                 Remedy.EditZone(language, zone)
             )
             : null;
