@@ -20,6 +20,8 @@ public sealed class RollConsoleTests(ConsoleHost host)
         await using var roll = await host.OpenPageAsync(href);
         await roll.ClickAsync("Ada Lovelace");
         await roll.RefreshAsync();
+        roll.ShouldHaveRow("Ada Lovelace", "Last check-in: Main entrance", "Not seen here");
+        Assert.Equal("Not seen here", roll.GetDefinitionValue("Status (Museum)"));
         await roll.ClickAsync("Check in");
 
         await roll.RefreshUntilAsync(() => roll.ShowsText("No one is missing."));

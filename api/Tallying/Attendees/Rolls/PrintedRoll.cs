@@ -130,7 +130,11 @@ internal sealed record PrintedRoll(
         var present = Language.P("attendee status", "Present");
         return attendee switch
         {
-            { Status: not AttendeeStatuses.Inside } => AttendanceLabels.GetStatusLabel(attendee.Status, Language),
+            { Status: not AttendeeStatuses.Inside } => RollTexts.GetStatusLabel(
+                Language,
+                Filter.Rules,
+                attendee.Status
+            ),
             { Revoked: true } => Join(present, AttendanceLabels.GetStatusLabel(AttendeeStatuses.Revoked, Language)),
             { Blocked: true } => Join(present, AttendanceLabels.GetStatusLabel(AttendeeStatuses.Blocked, Language)),
             _ => present,

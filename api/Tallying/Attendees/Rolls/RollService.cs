@@ -79,6 +79,22 @@ internal sealed class RollService(
         );
     }
 
+    /// <summary>Completes a page of <see cref="ListRollAsync"/>, which has already recorded the read.</summary>
+    public Task<Dictionary<Guid, LastEntry>> FindLastEntriesAsync(
+        Caller caller,
+        string slug,
+        ListPage<AttendeeLine> page,
+        CancellationToken cancellationToken
+    ) =>
+        lists.ReadCachedAsync(
+            caller,
+            slug,
+            page,
+            getLifetime: null,
+            cancel => store.FindLastEntriesAsync(slug, page.Items.Select(line => line.Id), cancel),
+            cancellationToken
+        );
+
     /// <summary>Renders a roll as a PDF. It is audited and limited like the other exports of attendees.</summary>
     /// <param name="detailKeys">The keys of the metadata or data that get a column.</param>
     public Task<byte[]> ExportRollAsync(

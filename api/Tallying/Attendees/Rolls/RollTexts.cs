@@ -16,6 +16,12 @@ internal static class RollTexts
         return FindZoneName(language, rules, Zone.MainId) is { } zone ? $"{label} ({zone})" : label;
     }
 
+    /// <summary>Labels a status in one zone. "Not arrived" would be wrong for an attendee of another zone.</summary>
+    public static string GetStatusLabel(Language language, EntryRules rules, string status) =>
+        status == AttendeeStatuses.Expected && rules.Zones.Length > 1
+            ? language.P("attendee status", "Not seen here")
+            : AttendanceLabels.GetStatusLabel(status, language);
+
     public static string GetTypeName(Language language, EntryRules rules, string? type) =>
         type is null or RollFilter.NoType ? language.L("No ticket type") : AdmissionTexts.GetTypeName(rules, type);
 

@@ -28,10 +28,11 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
     /// <summary>The attendee's first check-in in any zone, or null if they never checked in.</summary>
     public FirstScan? FirstEntry => History.GetEntries(Certificate.Id).MinBy(entry => entry.Scan.Time)?.Scan;
 
-    /// <summary>Returns one of <see cref="AttendeeStatuses"/>. An attendee in any zone is inside.</summary>
-    public string GetStatus(DateTimeOffset now)
+    /// <summary>Returns one of <see cref="AttendeeStatuses"/>.</summary>
+    /// <param name="zoneId">The zone to which the status refers, or null for any zone.</param>
+    public string GetStatus(DateTimeOffset now, string? zoneId = null)
     {
-        if (State.Zones.Any(visit => visit.IsInsideAt(now)))
+        if (State.Zones.Any(visit => (zoneId is null || visit.Zone == zoneId) && visit.IsInsideAt(now)))
         {
             return AttendeeStatuses.Inside;
         }
@@ -41,7 +42,8 @@ public sealed record Attendee(CertificateInfo Certificate, IReadOnlyList<TallyRo
             return AttendeeStatuses.Revoked;
         }
 
-        if (FirstEntry is not null)
+        var hasEntered = zoneId is null ? FirstEntry is not null : State.GetVisit(zoneId).Entries > 0;
+        if (hasEntered)
         {
             return AttendeeStatuses.Left;
         }

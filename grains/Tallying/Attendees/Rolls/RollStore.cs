@@ -61,6 +61,27 @@ public sealed class RollStore(Tables tables, EventSessionStore sessions)
         return tables.PageAsync<AttendeeLine>(list, query, sql.Attendees.Parameters, cancellationToken);
     }
 
+    /// <summary>Returns the last check-in, in any zone, of those attendees who have one.</summary>
+    public async Task<Dictionary<Guid, LastEntry>> FindLastEntriesAsync(
+        string campaign,
+        IEnumerable<Guid> certificates,
+        CancellationToken cancellationToken
+    )
+    {
+        var entries = await tables.ListAsync<LastEntry>(
+            $"""
+            SELECT certificate, zone, time FROM (
+              SELECT campaign, certificate, zone, time,
+                row_number() OVER (PARTITION BY certificate ORDER BY time DESC, event_id) AS recency
+              FROM tally_entry WHERE certificate IN (SELECT wanted FROM {tables.JsonRowsSql("@ids", "wanted uuid")})
+            ) AS entries WHERE recency = 1 AND campaign = @campaign
+            """,
+            new { campaign, ids = ColumnTypes.ToJson(certificates.Select(wanted => new { wanted })) },
+            cancellationToken
+        );
+        return entries.ToDictionary(entry => entry.Certificate);
+    }
+
     /// <summary>Returns a whole roll by surname, or null if it has more lines than the limit.</summary>
     /// <param name="detailKeys">The keys of the metadata or data to include.</param>
     public async Task<IReadOnlyList<PrintedRollLine>?> ReadForPrintingAsync(

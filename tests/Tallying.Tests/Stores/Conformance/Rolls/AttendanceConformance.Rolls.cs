@@ -83,6 +83,18 @@ public abstract partial class AttendanceConformance<THarness>
     }
 
     [Fact]
+    public async Task Roll_AttendeeOfTwoZones_HasTheLaterOneAsLastEntry()
+    {
+        var roll = await CreateConferenceRollAsync();
+        var vera = Assert.Single((await Rolls.ListAsync("expo", roll, new ListQuery("Vera"), Cancellation)).Items).Id;
+
+        var entries = await Rolls.FindLastEntriesAsync("expo", [vera], Cancellation);
+
+        Assert.Equal(new LastEntry(vera, "lounge", AtParis(Friday, 12)), entries[vera]);
+        Assert.Empty(await Rolls.FindLastEntriesAsync("gala", [vera], Cancellation));
+    }
+
+    [Fact]
     public async Task PrintedRoll_AtItsLimit_IsCompleteOrRefused()
     {
         var roll = await CreateConferenceRollAsync();
