@@ -140,3 +140,25 @@ describe('a question', () => {
     expect(await review()).toEqual([]);
   });
 });
+
+describe('a check-in by staff', () => {
+  it('counts once although the push and the sync give staff different reader IDs', async () => {
+    const row = {
+      event: 'e1',
+      certificate: 'a',
+      type: 'seen',
+      timestamp: 1,
+      answer: 'admitted',
+      staff: true,
+    };
+    const door = new Door();
+    door.log.push({ ...row, reader: crypto.randomUUID(), reader_name: '' });
+    fakeNetwork(door);
+
+    await push({ ...row, reader: '00000000-0000-0000-0000-000000000000' });
+    await syncReader(db, reader);
+
+    expect(await db.getAllKeys('pointage')).toEqual(['e1']);
+    expect(await review()).toEqual([]);
+  });
+});

@@ -54,9 +54,11 @@ const normaliseReaderId = (reader: StoredReader, id: string): string =>
 export function isSameEvent(
   reader: StoredReader,
   stored: TallyRecord,
-  received: Pick<TallyRecord, 'certificate_uuid' | 'reader'>,
+  received: Pick<TallyRecord, 'certificate_uuid' | 'reader' | 'staff'>,
 ): boolean {
   if (stored.certificate_uuid !== received.certificate_uuid) return false;
+  // Staff have no reader. The API gives their events the nil UUID in a push, and its hash in a sync.
+  if (stored.staff && received.staff) return true;
   // Another reader in this browser stores its events under its secret UUID, which cannot be compared.
   if (stored.own && stored.reader !== reader.uuid) return true;
   return normaliseReaderId(reader, stored.reader) === normaliseReaderId(reader, received.reader);
