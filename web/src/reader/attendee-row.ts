@@ -86,7 +86,11 @@ function describeAttendee(
   }
   if (answer === 'duplicate')
     return { tone: 'warning', icon: 'duplicate', text: P('scan result', 'No entries left') };
-  if (lastEntryAt === null) return { tone: 'neutral', icon: null, text: L('Not arrived') };
+  if (lastEntryAt === null) {
+    // The attendee may have arrived in another zone.
+    const text = context.rules.zones.size > 1 ? L('Not seen here') : L('Not arrived');
+    return { tone: 'neutral', icon: null, text };
+  }
   // A zone can check everyone out at the end of the day, without an exit.
   if (lastExitAt === null || lastExitAt < lastEntryAt)
     return { tone: 'neutral', icon: 'left', text: P('scan result', 'Checked out') };
