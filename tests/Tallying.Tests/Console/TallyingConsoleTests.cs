@@ -164,6 +164,18 @@ public sealed class TallyingConsoleTests(ConsoleHost host)
     }
 
     [Fact]
+    public async Task Import_WithoutAddresses_LeadsToTheScanners()
+    {
+        await host.PutAsync("/api/campaigns/no-addresses", new { name = "No addresses" });
+        await using var page = await host.OpenPageAsync("/console/campaigns/no-addresses/import");
+        await page.ChooseFileAsync("list.csv", "Name;Email\nAda;\nBob;"u8.ToArray());
+
+        await page.SubmitAsync();
+
+        Assert.Equal(["Set up the scanners"], page.GetTexts("main a.primary"));
+    }
+
+    [Fact]
     public async Task Import_WithAYesNoColumn_SaysThatItOpensNoZone()
     {
         await host.PutAsync("/api/campaigns/dinner-list", new { name = "Dinner list" });

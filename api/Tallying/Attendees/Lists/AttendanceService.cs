@@ -57,6 +57,13 @@ internal sealed class AttendanceService(
             cancellationToken
         );
 
+    /// <summary>Returns whether any day has an attendee. Read the totals first, to update the index.</summary>
+    public async Task<bool> HasAttendeesAsync(Caller caller, string slug, CancellationToken cancellationToken)
+    {
+        await actions.AuthorizeAsync(caller, slug, Needs.Read);
+        return await store.HasMoreThanAsync(slug, count: 0, cancellationToken);
+    }
+
     /// <summary>Returns the attendance by zone, day and ticket type.</summary>
     public Task<IReadOnlyList<AttendanceCount>> GetBreakdownAsync(
         Caller caller,
