@@ -11,7 +11,8 @@ namespace Actors.Bench.SignUps;
 /// </summary>
 internal sealed class MailSink : IDisposable
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
+    /// <summary>Requests to confirm go first, so another email can wait for the whole rush.</summary>
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(30);
 
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ConcurrentDictionary<string, Channel<string>> _mailboxes = new(StringComparer.Ordinal);
