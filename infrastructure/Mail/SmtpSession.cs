@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Actors.Http;
 using MailKit;
 using MailKit.Net.Smtp;
@@ -12,6 +13,7 @@ public sealed class SmtpSession : IDisposable
     private readonly SmtpClient _client;
     private readonly MailOptions _options;
     private readonly OAuthTokenCache _tokens;
+    private Socket? _socket;
 
     public SmtpSession(MailOptions options, OAuthTokenCache tokens, OutboundConnections outbound)
     {
@@ -90,7 +92,7 @@ public sealed class SmtpSession : IDisposable
                         or (IOException and not DependencyUnavailableException)
                         or System.Security.Authentication.AuthenticationException
                         or MailKit.Security.AuthenticationException
-                        or System.Net.Sockets.SocketException
+                        or SocketException
                         or TimeoutException
                         or ServiceNotConnectedException
                         or ServiceNotAuthenticatedException
@@ -106,7 +108,32 @@ public sealed class SmtpSession : IDisposable
     public Task QuitAsync(CancellationToken cancellationToken) =>
         _client.DisconnectAsync(quit: true, cancellationToken);
 
-    public void Dispose() => _client.Dispose();
+    public void Dispose()
+    {
+        _client.Dispose();
+        _socket?.Dispose();
+    }
+
+    /// <remarks>
+    /// MailKit's own socket uses Nagle's algorithm. The end of an email then waits for the server's delayed
+    /// acknowledgement (RFC 1122, section 4.2.3), which takes 40 ms on Linux.
+    /// </remarks>
+    private async Task<Socket> OpenSocketAsync(CancellationToken cancellationToken)
+    {
+        _socket?.Dispose();
+        _socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        timeout.CancelAfter(_options.Timeout);
+        try
+        {
+            await _socket.ConnectAsync(_options.Host!, _options.EffectivePort, timeout.Token);
+            return _socket;
+        }
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new TimeoutException("The operation has timed out.", exception);
+        }
+    }
 
     private async Task ConnectAsync(CancellationToken cancellationToken)
     {
@@ -114,6 +141,7 @@ public sealed class SmtpSession : IDisposable
         try
         {
             await _client.ConnectAsync(
+                await OpenSocketAsync(cancellationToken),
                 _options.Host!,
                 _options.EffectivePort,
                 _options.EffectiveSecurity switch
