@@ -60,12 +60,12 @@ internal sealed class RollCaseWriter(IStorageHarness storage, string campaign)
 
         var isReplaced = IsTrue(json["replaced"]);
         var isRevoked = isReplaced || IsTrue(json["revoked"]);
-        await SaveAsync(ticket with { Version = 2, Revoked = isRevoked, Blocked = IsTrue(json["blocked"]) });
+        await SaveAsync(ticket with { Revision = 1, Revoked = isRevoked, Blocked = IsTrue(json["blocked"]) });
         if (isReplaced)
         {
             var replacement = ticket with { Id = Guid.NewGuid() };
-            await SaveAsync(replacement);
             await _scans.MoveAsync(ticket.Id, replacement.Id);
+            await SaveAsync(replacement);
         }
     }
 
