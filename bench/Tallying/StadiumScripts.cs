@@ -115,6 +115,8 @@ internal static class StadiumScripts
             },
 
             async openRoll() {
+              // The button appears once its script has loaded, which is after the page is ready.
+              await waitUntil(() => !byId('open-roll').hidden);
               const startedAt = performance.now();
               byId('open-roll').click();
               await waitUntil(hasRoll);
