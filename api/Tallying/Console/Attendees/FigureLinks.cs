@@ -19,6 +19,10 @@ internal static class FigureLinks
             ("type", roll.Type)
         );
 
+    /// <summary>Returns the address of the latest refused scans.</summary>
+    public static string ToRefusals(string slug) =>
+        AddQuery($"/console/campaigns/{Uri.EscapeDataString(slug)}", ("refused", "true"));
+
     public static string ToPdf(string slug, RollQuery roll, IEnumerable<string> detailKeys, Language language) =>
         AddQuery(
             $"/api/campaigns/{Uri.EscapeDataString(slug)}/zones/{Uri.EscapeDataString(roll.Zone)}/roll.pdf",
