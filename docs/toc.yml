@@ -151,6 +151,7 @@
         - href: ../bench/reports/scale-out.md
         - href: ../bench/reports/scanner.md
         - href: ../bench/reports/screen.md
+        - href: ../bench/reports/sign-ups.md
         - href: ../bench/reports/tallying.md
 - name: Contribute
   items:
