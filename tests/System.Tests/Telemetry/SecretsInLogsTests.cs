@@ -63,6 +63,7 @@ public sealed class SecretsInLogsTests(ApiFactory api) : IClassFixture<ApiFactor
             "language",
             "presetId",
             "conflictId",
+            "findingId",
             "type",
             "zone",
         ],
