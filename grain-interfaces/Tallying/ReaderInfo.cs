@@ -32,7 +32,8 @@ namespace Actors.Tallying;
 /// </param>
 /// <param name="ValidityChangedAt">When the validity last changed, or null if it has not. Set by the grain.</param>
 /// <param name="Zones">
-/// All zones of a reader that has several. When a reader is saved again, null keeps them if they include its default.
+/// The zones of a reader that serves several. Saving null keeps the stored zones, provided that they include the
+/// default zone.
 /// </param>
 [GenerateSerializer, Immutable, Alias("actors.tallying.reader-info")]
 public sealed record ReaderInfo(

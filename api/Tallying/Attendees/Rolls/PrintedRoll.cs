@@ -61,7 +61,7 @@ internal sealed record PrintedRoll(
         }
     }
 
-    /// <summary>A list for signing does not call everybody missing before the doors open.</summary>
+    /// <summary>A full list has no status column until an attendee is present, or if it is printed ahead.</summary>
     private bool ShowsStatus =>
         Filter.State is not null || (Filter.ChosenPeriod is null && Lines.Any(line => line.IsPresent));
 
