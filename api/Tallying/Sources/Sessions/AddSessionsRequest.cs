@@ -1,3 +1,5 @@
+using Actors.Api.Repeats;
+
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>One session, or a series.</summary>

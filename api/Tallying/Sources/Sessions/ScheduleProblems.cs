@@ -1,3 +1,5 @@
+using Actors.Api.Repeats;
+
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>The errors of changes to sessions.</summary>

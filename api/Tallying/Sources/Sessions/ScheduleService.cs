@@ -1,3 +1,5 @@
+using Actors.Api.Repeats;
+
 namespace Actors.Api.Tallying.Sources;
 
 /// <summary>Lists and changes an event's sessions, for the console and the HTTP API.</summary>

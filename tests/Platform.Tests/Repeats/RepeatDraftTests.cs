@@ -1,4 +1,6 @@
-namespace Actors.Tallying.Tests.Rules;
+using Actors.Api.Repeats;
+
+namespace Actors.Platform.Tests.Repeats;
 
 public sealed class RepeatDraftTests
 {

@@ -2,7 +2,7 @@ using Ical.Net;
 using Ical.Net.DataTypes;
 using Ical.Net.Evaluation;
 
-namespace Actors.Api.Tallying.Events;
+namespace Actors.Api.Repeats;
 
 /// <summary>Generates the times of something that repeats. They keep their local time when the clocks change.</summary>
 /// <param name="First">The times of day, on the first date that the rule may choose.</param>

@@ -1,4 +1,4 @@
-namespace Actors.Api.Tallying.Events;
+namespace Actors.Api.Repeats;
 
 /// <summary>The values of the form for a <see cref="RepeatRule"/>. Dates and times are local.</summary>
 public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = null, TimeOnly? End = null)
