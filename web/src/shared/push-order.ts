@@ -54,7 +54,8 @@ export function createOrderedDisplay({ isPublic, loadLanguage, show }: Display):
     if (!newest) return show(payload);
     await loadLanguage();
     await show(markAsOvertaken(payload));
-    if (newest.payload) await show({ ...newest.payload, isRepeated: true });
+    const isExpired = Date.parse(newest.payload?.validTo ?? '') <= Date.now();
+    if (newest.payload && !isExpired) await show({ ...newest.payload, isRepeated: true });
   }
 
   // A device that comes back online gets several pushes at once.

@@ -180,6 +180,8 @@ export function parsePushPayload(text: string) {
     remove: json.remove === true,
     /** When the message was sent. Pushes can arrive late and out of order. */
     timestamp: typeof json.timestamp === 'number' ? json.timestamp : undefined,
+    /** When the message stops being relevant, as an ISO time. */
+    validTo: asString(json.validTo) || undefined,
     /** The public topic, or null for any other audience. */
     topicId: asString(json.topicId) || null,
     /** Whether the worker shows the message again, to put it on top of an older one. */

@@ -51,6 +51,14 @@ test.each([
   },
 );
 
+test('an expired message is not shown again on top of an older one', async () => {
+  const reminder = { id: 'bin', summary: 'bin', timestamp: 2, validTo: '2001-01-01T00:00:00Z' };
+  await startWorker()(parsePushPayload(JSON.stringify(reminder)));
+  tray.clear();
+  await startWorker()(push('works', 1));
+  expect([...tray.values()]).toEqual(['Earlier message: works']);
+});
+
 test('a personal message is neither replaced by an older one nor stored', async () => {
   await startWorker(false)(push('refused', 2, undefined, 'topic:permit'));
   await startWorker(false)(push('granted', 1, undefined, 'topic:permit'));
