@@ -93,7 +93,7 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
     }
 
     private static RepeatKind ReadKind(List<DateOnly> days) =>
-        days.Zip(days.Skip(1)).Min(pair => (int?)(pair.Second.DayNumber - pair.First.DayNumber)) switch
+        FindUsualGap(days) switch
         {
             2 * DaysPerWeek => RepeatKind.EveryTwoWeeks,
             null or < MinDaysPerMonth => RepeatKind.Weekly,
@@ -101,6 +101,13 @@ public sealed record RepeatDraft(DateOnly? FirstDay = null, TimeOnly? Start = nu
             _ when days.Exists(day => day.Day > MinDaysPerMonth) => RepeatKind.MonthlyOnLastWeekday,
             _ => RepeatKind.MonthlyOnWeekday,
         };
+
+    /// <summary>Returns the median number of days between dates, which one moved date does not change.</summary>
+    private static int? FindUsualGap(List<DateOnly> days)
+    {
+        var gaps = days.Zip(days.Skip(1), (day, next) => next.DayNumber - day.DayNumber).Order().ToList();
+        return gaps.Count == 0 ? null : gaps[(gaps.Count - 1) / 2];
+    }
 
     private static string FormatWeekday(DayOfWeek day) => day.ToString()[..2].ToUpperInvariant();
 
